@@ -4,7 +4,7 @@ use super::assert_stable_round_trip;
 use super::fixture::FuzzFixture;
 use app::fuzzing;
 use goods::verify::evidence_file::EvidenceFile;
-use import::files::ParsedImport;
+use import::files::standalone::ParsedImport;
 use node::Invitation;
 use std::io::{Cursor, Write as _};
 use systems::Payload;

@@ -194,7 +194,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         forwarded: only_forwards.then_some(true),
         inherited_recalls,
         source: match &view {
-            View::Event(_) => import::files::source_file(workspace, records.first())?,
+            View::Event(_) => import::files::source::source_file(workspace, records.first())?,
             _ => None,
         },
         conversation: messages::conversation(workspace, &subject, &view)?,

@@ -12,7 +12,7 @@ use goods::passport::witnesses::statement::SignedStatement;
 use goods::sightings::ParsedRequest;
 use goods::sightings::verdict::PassportFile;
 use import::epcis_api;
-use import::files::ParsedImport;
+use import::files::standalone::ParsedImport;
 use ledger::{Hash, Party};
 use membership::sealed::statements::{Receipt, Request, Signed};
 pub use parcels::batch::number_sheet::read as parse_tracking_numbers;
@@ -39,7 +39,7 @@ pub const CARD_PREFIX: &str = contacts::CARD_PREFIX;
 /// # Errors
 /// The file cannot be imported.
 pub fn parse_import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
-    import::files::parse_standalone(bytes, party)
+    import::files::standalone::parse_standalone(bytes, party)
 }
 
 /// Reads pasted order lines, for a firm without products.

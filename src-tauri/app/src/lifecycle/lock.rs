@@ -254,7 +254,7 @@ pub(super) fn open_with_kit(app: &App, words: &str) -> Result<()> {
     use_kit()?;
     if !workspace.is_locked() {
         let mut stage = app.stage.write();
-        import::files::stop_all(&workspace);
+        import::files::jobs::stop_all(&workspace);
         workspace.close();
         *stage = app.stage_on_disk().unwrap_or_else(Stage::Damaged);
     }

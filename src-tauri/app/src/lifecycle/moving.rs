@@ -124,7 +124,7 @@ fn switch(
     old: Arc<Workspace>,
     change_files: impl FnOnce(&Workspace) -> Result<()>,
 ) -> Result<()> {
-    import::files::stop_all(&old);
+    import::files::jobs::stop_all(&old);
     old.close();
     let staged = change_files(&old);
     let keys = old.keys().take();

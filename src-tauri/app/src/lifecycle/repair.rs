@@ -63,7 +63,7 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
             if workspace.is_sample() {
                 return Err(UserError::new(ErrorCode::RepairSample));
             }
-            import::files::stop_all(workspace);
+            import::files::jobs::stop_all(workspace);
             workspace.close();
         }
         // Not every OS can replace files that are still open.

@@ -209,7 +209,7 @@ pub(super) fn reopen_replaced(
     work: impl FnOnce(&Workspace) -> Result<()>,
     replace: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
-    import::files::stop_all(&workspace);
+    import::files::jobs::stop_all(&workspace);
     let keys = workspace.keys().take().ok_or(ErrorCode::Locked)?;
     workspace.close();
     let done = work(&workspace);
@@ -280,7 +280,7 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session> {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };
         let path = workspace.sample_path().ok_or(ErrorCode::NotTheSample)?.to_path_buf();
-        import::files::stop_all(workspace);
+        import::files::jobs::stop_all(workspace);
         let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };

@@ -65,7 +65,7 @@ impl Clerk {
             std::thread::sleep(IMPORT_POLL_INTERVAL);
             progress = self.call("import-progress", json!({ "import": preview["import"] }))?;
         }
-        import::files::stop_all(&self.0);
+        import::files::jobs::stop_all(&self.0);
         if progress["state"] != "done" || progress["report"]["accepted"] != lines.len() - 1 {
             return Err(bad_sample_error(&progress.to_string()));
         }

@@ -7,6 +7,7 @@ pub mod epcis_api;
 mod event_goods;
 pub mod feeds;
 pub mod files;
+pub mod history;
 pub mod misread;
 pub mod pasted;
 pub mod undo;

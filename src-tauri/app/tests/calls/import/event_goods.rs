@@ -5,7 +5,7 @@ use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::pdf::read_pages;
 use crate::testing::trade::place;
 use crate::testing::{TestFolder, app_with_firm, call_error_code};
-use ::import::files::epcis::capture;
+use ::import::files::jobs::capture;
 use base::convert::{decode_base64, encode_base64};
 use base::i18n::Language;
 use serde_json::{Value, json};

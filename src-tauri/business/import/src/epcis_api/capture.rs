@@ -3,7 +3,7 @@
 use super::events::{self, Page};
 use super::problem::{self, Problem};
 use super::{BASE_PATH, Request, Response, encode};
-use crate::files::epcis::capture;
+use crate::files::jobs::capture;
 use crate::files::types::RowProblem;
 use base::error::UserError;
 use formats::epcis::members::{text, to_text};

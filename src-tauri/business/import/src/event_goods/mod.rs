@@ -8,7 +8,6 @@ mod processing;
 pub(crate) mod steps;
 mod totals;
 
-use crate::files::types::ImportOptions;
 use base::error::Result;
 use base::i18n::Language;
 use goods::events::event::{Event, Goods, LotName};
@@ -28,11 +27,10 @@ pub(crate) fn plan(
     workspace: &Workspace,
     file: Vec<(Subject, &EventSummary)>,
     header: Option<&Json>,
-    options: &ImportOptions,
+    choices: BTreeMap<String, String>,
     language: Language,
 ) -> Result<GoodsPlan> {
     let mut resolver = Resolver::new(workspace)?;
-    let choices = options.defaults.clone().unwrap_or_default();
     let stored = EventLog::stored(workspace)?;
     let stored = stored.events.iter().map(|event| (event.subject.clone(), event.clone()));
     let mut events = BTreeMap::<Subject, Event>::from_iter(stored);

@@ -4,7 +4,7 @@ use super::master_data::MasterData;
 use super::steps::{self, GoodsPlan, NewLot, Step};
 use super::totals::{self, LotTotals, larger, pieces};
 use super::{choice, processing};
-use crate::undo::marks;
+use crate::history::marks;
 use base::convert::{in_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};

@@ -3,9 +3,9 @@
 use super::types::{FeedFile, FeedRun};
 use super::{CONFIRMED_ONLY_KEY, NAMESPACE, apply, is_confirmed_only, load, new_run, require_keys, store};
 use crate::files::readings::store::confirmed_count;
+use crate::files::readings::usage;
 use crate::files::statuses::parcel_status::SheetParcels;
-use crate::files::statuses::status;
-use crate::misread::imports;
+use crate::files::watched;
 use base::error::{ErrorCode, Result, UserError};
 use base::files::read_file;
 use base::replies::GeneratedFile;
@@ -215,9 +215,9 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp, confirme
             questions,
         };
     }
-    let (failed, is_final) = match content.map(|bytes| status::read_file(workspace, name, &bytes, confirmed_only)) {
+    let (failed, is_final) = match content.map(|bytes| watched::read_file(workspace, name, &bytes, confirmed_only)) {
         Ok(Ok((events, parcels, open, used))) => {
-            let applied = imports::noting(workspace, name, &used, || {
+            let applied = usage::noting(workspace, name, &used, || {
                 apply(workspace, name, &events, &mut run)?;
                 apply_parcels(workspace, name, &parcels, &mut run)
             });

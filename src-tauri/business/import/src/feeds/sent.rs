@@ -1,7 +1,7 @@
 //! Remembers what an endpoint has sent about a number, and which of it each shipment has used.
 
 use super::voyages::{LEAD_MILLIS, SAME_VOYAGE_MILLIS, millis_of};
-use crate::undo::marks;
+use crate::history::marks;
 use base::convert::parse_subject;
 use base::error::Result;
 use formats::status_words::StatusKind;

@@ -1,9 +1,9 @@
 //! The calls of `files`.
 
-use super::readings::known;
-use super::readings::types::{KnownReadings, ReadingChoice};
+use super::readings::{answers, known};
+use super::template;
+use super::types::readings::{KnownReadings, ReadingChoice};
 use super::types::{CorrectedCell, ImportOptions, ImportPreview, ImportProgress, RememberedAnswers};
-use super::{answers, template};
 use base::error::Result;
 use base::i18n::Language;
 use base::replies::{Done, GeneratedFile};
@@ -37,7 +37,7 @@ calls!(
             options.confirmed_only = Some(true);
             options.is_all_or_nothing = true;
         }
-        super::preview(
+        super::jobs::preview::preview(
             &*host.workspace()?,
             host.local_store(),
             name,
@@ -72,7 +72,7 @@ calls!(
         #[ts(optional)]
         strict: Option<bool>,
     ) -> Result<ImportProgress> {
-        super::start(workspace, &import, mapping, mended, strict == Some(true))
+        super::jobs::control::start(workspace, &import, mapping, mended, strict == Some(true))
     }
 
     /// The answers that imports remember.
@@ -138,7 +138,7 @@ calls!(
         /// The import's id.
         import: String,
     ) -> Result<ImportProgress> {
-        super::progress(workspace, &import)
+        super::jobs::control::progress(workspace, &import)
     }
 
     /// Cancel an import without leaving a partial batch.
@@ -147,6 +147,6 @@ calls!(
         /// The import's id.
         import: String,
     ) -> Result<ImportProgress> {
-        super::cancel(workspace, &import)
+        super::jobs::control::cancel(workspace, &import)
     }
 );

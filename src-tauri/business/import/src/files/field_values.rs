@@ -1,7 +1,5 @@
 //! Converts a payload to values keyed by import field name, for display and comparison.
 
-use super::products::carton_size::size_text;
-use super::shipments::legs;
 use chrono::{DateTime, NaiveDateTime, NaiveTime, TimeDelta};
 use formats::cell_value::{self, ImportValue};
 use formats::fields::{CellType, SheetKind};
@@ -9,6 +7,7 @@ use formats::values::Decimal;
 use formats::vocabulary::GRAM;
 use formats::zones;
 use ledger::{Subject, Time};
+use serde::Serialize;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
@@ -16,7 +15,7 @@ use systems::logistics::records::{Leg, ShipmentPlanned};
 use systems::parties::records::{ContactPerson, IdentifierScheme, Profile};
 use systems::shared::goods::{EventTime, LocalText, PartyRef, Place};
 use systems::supply_chain::records::ProductDefined;
-use trade::packing::types::UsualPacking;
+use trade::packing::types::{Dimensions, UsualPacking};
 use workspace::records::compose::PrivateValues;
 
 /// Field → value.
@@ -195,10 +194,7 @@ fn shipment_entries(plan: &ShipmentPlanned) -> FieldEntries {
         ("to", to.cloned().map(ImportValue::Place)),
         (
             "via",
-            joined_value(
-                legs::intermediate_stops(&plan.legs).map(|stop| stop.name.as_str()),
-                ", ",
-            ),
+            joined_value(intermediate_stops(&plan.legs).map(|stop| stop.name.as_str()), ", "),
         ),
         ("mode", mode_value(&plan.legs)),
         ("departs", first.and_then(|leg| time_value(leg.departs?, from))),
@@ -223,4 +219,25 @@ fn shipment_entries(plan: &ShipmentPlanned) -> FieldEntries {
 fn stated_name(person: &ContactPerson) -> Option<&String> {
     let name = Some(&person.name);
     name.filter(|_| person.email.as_ref() != name && person.phone.as_ref() != name)
+}
+
+pub(super) fn size_text(size: Dimensions) -> String {
+    format!("{} × {} × {} mm", size.length_mm, size.width_mm, size.height_mm)
+}
+
+/// Compares by code if both have one, since towns share names.
+pub(super) fn same_place(a: &Place, b: &Place) -> bool {
+    match (&a.locode, &b.locode) {
+        (Some(a), Some(b)) => a == b,
+        _ => a.name == b.name && (a.country.is_none() || b.country.is_none() || a.country == b.country),
+    }
+}
+
+/// The places between origin and destination.
+pub(super) fn intermediate_stops(legs: &[Leg]) -> impl Iterator<Item = &Place> {
+    legs.iter().skip(1).map(|leg| &leg.from)
+}
+
+pub(super) fn code_of(value: &impl Serialize) -> String {
+    serde_json::json!(value).as_str().unwrap_or_default().to_owned()
 }

@@ -4,21 +4,21 @@
 //! matter how or on which computer a reading was changed, or whether a colleague has used the old one meanwhile.
 
 pub mod calls;
-pub(crate) mod imports;
 pub mod types;
 
-use crate::files::answers;
-use crate::files::readings::known;
+use crate::files::readings::changed::{Changes, dismissal};
+use crate::files::readings::usage;
+use crate::history::undo_job;
 use crate::undo;
 use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n::translate;
 use ledger::Subject;
-use parcels::tracking::misread::{self as parcel, PARCEL_READING};
+use parcels::tracking::misread as parcel;
 use serde_json::json;
-use shipping::tracking::origin::{ChangedReadings, SHIPMENT_READING, UsedReading};
+use shipping::tracking::origin::ChangedReadings;
 use shipping::tracking::{misread as freight, times};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use systems::{HasSubjectType, SubjectType};
 use trade::consumers;
 use types::{Misread, MisreadStatus, Uncorrected};
@@ -28,84 +28,6 @@ use workspace::hooks::home_types::Home;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::read_model::Role;
-
-/// The changed readings, by where their earlier meanings were used.
-#[derive(Default)]
-struct Changes {
-    freight: ChangedReadings,
-    parcels: ChangedReadings,
-    imports: ChangedReadings,
-    /// A wrong meaning often keeps an event from being signed at all.
-    waiting: Vec<freight::WaitingEvent>,
-}
-
-/// Names the decision to keep what was signed under `key`, for as long as the reading has this meaning.
-fn dismissal(key: &str, meaning: &str) -> String {
-    UsedReading::new(key, meaning).key()
-}
-
-impl Changes {
-    fn find(workspace: &Workspace) -> Result<Self> {
-        let mut present = BTreeMap::new();
-        for (id, meaning) in known::meanings(&workspace.local_store)? {
-            let reading = UsedReading::new(&id, &meaning);
-            present.insert(reading.digest.clone(), reading);
-        }
-        if present.is_empty() {
-            return Ok(Self::default());
-        }
-        let changed = |keys: Vec<String>, is_usable: fn(&str) -> bool| -> Result<ChangedReadings> {
-            let mut changed = ChangedReadings::new();
-            for key in keys {
-                let found = key.split_once('/').and_then(|(digest, _)| present.get(digest));
-                if let Some(reading) = found
-                    && reading.key() != key
-                    && is_usable(&reading.meaning)
-                    && workspace
-                        .local_store
-                        .get(STATUS_DISMISSED, &dismissal(&key, &reading.meaning))?
-                        .is_none()
-                {
-                    changed.insert(key, reading.meaning.clone());
-                }
-            }
-            Ok(changed)
-        };
-        let keys = |role: Role| -> Result<Vec<String>> {
-            Ok(role.targets(workspace, "")?.into_iter().map(|(key, _)| key).collect())
-        };
-        let waiting = freight::waiting_events(workspace)?;
-        let mut freight_keys = keys(SHIPMENT_READING)?;
-        freight_keys.extend(
-            waiting
-                .iter()
-                .filter_map(|one| one.event.reading.as_ref())
-                .map(UsedReading::key),
-        );
-        Ok(Self {
-            waiting,
-            freight: changed(freight_keys, |meaning| freight::kind_of(meaning).is_some())?,
-            parcels: changed(keys(PARCEL_READING)?, |meaning| parcel::status_of(meaning).is_some())?,
-            imports: changed(imports::keys(&workspace.local_store)?, |_| true)?,
-        })
-    }
-
-    fn subjects(&self, workspace: &Workspace) -> Result<BTreeSet<Subject>> {
-        let mut subjects = BTreeSet::new();
-        for (role, changed) in [(SHIPMENT_READING, &self.freight), (PARCEL_READING, &self.parcels)] {
-            for key in changed.keys() {
-                subjects.extend(role.subjects(workspace, key)?);
-            }
-        }
-        let misread = self
-            .waiting
-            .iter()
-            .filter(|one| freight::reread(&one.event, &self.freight).is_some());
-        subjects.extend(misread.map(|one| one.shipment.clone()));
-        Ok(subjects)
-    }
-}
 
 fn is_shipment(subject: &Subject) -> bool {
     subject.is_a(SubjectType::Shipment)
@@ -160,12 +82,12 @@ fn list(workspace: &Workspace, offset: u32, limit: u32) -> Result<Misread> {
     Ok(Misread {
         subjects: subjects.iter().map(ToString::to_string).collect(),
         statuses,
-        imports: imports::affected(workspace, &changes.imports)?,
+        imports: usage::affected(workspace, &changes.imports)?,
     })
 }
 
 fn correct(workspace: &Workspace, subjects: &[String]) -> Result<Vec<Uncorrected>> {
-    undo::require_idle(workspace)?;
+    undo_job::require_idle(workspace)?;
     let chosen = subjects.iter().map(|subject| parse_subject(subject));
     let chosen = chosen.collect::<Result<BTreeSet<Subject>>>()?;
     let changes = Changes::find(workspace)?;
@@ -209,21 +131,11 @@ fn keep(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Undoing forgets an import's answers, since any may be the wrong one. Once a person has named that one, the others stay.
-pub(crate) fn keep_other_answers(workspace: &Workspace) -> Result<()> {
-    let affected = imports::affected(workspace, &Changes::find(workspace)?.imports)?;
-    if affected.is_empty() {
-        return Ok(());
-    }
-    let files = affected.into_iter().map(|import| (import.id, import.name)).collect();
-    answers::detach(&workspace.local_store, &files)
-}
-
 /// Says on Home that there is something to correct.
 pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let changes = Changes::find(workspace)?;
     let has_statuses = !changes.freight.is_empty() || !changes.parcels.is_empty();
-    if has_statuses || !imports::affected(workspace, &changes.imports)?.is_empty() {
+    if has_statuses || !usage::affected(workspace, &changes.imports)?.is_empty() {
         home.now.push(home_entry("import-misread", None, None, &[]));
     }
     Ok(())

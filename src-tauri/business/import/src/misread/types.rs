@@ -1,6 +1,6 @@
 //! Reply types of the calls that correct what was misread.
 
-use crate::undo::types::PastImport;
+use crate::history::types::PastImport;
 use serde::Serialize;
 use systems::shared::goods::EventTime;
 use ts_rs::TS;

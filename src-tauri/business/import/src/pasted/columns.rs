@@ -1,7 +1,7 @@
 //! Finds out what the columns of pasted lines hold, from their values.
 
 use super::figure::{Figure, is_product_of};
-use crate::files::is_like_code;
+use crate::files::products::similar::is_like_code;
 use formats::fields::SheetKind;
 use formats::table::Cell;
 use formats::units::Measure;

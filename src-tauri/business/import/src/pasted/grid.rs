@@ -4,7 +4,7 @@
 use super::Row;
 use super::figure::{Figure, plain_text};
 use crate::files::orders::figures::{LineFigures, Package};
-use crate::files::values::money::{ONE, comes_to, fraction};
+use crate::files::rows::money::{ONE, comes_to, fraction};
 use formats::currencies::split_per;
 use formats::table::Cell;
 use formats::units::Measure;

@@ -1,7 +1,7 @@
 //! Finds the header row of pasted lines and reads it as that of an imported order.
 
 use super::figure::Figure;
-use crate::files::is_like_code;
+use crate::files::products::similar::is_like_code;
 use formats::columns::keywords::is_named;
 use formats::fields::{Header, SheetKind};
 use formats::table::Cell;

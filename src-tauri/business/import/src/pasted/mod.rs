@@ -12,7 +12,7 @@ mod prose;
 #[cfg(test)]
 mod tests;
 
-use crate::files::orders::customer_articles::CustomerArticles;
+use crate::files::documents::customer_articles::CustomerArticles;
 use crate::files::orders::figures::FigureReader;
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result, UserError};

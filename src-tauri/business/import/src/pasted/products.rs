@@ -1,8 +1,8 @@
 //! Matches a pasted line with a product. As in files, a number that is only similar is proposed and not taken.
 
 use super::Row;
-use crate::files::is_like_code;
-use crate::files::orders::customer_articles::CustomerArticles;
+use crate::files::documents::customer_articles::CustomerArticles;
+use crate::files::products::similar::is_like_code;
 use goods::supply_chain::products::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::products::product_index::Match;
 use std::collections::BTreeMap;

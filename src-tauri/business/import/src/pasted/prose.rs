@@ -1,7 +1,7 @@
 //! Takes apart a line of running text, such as `2. LT-100 table lamp, 500 pcs x USD 3.85`.
 
 use super::figure::{Figure, parse_currency, parse_package};
-use crate::files::is_like_code;
+use crate::files::products::similar::is_like_code;
 use formats::fields::Header;
 use formats::spelling::{is_han, tokenize};
 use formats::table::Cell;

@@ -1,6 +1,6 @@
 //! The calls of `undo`.
 
-use super::types::{ImportHistory, UndoReport};
+use crate::history::types::{ImportHistory, UndoReport};
 use base::error::Result;
 use std::sync::Arc;
 use workspace::calls;

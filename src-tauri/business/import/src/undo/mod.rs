@@ -2,67 +2,31 @@
 
 pub mod calls;
 mod earlier_year;
-pub(crate) mod marks;
 mod plan;
 mod run;
 mod steps;
-pub mod types;
 
-use crate::files::answers;
+pub(crate) use run::is_fatal;
+
+use crate::files::readings::answers;
+use crate::history::types::{ImportHistory, UndoReport};
+use crate::history::undo_job::{Job, newest_report, running};
+use crate::history::{UNFINISHED_NAMESPACE, past_import, stored};
 use base::background::BackgroundTask;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::logging::run_logged;
 use parking_lot::Mutex;
 use run::Run;
-pub(crate) use run::is_fatal;
 use serde_json::json;
 use shipping::tracking::problems;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::mpsc::TryRecvError;
-use types::{ImportHistory, PastImport, UndoReport};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
-use workspace::local::import_history::{self, ANSWERS_NAMESPACE, IMPORTED_NAMESPACE, ImportRun, RUNS_NAMESPACE};
+use workspace::local::import_history::{self, ANSWERS_NAMESPACE, IMPORTED_NAMESPACE, RUNS_NAMESPACE};
 use workspace::open_ledger::Workspace;
-
-/// The imports whose undoing has begun and not ended, by number.
-const UNFINISHED_NAMESPACE: &str = "imports-undoing";
-
-/// The newest undoing since the ledger was opened.
-type Job = Mutex<Option<(Arc<Mutex<UndoReport>>, BackgroundTask)>>;
-
-fn stored(workspace: &Workspace, import: u32) -> Result<ImportRun> {
-    let run = workspace
-        .local_store
-        .get_as::<ImportRun>(RUNS_NAMESPACE, &import.to_string())?;
-    run.ok_or_else(|| ErrorCode::ImportUndoUnknown.at("import").with("value", import))
-}
-
-pub(crate) fn past_import(workspace: &Workspace, id: u32) -> Result<PastImport> {
-    let run = stored(workspace, id)?;
-    let state = match run.kept {
-        _ if workspace
-            .local_store
-            .get(UNFINISHED_NAMESPACE, &id.to_string())?
-            .is_some() =>
-        {
-            "undoing"
-        }
-        None => "imported",
-        Some(0) => "undone",
-        Some(_) => "partly-undone",
-    };
-    Ok(PastImport {
-        id,
-        name: run.name,
-        r#as: run.kind,
-        when: run.started.to_string(),
-        records: run.ended.map(|(_, records)| records),
-        state: state.to_owned(),
-    })
-}
 
 fn history(workspace: &Workspace, offset: u32, limit: u32) -> Result<ImportHistory> {
     let total = workspace.local_store.count(RUNS_NAMESPACE)?;
@@ -87,20 +51,6 @@ fn new_report(workspace: &Workspace, import: u32, state: &str) -> Result<UndoRep
     })
 }
 
-fn newest_report(workspace: &Workspace) -> Option<UndoReport> {
-    let job = workspace.extension::<Job>();
-    job.lock().as_ref().map(|(report, _)| report.lock().clone())
-}
-
-fn running(workspace: &Workspace) -> Option<UndoReport> {
-    newest_report(workspace).filter(|report| report.state == "running")
-}
-
-/// Refuses an import while another is being undone, since it would be compared with rows that are about to go.
-pub(crate) fn require_idle(workspace: &Workspace) -> Result<()> {
-    running(workspace).map_or(Ok(()), |_| Err(ErrorCode::ImportUndoBusy.into()))
-}
-
 fn preview(workspace: &Workspace, import: u32) -> Result<UndoReport> {
     if let Some(report) = running(workspace).filter(|report| report.import.id == import) {
         return Ok(report);
@@ -120,7 +70,8 @@ fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
     let first = new_report(workspace, import, "running")?;
     let job = workspace.extension::<Job>();
     let mut job = job.lock();
-    if job.as_ref().is_some_and(|(report, _)| report.lock().state == "running") || crate::files::is_importing(workspace)
+    if job.as_ref().is_some_and(|(report, _)| report.lock().state == "running")
+        || crate::files::jobs::is_importing(workspace)
     {
         return Err(ErrorCode::ImportUndoBusy.into());
     }
@@ -182,13 +133,6 @@ pub fn resume(workspace: &Arc<Workspace>) -> Result<()> {
     match unfinished(workspace)? {
         Some(import) if newest_report(workspace).is_none() => start(workspace, import).map(drop),
         _ => Ok(()),
-    }
-}
-
-pub(crate) fn stop(workspace: &Workspace) {
-    let job = workspace.extension::<Job>().lock().take();
-    if let Some((_, task)) = job {
-        task.stop();
     }
 }
 

@@ -1,6 +1,6 @@
 //! Groups the standing records of an import by subject, and finds the later work that rests on each subject.
 
-use super::marks;
+use crate::history::marks;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::{Hash, Record, Subject, Time};
@@ -46,7 +46,7 @@ pub(super) struct Uses {
     /// One about the subject itself that is neither an amendment nor an annotation.
     pub(super) step: Option<Hash>,
     /// By the name of the sealed details that it replaces.
-    pub(super) details: BTreeMap<String, Hash>,
+    pub(crate) details: BTreeMap<String, Hash>,
 }
 
 /// The records that were signed after an import began and name its subjects.

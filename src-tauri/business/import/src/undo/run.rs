@@ -1,10 +1,11 @@
 //! Goes through the units of an import, to preview or to undo them. Each is a small correction of its own, so the time
 //! grows with their number and an interruption leaves no unit half done.
 
+use super::earlier_year;
 use super::plan::{self, LaterWork, Unit};
 use super::steps::Undoing;
-use super::types::{KeptSubject, UndoReport};
-use super::{earlier_year, marks};
+use crate::history::marks;
+use crate::history::types::{KeptSubject, UndoReport};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record, Subject};

@@ -1,7 +1,7 @@
 //! Decides whether an import can be undone on one subject, and builds the records that do it.
 
-use super::marks;
 use super::plan::{LaterWork, Unit, Uses};
+use crate::history::marks;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record};
 use serde_json::Value;

@@ -3,7 +3,7 @@
 use super::documents::{assert_accepted, own, run, with_products};
 use super::run::{import, preview};
 use crate::testing::{TestFolder, app_with_firm, call_ok};
-use ::import::files::survey::SECTION_ROWS;
+use ::import::files::plan::survey::SECTION_ROWS;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@ use super::preview::{import_with, preview_with};
 use crate::testing::network::TestNetwork;
 use crate::testing::{TestFolder, app_with_firm, call_ok};
 use app::App;
-use import::files::statuses::status;
+use import::files::watched;
 use serde_json::{Value, json};
 use shipping::tracking;
 
@@ -291,7 +291,7 @@ fn an_unattended_file_loses_no_row() {
     );
     let refused = preview_with(&app, &sheet, json!({}))["report"]["refused"].take();
     assert_eq!([&refused[0]["field"], &refused[1]["field"]], ["time", "place"]);
-    let (mut events, ..) = status::read_file(&workspace, "a.csv", sheet.as_bytes(), false).unwrap();
+    let (mut events, ..) = watched::read_file(&workspace, "a.csv", sheet.as_bytes(), false).unwrap();
     assert_eq!(tracking::apply(&workspace, "a.csv", &events, false).unwrap().new, 1);
     assert_eq!(reasons(&app), ["status.time", "status.unread"]);
 
@@ -306,7 +306,7 @@ fn an_unattended_file_loses_no_row() {
     events[0].withdrawn = false;
     let again = tracking::preview(&workspace, &events, false).unwrap();
     assert_eq!(again.lines[0].reason.as_ref().unwrap().code, "status.undone");
-    let other = status::read_file(&workspace, "b.csv", b"SKU,Name,Unit\n1,Lamp,pcs\n", false).map(drop);
+    let other = watched::read_file(&workspace, "b.csv", b"SKU,Name,Unit\n1,Lamp,pcs\n", false).map(drop);
     assert_eq!(other.unwrap_err().code, "status.not-a-sheet");
 }
 

@@ -171,7 +171,7 @@ fn statuses_and_shipments_are_undone_also_after_an_interruption() {
     }
     let workspace = app.workspace().unwrap();
     call_ok(&app, json!({ "call": "import-undo", "import": 1 }));
-    import::files::stop_all(&workspace);
+    import::files::jobs::stop_all(&workspace);
     // However far it came, this is what a crash before its end leaves.
     workspace.local_store.put("imports-undoing", "1", &json!(1)).unwrap();
     assert!(

@@ -1,8 +1,9 @@
 //! Applies an imported row to the stored details of its product or shipment. Empty cells change nothing.
 
+use super::legs;
 use crate::files::field_values;
-use crate::files::rows::ValidRow;
-use crate::files::shipments::{legs, shipment};
+use crate::files::rows::parsed::ValidRow;
+use crate::files::shipments::shipment;
 use ledger::Time;
 use systems::Payload;
 use systems::logistics::records::{Cargo, ShipmentPlanned};

@@ -4,7 +4,7 @@ use super::amend;
 use super::history::{FieldHistory, compared_values};
 use super::last_cells::LastCells;
 use crate::files::field_values::{self, FieldValues};
-use crate::files::rows::ValidRow;
+use crate::files::rows::parsed::ValidRow;
 use crate::files::types::{ImportChange, ImportOptions};
 use formats::cell_value::ImportValue;
 use systems::Payload;

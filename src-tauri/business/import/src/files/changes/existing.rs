@@ -7,20 +7,22 @@ use super::history::{FieldHistory, compared_values};
 use super::last_cells::{EditedCells, LastCells};
 use crate::files::check::violation_problem;
 use crate::files::field_values::{self, FieldValues};
-use crate::files::partners::matching::PartnerDirectory;
-use crate::files::partners::named::COUNTRY_NEEDED;
+use crate::files::firms::matching::PartnerDirectory;
+use crate::files::firms::named::COUNTRY_NEEDED;
 use crate::files::products::product;
-use crate::files::rows::{Remark, ValidRow};
-use crate::files::shipments::actual_dates;
+use crate::files::report::labels::field_label;
+use crate::files::report::remark::{Remark, row_problem};
+use crate::files::report::{notes, questions};
+use crate::files::rows::parsed::ValidRow;
 use crate::files::shipments::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
-use crate::files::shipments::firms;
 use crate::files::shipments::repeats::{JobsAbove, follow_renumbered};
 use crate::files::shipments::shared::Finder;
+use crate::files::shipments::{actual_dates, firms};
+use crate::files::source::ImportFile;
 use crate::files::types::{ImportChange, ImportNote, ImportReport};
-use crate::files::{ImportFile, notes, questions, row_problem};
-use crate::undo::marks;
+use crate::history::marks;
 use base::error::Result;
-use base::i18n::{self, Language};
+use base::i18n::Language;
 use formats::cell_value::ImportValue;
 use ledger::Subject;
 use parking_lot::Mutex;
@@ -430,11 +432,6 @@ fn value_field(column: &str) -> &str {
         "net_g" => "net_kg",
         other => other,
     }
-}
-
-/// The localised name of a field.
-pub(in crate::files) fn field_label(field: &str, language: Language) -> String {
-    i18n::translate(language, &format!("import.fields.{field}"), &[])
 }
 
 /// The names of the fields that are applied, or of those that are not; none if there are none.

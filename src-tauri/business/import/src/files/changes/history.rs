@@ -2,9 +2,8 @@
 //! manual edit.
 
 use crate::files::field_values::{self, FieldValues};
-use crate::files::shipments::legs;
-use crate::files::source_file;
-use crate::undo::marks;
+use crate::files::source::source_file;
+use crate::history::marks;
 use base::error::Result;
 use formats::cell_value::ImportValue;
 use shipping::freight::main_carriage;
@@ -133,7 +132,7 @@ impl FieldHistory {
             // The first release stored an ETA as the agreed date.
             let earlier = version.get(field).or(version.get("due").filter(|_| field == "eta"));
             match (earlier, value) {
-                (Some(ImportValue::Place(a)), ImportValue::Place(b)) => legs::same_place(a, b),
+                (Some(ImportValue::Place(a)), ImportValue::Place(b)) => field_values::same_place(a, b),
                 _ => earlier == Some(value),
             }
         })

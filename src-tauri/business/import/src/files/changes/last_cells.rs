@@ -2,9 +2,9 @@
 
 use super::history::{compared_values, field_of};
 use crate::files::field_values::{self, FieldValues};
-use crate::files::source_file;
+use crate::files::source::source_file;
 use crate::files::types::RowProblem;
-use crate::undo::marks;
+use crate::history::marks;
 use base::error::Result;
 use formats::cell_value::ImportValue;
 use ledger::Hash;

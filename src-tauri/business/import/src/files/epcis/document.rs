@@ -5,8 +5,9 @@
 
 use crate::event_goods;
 use crate::event_goods::steps::GoodsPlan;
-use crate::files::ImportFile;
-use crate::files::rows::{Remark, ValidRow};
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::ValidRow;
+use crate::files::source::ImportFile;
 use crate::files::types::ImportReport;
 use base::error::Result;
 use base::i18n::Language;
@@ -88,8 +89,8 @@ pub(in crate::files) fn plan_goods(
     let events =
         events.filter_map(|(row, (_, whole))| Some((created_subjects(&row.payload, &us).pop()?, &whole.summary)));
     let header = document.header.as_ref();
-    let options = &file.options;
-    event_goods::plan(workspace, events.collect(), header, options, language).map(Some)
+    let choices = file.options.defaults.clone().unwrap_or_default();
+    event_goods::plan(workspace, events.collect(), header, choices, language).map(Some)
 }
 
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has
@@ -134,7 +135,7 @@ pub(in crate::files) fn reject_whole_document(report: &mut ImportReport, languag
     let remark = Remark::new("/", &accepted, "import.epcis.whole");
     report
         .refused
-        .insert(0, crate::files::row_problem(0, "", &remark, language));
+        .insert(0, crate::files::report::remark::row_problem(0, "", &remark, language));
     true
 }
 

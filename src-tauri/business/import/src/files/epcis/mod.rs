@@ -1,4 +1,3 @@
 //! Imports EPCIS documents.
 
-pub mod capture;
 pub(super) mod document;

@@ -1,9 +1,9 @@
 //! Reads what an invoice comes to and what is paid of it, from one row or several.
 
-use crate::files::context::Context;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
-use crate::files::values::money;
+use crate::files::documents::context::Context;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::money;
+use crate::files::rows::parser::RowParser;
 use chrono::NaiveDate;
 use formats::answers::Question;
 use formats::columns::keywords::{is_word, is_yes};

@@ -1,7 +1,7 @@
 //! Refuses a line that has a quantity and a price but no amount. It may be free, discounted or forgotten.
 
 use super::grouping::position;
-use crate::files::groups::RowGroup;
+use crate::files::rows::group::RowGroup;
 use formats::columns::{Columns, is_net_of};
 use formats::decimal::Decimal;
 use formats::fields::SheetKind;

@@ -1,15 +1,17 @@
 //! Gathers the rows of each invoice. Its further rows repeat its number or leave its head empty.
 
-use super::{bare_totals, empty_amounts, payments, repeats, supplier};
-use crate::files::context::Context;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
-use crate::files::{ImportContent, totals};
+use super::{empty_amounts, payments, repeats, supplier};
+use crate::files::documents::context::Context;
+use crate::files::pass::bare_totals::{self, has_total_label};
+use crate::files::pass::totals;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
+use crate::files::source::ImportContent;
 use formats::columns::Columns;
 use formats::currencies;
 use formats::fields::SheetKind;
-use formats::spelling::{article_key, is_han, spelling_key, tokenize};
-use formats::table::{Cell, TOTAL_LABELS, Table};
+use formats::spelling::{article_key, spelling_key};
+use formats::table::{Cell, Table};
 use formats::values::DecimalMark;
 use std::collections::BTreeMap;
 
@@ -22,13 +24,6 @@ fn fills_any(row: &RowParser<'_>, fields: &[&str]) -> bool {
 /// The position of a row in its table.
 pub(super) fn position(table: &Table, row: &RowParser<'_>) -> usize {
     table.rows.partition_point(|(line, _)| *line < row.line)
-}
-
-pub(super) fn has_total_label(text: &str) -> bool {
-    let words = tokenize(text);
-    let is_in_text =
-        |label: &str| words.iter().any(|word| word == label) || (label.starts_with(is_han) && text.contains(label));
-    TOTAL_LABELS.split(' ').any(is_in_text)
 }
 
 /// Whether a row without a head names an item of its own under that of `head`, which a total does not.

@@ -2,9 +2,9 @@
 
 use super::amounts::Amounts;
 use super::invoice::InvoiceRow;
-use crate::files::context::Context;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
+use crate::files::documents::context::Context;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use chrono::NaiveDate;
 use std::collections::{BTreeMap, BTreeSet};
 use trade::payables::instalment_number;

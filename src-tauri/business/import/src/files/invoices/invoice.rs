@@ -3,17 +3,17 @@
 
 use super::instalments::{self, Instalments};
 use super::{amounts, grouping, repeats};
-use crate::files::context::{Context, Firm};
 use crate::files::documents::Document;
-use crate::files::field_values;
-use crate::files::field_values::FieldValues;
-use crate::files::groups::RowGroup;
+use crate::files::documents::context::Context;
+use crate::files::documents::document_firms::FirmCells;
+use crate::files::field_values::{self, FieldValues};
+use crate::files::firms::Firm;
 use crate::files::orders::sides::OtherSide;
-use crate::files::orders::status::Status;
 use crate::files::orders::{order, terms};
-use crate::files::partners::document_firms::FirmCells;
-use crate::files::rows::RowParser;
-use crate::files::values::money;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::money;
+use crate::files::rows::order_status::Status;
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
 use formats::cell_value::{ImportValue, money_value};

@@ -1,7 +1,6 @@
 //! Reads lists of invoices, ours and those of suppliers.
 
 mod amounts;
-pub(super) mod bare_totals;
 mod empty_amounts;
 pub(super) mod grouping;
 mod instalments;

@@ -1,7 +1,7 @@
 //! Deducts the payments and credits that a ledger lists in rows of their own under an invoice's number.
 
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use base::sort::IndirectSort;
 use formats::columns::keywords::{AccountSide, is_word};
 

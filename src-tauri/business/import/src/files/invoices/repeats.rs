@@ -1,8 +1,8 @@
 //! Empties the amounts that the further rows of an invoice only repeat, so that all others can be added up.
 
 use super::grouping::{is_one_invoice, position};
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use formats::answers::Question;
 use formats::columns::{Columns, is_near, is_net_of};
 use formats::decimal::Decimal;

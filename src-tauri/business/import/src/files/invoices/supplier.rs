@@ -2,11 +2,12 @@
 
 use super::instalments;
 use super::invoice::{self, InvoiceRow, StoredInvoice};
-use crate::files::context::{Context, Firm};
+use crate::files::documents::context::Context;
 use crate::files::documents::{Build, Document};
-use crate::files::groups::RowGroup;
+use crate::files::firms::Firm;
 use crate::files::orders::sides::OtherSide;
-use crate::files::rows::RowParser;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::NaiveDate;
 use formats::cell_value::ImportValue;

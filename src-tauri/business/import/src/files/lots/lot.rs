@@ -2,16 +2,18 @@
 
 use super::origin::{self, OriginClues};
 use super::stock_list::{self, Meaning, RowStocks};
-use crate::files::changes::existing::field_label;
-use crate::files::context::{Context, Firm, Product};
 use crate::files::documents::Document;
+use crate::files::documents::context::Context;
+use crate::files::documents::document_firms::FirmCells;
 use crate::files::field_values::{self, FieldValues};
-use crate::files::groups::RowGroup;
-use crate::files::partners::document_firms::FirmCells;
-use crate::files::rows::RowParser;
-use crate::files::shipments::legs;
+use crate::files::firms::Firm;
+use crate::files::products::catalog::Product;
+use crate::files::report::labels::field_label;
+use crate::files::report::notes;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
+use crate::files::source::ImportContent;
 use crate::files::types::ImportChange;
-use crate::files::{ImportContent, notes};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::{NaiveDate, NaiveTime};
@@ -578,7 +580,7 @@ fn other_values(
         kept.push(("made", made.map(|day| day.to_string()).unwrap_or_default()));
     }
     let made_in = stored.place.as_ref();
-    if place.is_some_and(|place| made_in.is_none_or(|stored| !legs::same_place(&place, stored))) {
+    if place.is_some_and(|place| made_in.is_none_or(|stored| !field_values::same_place(&place, stored))) {
         kept.push(("place", made_in.map(|place| place.name.clone()).unwrap_or_default()));
     }
     if origin.is_some() && origin != stored.origin {

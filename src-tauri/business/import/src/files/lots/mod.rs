@@ -2,6 +2,5 @@
 
 pub(super) mod lot;
 mod origin;
-pub(super) mod stock_column;
 pub(super) mod stock_list;
 pub(super) mod stock_questions;

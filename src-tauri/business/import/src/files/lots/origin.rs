@@ -1,7 +1,9 @@
 //! Asks for the origin of a new lot where neither its row nor its product settles it.
 
-use crate::files::context::{Context, Product};
-use crate::files::rows::{Remark, RowParser};
+use crate::files::documents::context::Context;
+use crate::files::products::catalog::Product;
+use crate::files::report::remark::Remark;
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use formats::countries;
 use goods::supply_chain::lots::origin::Origin;

@@ -2,10 +2,12 @@
 //! count. A count states the whole stock of each product that it lists: the row without a lot number stands for all lots
 //! that no other row names, and without such a row these lots are gone.
 
-use crate::files::context::{Context, Product};
 use crate::files::documents::Document;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
+use crate::files::documents::context::Context;
+use crate::files::documents::running_totals::{ListedProduct, StockList};
+use crate::files::products::catalog::Product;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use crate::files::types::ImportChange;
 use base::error::Result;
 use chrono::NaiveDate;
@@ -34,28 +36,6 @@ pub(super) enum Meaning {
     Applied,
     Adds,
     Replaces,
-}
-
-/// What a file lists of a product that is in stock. Quantities are millionths of its unit.
-struct ListedProduct {
-    product: Product,
-    /// The lot numbers of its rows.
-    numbers: BTreeSet<String>,
-    /// The row that answers for the lots which no row names.
-    row_of_rest: u32,
-    on_shelf: i64,
-    /// What has left without a lot. The lots include it until all of them are counted.
-    gone: i64,
-    /// What the rows so far change; none if they were not applied.
-    change: Option<i64>,
-}
-
-/// The products of a list that are in stock.
-#[derive(Default)]
-pub(in crate::files) struct StockList {
-    products: BTreeMap<Subject, ListedProduct>,
-    /// The lot numbers of rows whose product is not known. No lot with one of them is taken to be gone.
-    unplaced: BTreeSet<String>,
 }
 
 /// Notes which lots the file names, before any row is read.
@@ -119,7 +99,7 @@ pub(super) struct RowStocks<'a> {
 
 impl<'a> RowStocks<'a> {
     /// `own` are our lots with the number `written`.
-    pub(super) fn find(
+    pub(in crate::files) fn find(
         context: &Context<'_>,
         row: &RowParser<'_>,
         product: &'a Product,

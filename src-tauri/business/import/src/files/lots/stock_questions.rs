@@ -1,8 +1,9 @@
 //! Asks what only a person knows about the stock that a row moves.
 
-use crate::files::context::Context;
-use crate::files::documents::{Document, changes_of};
-use crate::files::rows::RowParser;
+use crate::files::documents::Document;
+use crate::files::documents::context::Context;
+use crate::files::documents::signing::changes_of;
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::NaiveDate;
 use formats::answers::Question;

@@ -1,8 +1,8 @@
 //! Reads the discount, surcharge and tax of a line. A bare `10` may be a rate or a sum, and Chinese sheets often state
 //! the share that is paid, so a cell has several readings: the row's amount chooses one, or else the user does.
 
-use crate::files::rows::RowParser;
-use crate::files::values::money::{ONE, fraction, is_among, millionths};
+use crate::files::rows::money::{ONE, fraction, is_among, millionths};
+use crate::files::rows::parser::RowParser;
 use formats::spelling::tokenize;
 use systems::shared::money::{Bps, minor_digits};
 use trade::pricing::Discount;

@@ -1,8 +1,8 @@
 //! Reads the figures of a pasted line as those of a file's row. What an import would refuse or ask about is `None`.
 
-use crate::files::rows::RowParser;
-use crate::files::values::conventions::Conventions;
-use crate::files::values::money::{ONE, comes_to};
+use crate::files::rows::conventions::Conventions;
+use crate::files::rows::money::{ONE, comes_to};
+use crate::files::rows::parser::RowParser;
 use formats::fields::{Header, SheetKind};
 use formats::table::{Cell, Mapping};
 use formats::units::Measure;
@@ -94,7 +94,8 @@ fn open_package(row: &mut RowParser<'_>, price: Option<i64>, amount: Option<i64>
         .filter(|unit| unit.is_package() && row.cell(field).is_some());
     let package = counted.or(per.and_then(|per| per.unit))?;
     let is_package = |word: &str| (word.is_empty() || Measure::parse(word) == Some(package)).then_some(1);
-    let count = counted.and_then(|_| super::selling_unit::millionths(row.parse_amount(field, is_package)?.0));
+    let count =
+        counted.and_then(|_| crate::files::rows::selling_unit::millionths(row.parse_amount(field, is_package)?.0));
     let is_its_price = match per {
         Some(per) => per.quantity == 1 && per.unit == Some(package),
         None => field == "quantity" || comes_to(count, price, amount),

@@ -1,11 +1,11 @@
 //! Reads a line of an order: its product, quantity and price, with its discount, surcharge and tax.
 
 use super::adjustments::{Adjustment, Base, rate_of_tax};
-use super::selling_unit::PriceBasis;
-use crate::files::context::Product;
 use crate::files::field_values::{self, FieldValues};
-use crate::files::rows::RowParser;
-use crate::files::values::money::{ONE, fraction, is_among};
+use crate::files::products::catalog::Product;
+use crate::files::rows::money::{ONE, fraction, is_among};
+use crate::files::rows::parser::RowParser;
+use crate::files::rows::selling_unit::PriceBasis;
 use formats::cell_value::{self, ImportValue};
 use formats::fields::TaxBasis;
 use systems::shared::goods::Quantity;

@@ -1,15 +1,13 @@
 //! Reads sheets of sales and purchases.
 
 pub(crate) mod adjustments;
-pub(crate) mod customer_articles;
+mod differences;
 pub(crate) mod figures;
-pub(super) mod lines;
+mod lines;
 pub(super) mod order;
 mod past;
 mod pricing;
-mod selling_unit;
 pub(super) mod sides;
-pub(super) mod status;
 mod stored;
 pub mod terms;
 

@@ -1,20 +1,18 @@
 //! Reads the rows of one sale or purchase.
 
-use super::customer_articles;
 use super::lines::{Line, change_value};
 use super::past::Past;
 use super::pricing::{MONEY_FIELDS, OrderRows};
 use super::sides::OtherSide;
-use super::status::Status;
-use super::stored;
-use super::terms;
-use crate::files::context::{Context, Firm};
-use crate::files::documents::{Build, Document};
+use super::{stored, terms};
+use crate::files::documents::context::Context;
+use crate::files::documents::{Build, Document, customer_articles, oversized_order};
 use crate::files::field_values;
-use crate::files::groups::RowGroup;
-use crate::files::oversized_order;
-use crate::files::questions::{self, CURRENCIES, INCOTERMS};
-use crate::files::rows::RowParser;
+use crate::files::firms::Firm;
+use crate::files::report::questions::{self, CURRENCIES, INCOTERMS};
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::order_status::Status;
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::NaiveDate;
 use formats::cell_value::{self, ImportValue};

@@ -1,10 +1,10 @@
 //! Reads what of a new order was delivered and invoiced before the import.
 
 use super::lines::Line;
-use super::status::{is_finished, is_partly_finished};
-use crate::files::context::Context;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
+use crate::files::documents::context::Context;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::order_status::{is_finished, is_partly_finished};
+use crate::files::rows::parser::RowParser;
 use chrono::NaiveDate;
 use formats::answers::Question;
 use formats::cell_value::{ImportValue, quantity_value};

@@ -1,14 +1,14 @@
 //! Puts the rows of an order together with its charges, discount and tax, and compares the total that it states.
 
 use super::adjustments::{Adjustment, Base, rate_of_tax};
-use super::customer_articles::CustomerArticles;
 use super::lines::{Line, PriceColumns, read_line};
-use crate::files::Product;
-use crate::files::context::{Context, ProductAnswer};
+use crate::files::documents::context::{Context, ProductAnswer};
+use crate::files::documents::customer_articles::CustomerArticles;
 use crate::files::field_values::{self, FieldValues};
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
-use crate::files::values::money::{ONE, is_among};
+use crate::files::products::catalog::Product;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::money::{ONE, is_among};
+use crate::files::rows::parser::RowParser;
 use formats::answers::Question;
 use formats::cell_value::{self, ImportValue};
 use formats::decimal::Decimal;

@@ -1,9 +1,10 @@
 //! Tells purchases from sales in a sheet of orders, and finds the other firm.
 
-use crate::files::context::{Context, Firm};
-use crate::files::groups::RowGroup;
-use crate::files::partners::document_firms::FirmCells;
-use crate::files::partners::firm_cells::join_address;
+use crate::files::documents::context::Context;
+use crate::files::documents::document_firms::FirmCells;
+use crate::files::firms::Firm;
+use crate::files::rows::firm_cells::join_address;
+use crate::files::rows::group::RowGroup;
 use base::error::Result;
 use membership::parties::new_partner::new_partner;
 use systems::parties::records::Role;

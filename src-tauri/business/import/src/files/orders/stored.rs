@@ -1,13 +1,12 @@
 //! Compares the rows of an order with the stored one, and cancels it if their status says so.
 
 use super::lines::Line;
-use super::status::Status;
-use crate::files::context::Context;
+use crate::files::documents::context::Context;
 use crate::files::documents::{Build, Document};
 use crate::files::field_values;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
-use crate::files::shipments::legs;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::order_status::Status;
+use crate::files::rows::parser::RowParser;
 use crate::files::types::ImportChange;
 use base::convert::{in_language, parse_subject};
 use base::error::{Result, UserError};
@@ -49,7 +48,7 @@ pub(in crate::files) fn other_terms(
         if stated.incoterm.is_some_and(|new| new != delivery.incoterm) {
             kept.push(("incoterm", format!("{:?}", delivery.incoterm)));
         }
-        if (stated.place.as_ref()).is_some_and(|new| !legs::same_place(new, &delivery.place)) {
+        if (stated.place.as_ref()).is_some_and(|new| !field_values::same_place(new, &delivery.place)) {
             kept.push(("place", delivery.place.name.clone()));
         }
         // A deadline is the end of a day at its place, or on the computer that entered it.

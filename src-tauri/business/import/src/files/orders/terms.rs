@@ -1,8 +1,8 @@
 //! Reads the terms of sale that both a customer's row and an order may state.
 
 use crate::files::field_values::FieldEntries;
-use crate::files::groups::RowGroup;
-use crate::files::rows::RowParser;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use base::convert::in_language;
 use base::i18n::Language;
 use formats::cell_value::ImportValue;

@@ -1,13 +1,13 @@
 //! Reads the packing list of one shipment: a new shipment of an order, or one that is planned already.
 
-use super::ordered::PackedForOrders;
 use super::rows::{Line, read_lines};
 use super::{totals, weights};
-use crate::files::context::Context;
+use crate::files::documents::context::Context;
+use crate::files::documents::packed_for_orders::PackedForOrders;
 use crate::files::documents::{Build, Document};
-use crate::files::groups::RowGroup;
 use crate::files::lots::stock_questions;
-use crate::files::rows::SheetReader;
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::reader::SheetReader;
 use crate::files::types::ImportChange;
 use base::convert::parse_subject;
 use base::error::Result;

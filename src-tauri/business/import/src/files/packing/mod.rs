@@ -1,7 +1,6 @@
 //! Reads packing lists.
 
 pub(super) mod list;
-pub(super) mod ordered;
 mod rows;
-pub(super) mod totals;
+mod totals;
 mod weights;

@@ -1,10 +1,10 @@
 //! Reads the rows of a packing list: each a product in a range of cartons, on a pallet and in a container.
 
 use super::weights::{self, WEIGHT_FIELDS, Weight};
-use crate::files::context::{Context, Product};
-use crate::files::field_values::{self, FieldValues};
-use crate::files::products::carton_size::size_text;
-use crate::files::rows::RowParser;
+use crate::files::documents::context::Context;
+use crate::files::field_values::{self, FieldValues, size_text};
+use crate::files::products::catalog::Product;
+use crate::files::rows::parser::RowParser;
 use formats::carton_marks::{self, CartonMark};
 use formats::cell_value::{self, ImportValue};
 use formats::decimal::Decimal;

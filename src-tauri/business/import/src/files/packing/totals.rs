@@ -3,24 +3,11 @@
 
 use super::rows::Line;
 use super::weights::{GROSS, WEIGHT_FIELDS};
-use crate::files::rows::{RowParser, SheetReader};
+use crate::files::documents::running_totals::{Figure, SignedFigures};
+use crate::files::rows::parser::RowParser;
+use crate::files::rows::reader::SheetReader;
 use formats::answers::Question;
 use formats::decimal::Decimal;
-use std::collections::BTreeMap;
-
-/// What a row adds to a column, in thousandths of its unit.
-#[derive(Clone, Copy, Default)]
-struct Figure {
-    signed: i128,
-    /// The weight of one carton, since some sheets add up those too.
-    each: i128,
-    /// By how much the sheet may differ: it rounds, and estimates a part-filled carton in its own way.
-    leeway: i128,
-}
-
-/// The figures of the rows that were read, by row and field.
-#[derive(Default)]
-pub(in crate::files) struct SignedFigures(BTreeMap<(u32, &'static str), Figure>);
 
 fn thousandths(row: &mut RowParser<'_>, field: &'static str) -> Option<i128> {
     row.given_text(field)?;

@@ -1,10 +1,10 @@
 //! Reads the weights of a packing list, and shares out those that stand for several rows.
 
 use super::rows::{Line, MERGED_FIGURE};
-use crate::files::context::Context;
-use crate::files::questions::{PER_CARTON, WEIGHTS};
-use crate::files::rows::RowParser;
-use crate::files::values::merged::Merge;
+use crate::files::documents::context::Context;
+use crate::files::report::questions::{PER_CARTON, WEIGHTS};
+use crate::files::rows::merged::Merge;
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use formats::vocabulary::GRAM;
 use trade::packing::query::catalogue::Catalogue;

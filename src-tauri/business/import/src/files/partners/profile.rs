@@ -1,16 +1,16 @@
 //! Reads the rows of one partner: its profile, its contact persons and, for a customer, its usual terms.
 
-use super::completion;
-use super::firm_cells::{IMPLIED_ROLE, is_same_address, join_address};
 use super::profile_match::{self, ProfileMatch};
 use crate::files::changes::history::FieldHistory;
 use crate::files::changes::last_cells::LastCells;
-use crate::files::context::Context;
 use crate::files::documents::Document;
+use crate::files::documents::context::Context;
 use crate::files::field_values::{self, FieldValues, IDENTIFIER_FIELDS};
-use crate::files::groups::RowGroup;
+use crate::files::firms::completion;
 use crate::files::orders::terms;
-use crate::files::rows::RowParser;
+use crate::files::rows::firm_cells::{IMPLIED_ROLE, is_same_address, join_address};
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::parser::RowParser;
 use crate::files::types::ImportChange;
 use base::convert::any_language;
 use base::error::Result;

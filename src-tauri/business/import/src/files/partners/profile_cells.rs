@@ -1,6 +1,6 @@
 //! Parses a partner's identifiers and roles.
 
-use crate::files::rows::RowParser;
+use crate::files::rows::parser::RowParser;
 use formats::spelling::spelling_key;
 use formats::{tax_numbers, vat, vocabulary};
 use membership::parties::identifiers;

@@ -1,9 +1,9 @@
 //! Finds the stored firm that the rows of a list of partners describe.
 
-use super::likeness::{Likeness, Particulars};
-use super::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
-use crate::files::context::Context;
-use crate::files::groups::RowGroup;
+use crate::files::documents::context::Context;
+use crate::files::firms::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
+use crate::files::rows::group::RowGroup;
+use crate::files::rows::likeness::{Likeness, Particulars};
 use base::convert::any_language;
 use base::error::Result;
 use formats::spelling::spelling_key;

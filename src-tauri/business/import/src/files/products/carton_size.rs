@@ -1,22 +1,16 @@
 //! Reads the dimensions of a carton, in one cell or in three, in any unit of length.
 
-use crate::files::rows::RowParser;
+use crate::files::field_values::size_text;
+use crate::files::report::notes::{CENTIMETRES, VOLUME};
+use crate::files::rows::parser::RowParser;
 use formats::units::{Dimension, Measure};
 use formats::values::{self, Decimal};
 use trade::packing::types::Dimensions;
 
-/// The note on rows whose dimensions have no unit.
-pub(in crate::files) const CENTIMETRES: &str = "import.centimetres";
-/// The note on rows that have a volume in place of dimensions.
-pub(in crate::files) const VOLUME: &str = "import.size-is-volume";
 const SIDES: [&str; 3] = ["length", "width", "height"];
 
 /// A number with the micrometres of its unit, if that is written.
 type Side = (Decimal, Option<i128>);
-
-pub(in crate::files) fn size_text(size: Dimensions) -> String {
-    format!("{} × {} × {} mm", size.length_mm, size.width_mm, size.height_mm)
-}
 
 /// `60`, `35,5 cm`, `24"`, `L60` or `60(L)`.
 fn parse_measure(text: &str, dimension: Dimension) -> Option<Side> {

@@ -1,7 +1,7 @@
 //! Our own products, which the rows of a file can name.
 
 use super::similar::SIMILAR_PRODUCT;
-use crate::undo::marks;
+use crate::history::marks;
 use base::convert::{in_language, parse_subject};
 use base::error::Result;
 use base::i18n::Language;

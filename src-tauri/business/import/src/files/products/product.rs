@@ -1,9 +1,11 @@
 //! Parses a product row into a payload.
 
 use crate::files::field_values::{self, FieldValues};
-use crate::files::notes;
-use crate::files::rows::{InvalidRow, ParsedSheet, Remark, RowParser, ValidRow};
-use crate::files::values::quantities::unit_question;
+use crate::files::report::notes;
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::{InvalidRow, ParsedSheet, ValidRow};
+use crate::files::rows::parser::RowParser;
+use crate::files::rows::quantities::unit_question;
 use base::error::Result;
 use base::i18n::Language;
 use formats::answers::Question;

@@ -1,13 +1,15 @@
 //! Asks about an article number that only resembles one of ours. One answer serves all kinds of sheet.
 
 use super::catalog::{Catalog, Product};
-use super::creation::NEW_PRODUCT;
-use crate::files::rows::{InvalidRow, ParsedSheet, Remark};
-use crate::files::{ImportFile, Match};
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::{InvalidRow, ParsedSheet};
+use crate::files::source::ImportFile;
 use formats::answers::{Answers, Question, question_id};
+use goods::supply_chain::products::product_index::Match;
 use systems::Payload;
 
 pub(in crate::files) const SIMILAR_PRODUCT: &str = "similar-product";
+pub(in crate::files) const NEW_PRODUCT: &str = "new-product";
 
 /// The topic under which a text is asked about, and the numbers to offer. An answer under the `usual` topic stays valid.
 pub(in crate::files) fn topic_and_choices<'a>(

@@ -1,8 +1,7 @@
 //! Applies what people have decided about the columns of a sheet, and tells what each column came to mean.
 
-use super::store;
-use crate::files::statuses::status;
-use crate::files::{ImportContent, ImportFile, shops};
+use super::{shop_fields, store};
+use crate::files::source::{ImportContent, ImportFile, milestones};
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
 use formats::answers::question_id;
@@ -20,9 +19,9 @@ const BY_CONTENT: &str = "by-content";
 const SHOP: &str = "shop";
 
 /// What a column came to mean in a pass.
-pub(super) struct ColumnReading {
-    pub(super) meaning: String,
-    pub(super) is_confirmed: bool,
+pub(in crate::files) struct ColumnReading {
+    pub(in crate::files) meaning: String,
+    pub(in crate::files) is_confirmed: bool,
 }
 
 pub(in crate::files) fn layout_of(file: &ImportFile, headers: &[String]) -> String {
@@ -38,7 +37,7 @@ pub(super) fn choices(layout: &str) -> Vec<String> {
             meanings.extend((sheet == SheetKind::Events).then_some(BY_CONTENT));
             meanings.extend(sheet.fields().iter().map(|field| field.name));
         }
-        None => meanings.extend(shops::column_fields()),
+        None => meanings.extend(shop_fields::column_fields()),
     }
     meanings.into_iter().map(str::to_owned).collect()
 }
@@ -126,11 +125,11 @@ pub(in crate::files) fn without_ignored(file: &ImportFile) -> ImportContent {
 }
 
 /// The reading of each column of a file that has been read.
-pub(super) fn readings(file: &ImportFile) -> Vec<ColumnReading> {
+pub(in crate::files) fn readings(file: &ImportFile) -> Vec<ColumnReading> {
     let ImportContent::Sheet(_, table) = &file.content else {
         return Vec::new();
     };
-    let milestones = status::milestone_headers(file);
+    let milestones = milestones::milestone_headers(file);
     let decisions = file.answers.decisions();
     let describe = |(column, header): (usize, &String)| {
         let named = file.answers.meaning_of(header);

@@ -2,9 +2,8 @@
 
 use super::columns::IGNORE;
 use super::report::is_decisive;
-use super::store::{self, StoredReading, StoredReadings};
-use super::types::{KnownReading, KnownReadings, ReadingChoice};
-use crate::files::answers;
+use super::{answers, store};
+use crate::files::types::readings::{KnownReading, KnownReadings, ReadingChoice, StoredReading, StoredReadings};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
@@ -126,7 +125,7 @@ pub(crate) fn confirm(workspace: &Workspace, choices: &[ReadingChoice]) -> Resul
     for (id, reading) in answered {
         answers::change(local_store, &id, reading)?;
     }
-    crate::misread::keep_other_answers(workspace)?;
+    super::changed::keep_other_answers(workspace)?;
     workspace.listeners.emit_session_changed();
     Ok(())
 }

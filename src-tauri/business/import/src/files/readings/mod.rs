@@ -1,8 +1,10 @@
 //! What an import takes each column and status text to mean, and which of these readings the firm has confirmed.
 
+pub(crate) mod answers;
+pub(crate) mod changed;
 pub(super) mod columns;
-pub(crate) mod known;
+pub(super) mod known;
 pub(super) mod report;
+pub(super) mod shop_fields;
 pub(crate) mod store;
-pub(super) mod sums;
-pub mod types;
+pub(crate) mod usage;

@@ -1,57 +1,18 @@
 //! Stores the readings that the firm has confirmed, and those that feeds have met and nobody has seen.
 
 use super::columns::IGNORE;
+use crate::files::types::readings::{StoredReading, StoredReadings};
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::answers::Decisions;
 use ledger::Hash;
 use node::LocalStore;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::local::import_history::{NEW_READINGS_NAMESPACE, READINGS_NAMESPACE};
 
 /// Digits of the hash of a layout's headers.
 const LAYOUT_DIGITS: usize = 10;
-
-/// Readings by their id: that of its question for a status, [`column_key`] for a column.
-pub(crate) type StoredReadings = BTreeMap<String, StoredReading>;
-
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct StoredReading {
-    pub(crate) topic: String,
-    pub(crate) text: String,
-    pub(crate) meaning: String,
-    /// What a status means in other rows, whose code or place tells more.
-    pub(crate) other_meanings: BTreeSet<String>,
-    /// Beside those that follow from a column's layout.
-    pub(crate) choices: Vec<String>,
-    /// Of a remembered answer, which is stored with the answers.
-    #[serde(skip)]
-    pub(crate) accepts_text: bool,
-    /// Of a column.
-    pub(crate) layout: Option<String>,
-    /// A person put the meaning in place of the proposed one.
-    pub(crate) is_chosen: bool,
-    /// The person who stores it has just set the meaning. One that was only shown may have been changed meanwhile.
-    #[serde(skip)]
-    pub(crate) is_given: bool,
-    pub(crate) file: String,
-    /// The number of the import that confirmed it, if that signed anything.
-    pub(crate) import: Option<u32>,
-}
-
-impl StoredReading {
-    pub(super) fn meanings(&self) -> impl Iterator<Item = &String> {
-        std::iter::once(&self.meaning).chain(&self.other_meanings)
-    }
-
-    fn covers(&self, other: &Self) -> bool {
-        other
-            .meanings()
-            .all(|meaning| self.meanings().any(|own| own == meaning))
-    }
-}
 
 /// Names a kind of sheet with a set of headers, in any order.
 pub(super) fn layout_id(kind: &str, headers: &[String]) -> String {

@@ -2,19 +2,18 @@
 //! `shipping::tracking` like a carrier's, once their shipments are signed. A status alone has no time, so it stays text
 //! unless the user lets the planned date stand in.
 
-use crate::files::field_values::FieldValues;
-use crate::files::job::ImportJob;
-use crate::files::orders::status::reports_cancellation;
-use crate::files::row_problem;
-use crate::files::rows::{Remark, RowParser, ValidRow};
+use crate::files::report::remark::Remark;
+use crate::files::rows::order_status::reports_cancellation;
+use crate::files::rows::parsed::{JobProgress, ValidRow};
+use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::{NaiveDate, NaiveTime};
 use formats::answers::{Question, question_id};
 use formats::status_words::{self, StatusKind};
 use formats::{freight_words, zones};
 use shipping::freight::{main_carriage, port_of_discharge, port_of_loading};
-use shipping::tracking::{self, types::StatusEvent, types::StatusOutcome};
-use std::collections::BTreeSet;
+use shipping::tracking;
+use shipping::tracking::types::{StatusEvent, StatusOutcome};
 use systems::logistics::records::ShipmentPlanned;
 use workspace::open_ledger::Workspace;
 
@@ -28,23 +27,6 @@ const MILESTONES: [(&str, StatusKind); 6] = [
     ("empty_returned", StatusKind::EmptyReturned),
 ];
 const STATUS_CHOICES: [&str; 5] = ["text", "departed", "arrived", "delivered", "cancelled"];
-
-/// What a row says beyond its plan.
-#[derive(Default)]
-pub(in crate::files) struct JobProgress {
-    pub(in crate::files) events: Vec<StatusEvent>,
-    pub(in crate::files) is_cancelled: bool,
-    /// The customer's shipment that this job is.
-    pub(in crate::files) shared: Option<ledger::Subject>,
-    /// Its containers' rows name different vessels or planned dates.
-    pub(in crate::files) lines_differ: bool,
-    /// The row of one of its containers was refused or hidden.
-    pub(in crate::files) lacks_line: bool,
-    /// The fields that the file fills, but not for the shipment as it is stored.
-    pub(in crate::files) set_aside: Vec<String>,
-    /// The cells from which a part that was split off has been taken out, as the file has them.
-    pub(in crate::files) before_split: FieldValues,
-}
 
 pub(in crate::files) fn field_of(event: &StatusEvent) -> &'static str {
     let found = MILESTONES.iter().find(|(_, kind)| *kind == event.kind);
@@ -197,37 +179,6 @@ pub(in crate::files) fn drop_known(workspace: &Workspace, rows: Vec<&mut ValidRo
                 }
                 _ => row.progress.events.push(event),
             }
-        }
-    }
-    Ok(())
-}
-
-/// Signs the events of the rows that were accepted.
-pub(in crate::files) fn sign(
-    workspace: &Workspace,
-    job: &ImportJob,
-    source: &str,
-    mut events: Vec<StatusEvent>,
-) -> Result<()> {
-    let refused: BTreeSet<u32> = job
-        .progress
-        .lock()
-        .report
-        .refused
-        .iter()
-        .map(|problem| problem.row)
-        .collect();
-    events.retain(|event| !refused.contains(&event.row));
-    for events in events.chunks(tracking::MAX_EVENTS) {
-        let lines = tracking::apply(workspace, source, events, false)?.lines;
-        for line in lines.iter().filter(|line| line.is_problem()) {
-            let event = &line.event;
-            let reason = line.reason.as_ref().map(|reason| reason.message(job.language));
-            let remark = Remark::new(field_of(event), &event.time, "import.actual-refused");
-            let remark = remark.with_stored(reason.unwrap_or_default());
-            let id = event.number.as_deref();
-            let problem = row_problem(event.row, id.unwrap_or_default(), &remark, job.language);
-            job.update_progress(|progress| progress.report.doubtful.push(problem));
         }
     }
     Ok(())

@@ -1,12 +1,12 @@
 //! Reads the mode and the route of a shipment row: place of receipt, ports and final destination.
 
 use super::route;
-use crate::files::questions::MODE_UNSTATED;
-use crate::files::rows::RowParser;
+use crate::files::report::questions::MODE_UNSTATED;
+use crate::files::rows::parser::RowParser;
 use formats::freight_words::{Service, parse_service};
 use formats::gazetteer::{self, is_same_place};
 use formats::spelling::tokenize;
-use formats::{countries, vocabulary};
+use formats::vocabulary;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
 
@@ -120,18 +120,6 @@ impl RowParser<'_> {
         });
         self.replace_cell("load", load.filter(|_| mode != Some(Mode::Air)));
         mode.unwrap_or(Mode::Truck)
-    }
-
-    /// Lets a port stand for an end of the route that is empty, or only a country.
-    pub(in crate::files) fn fill_ends_from_ports(&mut self) {
-        for (end, port) in [("from", "loading"), ("to", "discharge")] {
-            let Some(port) = self.given_text(port) else { continue };
-            let country = self.conventions.place(&port, false).0.country;
-            let is_its_country = |end: String| country.is_some() && countries::parse_exact(&end) == country;
-            if self.given_text(end).is_none_or(is_its_country) {
-                self.replace_cell(end, Some(&port));
-            }
-        }
     }
 
     /// The port in a field, if the route goes on from it to `end`.

@@ -1,7 +1,7 @@
 //! Extracts container numbers (ISO 6346) from a cell, tolerating spaces, hyphens, lower case and an adjacent size or
 //! seal.
 
-use crate::files::rows::RowParser;
+use crate::files::rows::parser::RowParser;
 use systems::shared::codes::ContainerNumber;
 
 /// More extra digits than this are not a container size but another container or a seal.

@@ -1,7 +1,9 @@
 //! Joins the rows of a sheet that has one for each container into one shipment.
 
 use super::route;
-use crate::files::rows::{ParsedSheet, Remark, RowParser, ValidRow};
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::{ParsedSheet, ValidRow};
+use crate::files::rows::parser::RowParser;
 use formats::answers::Answers;
 use formats::gazetteer::days::day_ending_at;
 use formats::status_words::StatusKind;

@@ -1,8 +1,9 @@
 //! Replaces the firms of a shipment row by known ones, and names the partners that it needs.
 
-use crate::files::partners::matching::{FIRM_ASSUMED, NAME_ONLY, NAMESAKE_CREATED, PartnerDirectory};
-use crate::files::partners::named::{COUNTRY_NEEDED, FirmClues, SHIPMENT_SIDES};
-use crate::files::rows::{Remark, ValidRow};
+use crate::files::firms::matching::{FIRM_ASSUMED, NAME_ONLY, NAMESAKE_CREATED, PartnerDirectory};
+use crate::files::firms::named::{COUNTRY_NEEDED, SHIPMENT_SIDES};
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::{FirmClues, ValidRow};
 use base::convert::any_language;
 use base::error::Result;
 use formats::vocabulary::countries_of_legal_form;

@@ -2,7 +2,7 @@
 //! by container, free days as numbers, and daily rates as `USD 85`.
 
 use super::container::numbers_in;
-use crate::files::rows::RowParser;
+use crate::files::rows::parser::RowParser;
 use formats::currencies;
 use formats::freight_words::{is_container_type, parse_counted_type, parse_free_days};
 use formats::units::Measure;

@@ -6,7 +6,6 @@ pub(super) mod container;
 pub(super) mod container_lines;
 pub(super) mod firms;
 mod freight_terms;
-pub(super) mod legs;
 pub(super) mod repeats;
 mod route;
 pub(super) mod shared;

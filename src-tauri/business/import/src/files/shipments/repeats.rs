@@ -1,6 +1,7 @@
 //! Asks whether a new job that repeats another under a second number is left out, or updates that job.
 
-use crate::files::rows::{Remark, ValidRow};
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::ValidRow;
 use base::error::Result;
 use formats::answers::{Answers, Question, question_id};
 use shipping::logistics::repeated_jobs;

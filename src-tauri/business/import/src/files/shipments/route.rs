@@ -1,7 +1,7 @@
 //! Parses the stops between origin and destination from one cell and splits the route into legs.
 
-use super::legs::same_place;
-use crate::files::rows::RowParser;
+use crate::files::field_values::same_place;
+use crate::files::rows::parser::RowParser;
 use base::sort::IndirectSort;
 use formats::gazetteer::{self, GazetteerEntry};
 use formats::spelling::spelling_key;

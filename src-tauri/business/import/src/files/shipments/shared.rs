@@ -1,6 +1,7 @@
 //! Lets the row of a job update the shipment that a customer has booked with us, instead of making a twin of it.
 
-use crate::files::rows::{Remark, ValidRow};
+use crate::files::report::remark::Remark;
+use crate::files::rows::parsed::ValidRow;
 use base::error::Result;
 use formats::answers::{Answers, Question};
 use ledger::Subject;

@@ -1,8 +1,10 @@
 //! Parses a shipment row into a payload, turning its firms into partners and its places into a route.
 
-use crate::files::notes;
-use crate::files::partners::named::{FirmClues, PartnerCountries, SHIPMENT_SIDES};
-use crate::files::rows::{Importer, RowParser};
+use crate::files::firms::named::{PartnerCountries, SHIPMENT_SIDES};
+use crate::files::report::notes;
+use crate::files::rows::parsed::FirmClues;
+use crate::files::rows::parser::RowParser;
+use crate::files::rows::reader::Importer;
 use formats::gazetteer::days::day_ending_at;
 use formats::values::stored_decimal;
 use formats::{countries, places};

@@ -1,7 +1,7 @@
 //! Checks against the rows whether a column of amounts is for one unit, a line or a whole order.
 
-use super::AMOUNT_TOPIC;
 use super::sheet::{Export, OrderRows, SheetRow};
+use crate::files::report::labels::AMOUNT_TOPIC;
 use formats::answers::{Question, question_id};
 use formats::shop_headers::price_field;
 use std::collections::{BTreeMap, BTreeSet};

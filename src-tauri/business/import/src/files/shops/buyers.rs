@@ -1,6 +1,7 @@
 //! Asks whether the orders of a sheet are consumers', before each buyer becomes a business partner.
 
-use crate::files::{ImportFile, saved_mapping};
+use crate::files::source::ImportFile;
+use crate::files::source::mappings::saved_mapping;
 use base::error::Result;
 use formats::answers::{Answers, Question, question_id};
 use formats::fields::SheetKind;

@@ -1,9 +1,10 @@
 //! Finds the columns of a firm's own layout by what their cells hold.
 
 use super::sheet::{Export, sense};
-use crate::files::{Catalog, Match};
+use crate::files::products::catalog::Catalog;
 use formats::table::Cell;
 use formats::{countries, currencies, dates};
+use goods::supply_chain::products::product_index::Match;
 
 /// Filled cells by which a column is judged.
 const SAMPLE: usize = 50;

@@ -1,30 +1,19 @@
 //! Settles what each column of a shop's export means: as proposed, as the firm has chosen, or by a question.
 
 use super::sheet::Export;
-use crate::files::changes::existing::field_label;
-use crate::files::context::Context;
+use crate::files::documents::context::Context;
+use crate::files::readings::shop_fields::column_fields;
+use crate::files::report::labels::field_label;
 use base::i18n::Language;
 use formats::answers::{Question, question_id};
 use formats::shop_layouts::VALUE_FIELDS;
 
-/// What a column can mean. One that fills two fields is shown with the first.
-const FIELDS: &str = "number ordered status product name variant quantity price amount discount tax currency total \
-    subtotal discounted_subtotal order_discount freight freight_discount freight_tax total_tax duties charges \
-    line_freight line_freight_discount line_freight_tax line_charges refunded refunded_at recipient company address \
-    house address_2 postcode city state country email phone remarks shipping_method carrier tracking parcel paid_at \
-    shipped_at cancelled_at line_status fulfilled_by is_physical shop platform platform_id line_id listing_id ioss \
-    items refunds billing_recipient billing_company billing_address billing_address_2 billing_postcode billing_city \
-    billing_state billing_country record mark";
 /// The fields whose columns are joined or added up.
 const JOINED_FIELDS: &str = "status recipient billing_recipient address_2 discount total_tax charges items mark";
 /// The fields whose column is asked for if the layout has one and the file does not.
 const NEEDED_FIELDS: &str = "product quantity freight total recipient address postcode city country";
 const NEEDED_IN_CUSTOM: &str = "number product quantity recipient address postcode city country";
 const TOPIC: &str = "shop-column";
-
-pub(in crate::files) fn column_fields() -> impl Iterator<Item = &'static str> {
-    FIELDS.split(' ')
-}
 
 impl Export<'_> {
     pub(super) fn settle_columns(&mut self, context: &Context<'_>) {

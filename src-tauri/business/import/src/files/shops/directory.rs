@@ -3,38 +3,20 @@
 use super::head::Head;
 use super::layout;
 use super::sheet::{OrderRows, question};
+use crate::files::documents::shop::ImportShop;
 use base::error::Result;
 use formats::answers::{Question, normalize, question_id};
 use formats::shop_layouts::ShopLayout;
-use ledger::Subject;
 use std::cmp::Ordering;
 use std::sync::Arc;
 use trade::consumers;
 use trade::consumers::types::{Consumer, ConsumerOrder, Shop};
 use workspace::query::pending::PendingView;
-use workspace::records::details::Change;
 
 /// Stored orders that suffice to recognise a shop. Each order is checked again when it is read.
 const COMPARED_ORDERS: u32 = 50;
 /// How far apart the numbers of two exports of one shop may be, since exports omit drafts and filtered orders.
 const MAX_NUMBER_GAP: i64 = 10;
-
-pub(in crate::files) struct ImportShop {
-    pub(in crate::files) partner: Subject,
-    /// Empty if it exists.
-    pub(in crate::files) creation: Vec<Change>,
-    pub(super) details: Shop,
-}
-
-impl ImportShop {
-    pub(super) fn stored(&self, pending: &PendingView<'_>, number: &str) -> Result<Option<ConsumerOrder>> {
-        // A number that no order can have is refused when it is entered.
-        match consumers::order_subject(pending.workspace, &self.details, number) {
-            Ok(order) => consumers::read(pending, &order),
-            Err(_) => Ok(None),
-        }
-    }
-}
 
 /// Whether the stored order only has the same number.
 pub(super) fn is_another_order(

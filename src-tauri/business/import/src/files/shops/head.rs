@@ -1,7 +1,7 @@
 //! Reads what an export says of an order as a whole: its day, its status and its recipient.
 
 use super::sheet::{OrderRows, SheetRow, question, sense};
-use crate::files::rows::Remark;
+use crate::files::report::remark::Remark;
 use chrono::NaiveDate;
 use formats::answers::{Question, question_id};
 use formats::dates::ParsedDate;

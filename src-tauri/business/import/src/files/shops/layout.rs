@@ -1,9 +1,10 @@
 //! Decides whether a sheet holds a shop's orders. A firm's own layout is saved as the answer that names its shop.
 
 use super::buyers;
+use crate::files::readings::answers;
 use crate::files::readings::columns::MEANING;
+use crate::files::source::mappings::saved_mapping;
 use crate::files::types::ImportOptions;
-use crate::files::{answers, saved_mapping};
 use base::error::Result;
 use formats::answers::{Answers, normalize, question_id};
 use formats::fields::SheetKind;

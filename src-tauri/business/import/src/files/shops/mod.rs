@@ -18,16 +18,15 @@ mod summary;
 mod unread_amounts;
 mod vat;
 
-pub(super) use columns::column_fields;
-pub(super) use directory::ImportShop;
-pub(super) use unread_amounts::AMOUNT_TOPIC;
-
-use super::context::Context;
-use super::documents::{self, Document, DocumentPlan, REFUSED_WHOLE};
-use super::rows::Remark;
-use super::tally::{self, Outcomes};
+use super::documents::context::Context;
+use super::documents::shop::ImportShop;
+use super::documents::{self, Document, DocumentPlan, oversized_order, signing};
+use super::products::catalog::Catalog;
+use super::report::remark::{REFUSED_WHOLE, Remark, row_problem};
+use super::report::tally::{self, Outcomes};
+use super::report::{notes, questions};
+use super::source::ImportFile;
 use super::types::{CorrectedCell, ImportOptions, ImportReport, ImportValues};
-use super::{Catalog, ImportFile, notes, oversized_order, questions, row_problem};
 use base::error::{ErrorCode, Result};
 use customs::packs::Packs;
 use directory::Directory;
@@ -121,7 +120,7 @@ pub(super) fn plan(
             .push(notes::import_note("import.shop.no-status", "", language));
     }
     let (unchecked, stored): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
-    let ready = documents::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
+    let ready = signing::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
     let mut values = ImportValues::default();
     let mut outcomes = Outcomes::new();
     for document in ready.iter().chain(&stored) {

@@ -2,9 +2,9 @@
 
 use super::lines::labelled_item;
 use super::sheet::{Export, OrderRows};
-use crate::files::context::Context;
 use crate::files::documents::Document;
-use crate::files::notes;
+use crate::files::documents::context::Context;
+use crate::files::report::notes;
 use crate::files::types::{ImportChange, ImportReport};
 use base::error::Result;
 use formats::cell_value::ImportValue;

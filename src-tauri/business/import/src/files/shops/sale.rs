@@ -4,15 +4,13 @@ use super::head::{Head, Status};
 use super::lines::Line;
 use super::sets;
 use super::sheet::{OrderRows, question};
-use crate::files::Match;
-use crate::files::context::Context;
-use crate::files::products::creation::NEW_PRODUCT;
-use crate::files::products::similar::topic_and_choices;
+use crate::files::documents::context::Context;
+use crate::files::products::similar::{NEW_PRODUCT, topic_and_choices};
 use formats::answers::{Question, question_id};
-use formats::currencies::money_text;
-use formats::currencies::{self, Currency};
+use formats::currencies::{self, Currency, money_text};
 use formats::fields::Header;
 use formats::table::Symbol;
+use goods::supply_chain::products::product_index::Match;
 use std::collections::BTreeSet;
 use systems::shared::goods::Unit;
 use trade::consumers::types::{ConsumerOrder, SentAhead, Shop, ShopLine, ShopSale};
@@ -40,7 +38,7 @@ pub(super) struct SaleReader<'a> {
 }
 
 impl SaleReader<'_> {
-    pub(super) fn read(&self, shop: &Shop) -> FileSale {
+    pub(in crate::files) fn read(&self, shop: &Shop) -> FileSale {
         let rows = self.rows;
         let head = self.head;
         let currency = self.currency(shop);

@@ -1,6 +1,6 @@
 //! Divides a set or multipack that a shop sells as one article into our products.
 
-use crate::files::context::Product;
+use crate::files::products::catalog::Product;
 use formats::values;
 use trade::consumers::types::{ShopLine, ShopSale, ShopSet};
 use trade::pricing::apportion;

@@ -1,8 +1,10 @@
 //! Groups the rows of a shop's export into orders, and reads their cells by field.
 
-use crate::files::rows::Remark;
+use crate::files::pass;
+use crate::files::report::questions;
+use crate::files::report::remark::Remark;
+use crate::files::source::ImportFile;
 use crate::files::types::{CorrectedCell, ImportOptions, ImportQuestion};
-use crate::files::{ImportFile, pass, questions};
 use formats::answers::{Answers, Question};
 use formats::dates::{self, DateOrder};
 use formats::shop_layouts::{ShopColumns, ShopLayout};

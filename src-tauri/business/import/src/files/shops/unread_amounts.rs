@@ -2,13 +2,13 @@
 
 use super::head::Status;
 use super::sheet::{Export, OrderRows};
+use crate::files::report::labels::AMOUNT_TOPIC;
 use formats::answers::{Question, question_id};
 use formats::columns::{Columns, is_near, is_net_of};
 use formats::decimal::Decimal;
 use formats::fields::SheetKind;
 use formats::table::Mapping;
 
-pub(in crate::files) const AMOUNT_TOPIC: &str = "shop-amount";
 const CHOICES: [&str; 11] = [
     "ignore",
     "total",

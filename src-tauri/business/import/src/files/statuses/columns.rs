@@ -2,14 +2,15 @@
 //! qualify a row. Carriers head these in too many ways, so their cells decide.
 
 use super::sheet::Source;
-use crate::files::rows::Remark;
+use crate::files::report::remark::Remark;
+use crate::files::source::milestones::milestone_columns;
 use formats::answers::{Answers, Question};
-use formats::dates::{self, DateOrder};
+use formats::dates::DateOrder;
 use formats::fields::Header;
 use formats::spelling::{spelling_key, tokenize};
 use formats::status_layout;
 use formats::status_words::{self, Context, Phrase, Qualifier, StatusKind};
-use formats::table::{Cell, Mapping, Row, Table};
+use formats::table::{Row, Table};
 use formats::vocabulary::is_placeholder;
 use formats::zones::Zone;
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,52 +52,6 @@ impl TimeHeader {
                 && Qualifier::parse(&header.name) == Some(Qualifier::Estimated),
         }
     }
-}
-
-/// Splits a word off a time: `2026-12-20 (estimated)`, `预计12月20日`, `2026-11-15 18:00 CST`.
-pub(in crate::files) fn split_time(cell: &Cell) -> Option<(Cell, &str)> {
-    if dates::parse_cell(cell).is_some() {
-        return Some((cell.clone(), ""));
-    }
-    let text = cell.text.as_str();
-    let leading = text
-        .find(char::is_numeric)
-        .map(|start| (&text[start..], &text[..start]));
-    let mut cuts = leading
-        .into_iter()
-        .chain(text.rsplit_once(['(', '（']))
-        .chain(text.rsplit_once(' '))
-        .chain(text.split_once(' ').map(|(word, time)| (time, word)));
-    cuts.find_map(|(time, word)| {
-        let time = Cell::from_text(time);
-        let word = word.trim_matches(|mark: char| !mark.is_alphanumeric());
-        let is_zone = time.text.contains(':')
-            && text.starts_with(&time.text)
-            && word.ends_with('T')
-            && word.len() <= 4
-            && word != "SAT";
-        (dates::parse_cell(&time).is_some() && (is_zone || time_qualifier(word).is_some())).then_some((time, word))
-    })
-}
-
-pub(in crate::files) fn time_qualifier(word: &str) -> Option<Qualifier> {
-    match word {
-        "A" => Some(Qualifier::Actual),
-        "E" => Some(Qualifier::Estimated),
-        // Also a zone.
-        "EST" | "IST" | "" => None,
-        _ => Qualifier::parse(word),
-    }
-}
-
-/// The milestone columns, without those that hold something else than dates, such as a `Release code`.
-pub(in crate::files) fn milestone_columns(table: &Table, mapping: &Mapping) -> Vec<(usize, Phrase)> {
-    let mut columns = status_layout::milestones(&table.headers, mapping);
-    columns.retain(|(column, _)| {
-        let cells = || table.rows.iter().filter_map(|(_, cells)| cells.get(*column));
-        cells().all(|cell| cell.text.is_empty()) || cells().any(|cell| split_time(&cell).is_some())
-    });
-    columns
 }
 
 fn yes_or_no(text: &str) -> Option<bool> {

@@ -1,7 +1,7 @@
 //! Asks about statuses that do not fit their route or their history.
 
 use super::sheet::SheetEvents;
-use crate::files::rows::Remark;
+use crate::files::report::remark::Remark;
 use base::error::Result;
 use formats::answers::{Answers, Question, question_id};
 use formats::status_words::parcels as words;

@@ -2,11 +2,10 @@
 
 use super::freight_texts::CHOICES;
 use super::sheet::SheetEvents;
-use crate::files::answers;
-use crate::files::readings::types::FileReading;
-use crate::files::readings::{report, store};
-use crate::files::rows::Remark;
+use crate::files::readings::{answers, report, store};
+use crate::files::report::remark::Remark;
 use crate::files::types::ImportOptions;
+use crate::files::types::readings::FileReading;
 use base::error::Result;
 use base::i18n::Language;
 use formats::answers::{Answers, Hold, Question, question_id};

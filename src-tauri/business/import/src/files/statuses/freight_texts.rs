@@ -1,7 +1,7 @@
 //! Notes what a status text of freight means as a reading, or asks about it.
 
 use super::rows::Draft;
-use crate::files::rows::Remark;
+use crate::files::report::remark::Remark;
 use formats::answers::{Answers, Question, question_id};
 use formats::status_words::{Phrase, Statement};
 use shipping::tracking::origin::UsedReading;

@@ -1,6 +1,6 @@
 //! Asks which columns hold the statuses and the places of a sheet whose headers do not say so.
 
-use super::columns::split_time;
+use crate::files::source::milestones::split_time;
 use formats::answers::{Answers, Question};
 use formats::fields::SheetKind;
 use formats::table::{Cell, Mapping, Table};

@@ -4,7 +4,7 @@ use super::columns::TimeHeader;
 use super::parcel_texts::{ParcelTexts, RowMeaning, RowTexts};
 use super::rows::Draft;
 use super::sheet::Source;
-use crate::files::rows::Remark;
+use crate::files::report::remark::Remark;
 use base::error::Result;
 use formats::answers::{Answers, Question};
 use formats::fields::SheetKind;

@@ -3,10 +3,10 @@
 use super::cross_checks::check_histories;
 use super::parcel_rows::ParcelRow;
 use super::rows::Draft;
-use crate::files::notes::import_note;
-use crate::files::row_problem;
-use crate::files::rows::{QUESTION_OPEN, Remark, RowParser};
-use crate::files::tally::{self, Outcomes};
+use crate::files::report::notes::import_note;
+use crate::files::report::remark::{QUESTION_OPEN, Remark, row_problem};
+use crate::files::report::tally::{self, Outcomes};
+use crate::files::rows::parser::RowParser;
 use crate::files::types::{ImportReport, RowProblem};
 use base::convert::saturating_u32;
 use base::error::Result;

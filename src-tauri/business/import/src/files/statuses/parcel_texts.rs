@@ -1,6 +1,6 @@
 //! Decides what the codes and texts of a parcel's row mean together. Each is noted as a reading or asked about.
 
-use crate::files::rows::Remark;
+use crate::files::report::remark::Remark;
 use formats::answers::{Answers, Question, question_id};
 use formats::spelling::{spelling_key, tokenize};
 use formats::status_words::Qualifier;
@@ -89,7 +89,7 @@ fn unclear(texts: &[Text]) -> Option<Text> {
 }
 
 impl<'a> ParcelTexts<'a> {
-    pub(super) fn new(answers: &'a Answers, column: &'a str) -> Self {
+    pub(in crate::files) fn new(answers: &'a Answers, column: &'a str) -> Self {
         Self {
             answers,
             column,

@@ -1,12 +1,14 @@
 //! Turns the rows of a status sheet into drafts of events. A row may hold several in its status text, and one in each
 //! milestone column.
 
-use super::columns::{Columns, TimeHeader, further_status, split_time, time_qualifier};
+use super::columns::{Columns, TimeHeader, further_status};
 use super::freight_texts::decide;
 use super::parcel_rows::ParcelRow;
 use super::sheet::Source;
-use crate::files::rows::Remark;
+use crate::files::report::notes::REMARKS_DROPPED;
+use crate::files::report::remark::Remark;
 use crate::files::shipments::container;
+use crate::files::source::milestones::{split_time, time_qualifier};
 use base::error::Result;
 use chrono::Datelike as _;
 use formats::answers::{Answers, Question};
@@ -23,9 +25,6 @@ use systems::shared::goods::Mode;
 
 /// Words outside the lexicon were taken for names.
 pub(in crate::files) const NAMES_ASSUMED: &str = "import.status-names";
-
-/// Only a hold keeps the remark of its row, since the shipment's other parties read its statuses.
-pub(in crate::files) const REMARKS_DROPPED: &str = "import.status-remarks";
 
 /// An event whose numbers, place and time are still cells.
 #[derive(Clone, Default)]

@@ -1,28 +1,23 @@
 //! Reads status events from sheets and documents for `shipping::tracking`, and reports on them as an import.
 
-use super::columns::milestone_columns;
-use super::dcsa_codes;
 use super::key_columns::complete_mapping;
-use super::parcel_status::SheetParcels;
 use super::rows::NAMES_ASSUMED;
 use super::sheet::{SheetEvents, Source};
-use crate::files::readings::columns::apply_decisions;
-use crate::files::readings::{store, sums};
-use crate::files::rows::{Importer, QUESTION_OPEN, Remark};
-use crate::files::tally::{self, Outcomes};
+use super::{dcsa_codes, sums};
+use crate::files::pass;
+use crate::files::report::remark::{Remark, row_problem};
+use crate::files::report::tally::{self, Outcomes};
+use crate::files::report::{notes, questions};
+use crate::files::rows::reader::{Importer, current_importer};
+use crate::files::source::milestones::milestone_headers;
+use crate::files::source::{ImportContent, ImportFile};
 use crate::files::types::{CorrectedCell, ImportNote, ImportOptions, ImportQuestion, ImportReport, RowProblem};
-use crate::files::{
-    ImportContent, ImportFile, current_importer, notes, parse_file, pass, questions, row_problem, was_completed,
-};
-use crate::misread::imports::used_in;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{self, Language};
 use base::sort::IndirectSort;
-use formats::fields::SheetKind;
-use formats::status_layout;
 use formats::status_words::StatusKind;
-use formats::table::{MAX_FILE_BYTES, Mapping, ReadOptions, Table};
+use formats::table::{Mapping, Table};
 use shipping::tracking::types::{ShipmentStatus, StatusEvent, StatusLine, StatusOutcome};
 use shipping::tracking::{self, dcsa};
 use workspace::open_ledger::Workspace;
@@ -35,73 +30,11 @@ pub(in crate::files) fn read_document(bytes: &[u8]) -> Option<Result<Vec<StatusE
     dcsa::read_document(bytes)
 }
 
-/// The events of a file that nobody previews, and the number of its open questions. Rows that cannot be read are among
-/// the events, with their error; rows that wait for an answer are not. Refused rows of parcels count as one question.
-/// Its new readings are noted for Home, and the keys of all that it uses come last.
-pub fn read_file(
+pub(in crate::files) fn read(
     workspace: &Workspace,
-    name: &str,
-    bytes: &[u8],
-    confirmed_only: bool,
-) -> Result<(Vec<StatusEvent>, SheetParcels, u32, Vec<String>)> {
-    if bytes.len() > MAX_FILE_BYTES {
-        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
-    }
-    let choices = ReadOptions {
-        kind: Some(SheetKind::Events.name()),
-        ..ReadOptions::default()
-    };
-    let options = ImportOptions {
-        confirmed_only: Some(confirmed_only),
-        ..ImportOptions::default()
-    };
-    let mut file = parse_file(
-        &workspace.local_store,
-        name.to_owned(),
-        bytes.to_vec(),
-        &choices,
-        options,
-    )?;
-    apply_decisions(&workspace.local_store, &mut file, false)?;
-    let (mut read, pass) = pass::run(&file, &[], Language::En, |file| read(workspace, file, &[]))?;
-    let reading = pass.reading(Language::En).unwrap_or_default();
-    let has_hidden_rows = matches!(&file.content, ImportContent::Sheet(_, table) if !table.source.hidden.is_empty());
-    // Hidden rows are left out, as in every import, and nobody would see the note on them.
-    let is_held = (confirmed_only && reading.new > 0) || has_hidden_rows;
-    let asked = pass.file.answers.asked();
-    let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);
-    let open = if was_completed(&workspace.local_store, &file)? {
-        0
-    } else {
-        saturating_u32((open + read.questions.len() + usize::from(read.parcels.has_errors())) as u64)
-    };
-    read.unread.retain(|(_, remark)| remark.code != QUESTION_OPEN);
-    if read.events.is_empty()
-        && read.parcels.is_empty()
-        && matches!(&file.content, ImportContent::Sheet(_, table) if !status_layout::fits(&table.headers))
-    {
-        return Err(ErrorCode::StatusNotASheet.into());
-    }
-    // An open format holds the whole file, as in every import.
-    if !read.questions.is_empty() {
-        read = SheetEvents::default();
-    }
-    let used = used_in(&reading, &[]);
-    store::note_unconfirmed(&workspace.local_store, reading.unconfirmed)?;
-    for (mut event, remark) in read.unread {
-        let is_time = !remark.value.is_empty() && remark.value == event.time;
-        let code = if is_time {
-            ErrorCode::StatusTime
-        } else {
-            ErrorCode::StatusUnread
-        };
-        event.error = Some(code.with("value", remark.value));
-        read.events.push(event);
-    }
-    Ok((read.events, read.parcels, open, used))
-}
-
-fn read(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell]) -> Result<SheetEvents> {
+    file: &ImportFile,
+    corrections: &[CorrectedCell],
+) -> Result<SheetEvents> {
     match &file.content {
         ImportContent::Sheet(_, table) => {
             let mapping = &complete_mapping(table, &file.mapping, &file.answers);
@@ -132,26 +65,6 @@ pub(in crate::files) fn read_standalone(table: &Table, mapping: &Mapping, import
     }
     .read(importer)
     .map(drop)
-}
-
-/// The headers of the columns that are read although they have no field.
-pub(in crate::files) fn milestone_headers(file: &ImportFile) -> Vec<String> {
-    let ImportContent::Sheet(SheetKind::Events, table) = &file.content else {
-        return Vec::new();
-    };
-    let milestones = milestone_columns(table, &file.mapping).into_iter();
-    milestones.map(|(column, _)| table.headers[column].clone()).collect()
-}
-
-/// The headers of a status sheet that are understood although they have no field: its milestones, and what it repeats of
-/// the job, such as the consignee. A job's status or remark may qualify an event, and is not among them.
-pub(in crate::files) fn headers_without_field(file: &ImportFile) -> Vec<String> {
-    let ImportContent::Sheet(SheetKind::Events, table) = &file.content else {
-        return Vec::new();
-    };
-    let mut of_job = SheetKind::Shipments.guess_mapping(&table.headers).columns;
-    of_job.retain(|_, field| !matches!(field.as_str(), "job_status" | "remarks"));
-    of_job.into_keys().chain(milestone_headers(file)).collect()
 }
 
 /// Previews the events of a file, or signs them, and fills in the report.

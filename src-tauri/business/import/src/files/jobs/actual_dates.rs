@@ -1,0 +1,36 @@
+//! Signs the actual dates of a job sheet, after its shipments.
+
+use super::ImportJob;
+use crate::files::report::remark::{Remark, row_problem};
+use crate::files::shipments::actual_dates::field_of;
+use base::error::Result;
+use shipping::tracking;
+use shipping::tracking::types::StatusEvent;
+use std::collections::BTreeSet;
+use workspace::open_ledger::Workspace;
+
+/// Signs the events of the rows that were accepted.
+pub(super) fn sign(workspace: &Workspace, job: &ImportJob, source: &str, mut events: Vec<StatusEvent>) -> Result<()> {
+    let refused: BTreeSet<u32> = job
+        .progress
+        .lock()
+        .report
+        .refused
+        .iter()
+        .map(|problem| problem.row)
+        .collect();
+    events.retain(|event| !refused.contains(&event.row));
+    for events in events.chunks(tracking::MAX_EVENTS) {
+        let lines = tracking::apply(workspace, source, events, false)?.lines;
+        for line in lines.iter().filter(|line| line.is_problem()) {
+            let event = &line.event;
+            let reason = line.reason.as_ref().map(|reason| reason.message(job.language));
+            let remark = Remark::new(field_of(event), &event.time, "import.actual-refused");
+            let remark = remark.with_stored(reason.unwrap_or_default());
+            let id = event.number.as_deref();
+            let problem = row_problem(event.row, id.unwrap_or_default(), &remark, job.language);
+            job.update_progress(|progress| progress.report.doubtful.push(problem));
+        }
+    }
+    Ok(())
+}

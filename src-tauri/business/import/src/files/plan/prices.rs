@@ -1,0 +1,219 @@
+//! Takes the selling prices of a product sheet into the standard price list of their currency.
+
+use crate::files::changes::existing::ExistingRow;
+use crate::files::check::ready::ReadyRow;
+use crate::files::documents::{Document, signing};
+use crate::files::products::prices::FIELD;
+use crate::files::report::notes;
+use crate::files::rows::parsed::RowPrice;
+use crate::files::types::{ImportChange, ImportOptions, ImportReport, ImportValues};
+use base::error::{ErrorCode, Result};
+use base::i18n::Language;
+use base::sort::IndirectSort;
+use formats::cell_value::ImportValue;
+use formats::table;
+use ledger::Subject;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use trade::sales::query::MAX_LIST_PRICES;
+use trade::sales::types::{ListPrice, PriceList, PriceLists, UnitPrice};
+use workspace::firm_data::namespaces::IMPORTED_PRICES;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Change};
+use workspace::signing::review::sign_changes;
+
+impl RowPrice {
+    fn entry(&self, from: u32) -> ListPrice {
+        ListPrice {
+            number: self.number.clone(),
+            from,
+            price: self.price,
+            selling_unit: self.selling_unit.clone(),
+        }
+    }
+
+    fn value(&self, price: UnitPrice) -> ImportValue {
+        ImportValue::Text(format!("{} {}", price.to_text(&self.currency), self.currency))
+    }
+
+    fn key(&self, price: UnitPrice) -> String {
+        format!("{} {} {}", self.currency, price.0, self.number)
+    }
+}
+
+fn stored_lists(workspace: &Workspace) -> Result<PriceLists> {
+    Ok(details::read(workspace, &Subject::party(&workspace.party()))?.unwrap_or_default())
+}
+
+/// The prices of a list by article number, and how many entries it will have.
+type StoredList = (BTreeMap<String, UnitPrice>, usize);
+
+/// The prices that an import changes.
+#[derive(Default)]
+pub(in crate::files) struct PricePlan {
+    /// The standard lists by currency, once a row has a price.
+    stored: Option<BTreeMap<String, StoredList>>,
+    changed: Vec<RowPrice>,
+    /// The rows that change nothing but a price.
+    pub(in crate::files) rows_alone: Vec<u32>,
+    /// The products for which their list has no room.
+    left_out: Vec<String>,
+    /// The products whose stored price stays in a conflict.
+    kept: Vec<String>,
+}
+
+impl PricePlan {
+    /// Compares the prices of a section's accepted rows with the lists, and returns the rows that differ in nothing else.
+    /// A typed price is a conflict, and so is any other price if the file `is_repeated`.
+    pub(in crate::files) fn add(
+        &mut self,
+        workspace: &Workspace,
+        prices: Vec<RowPrice>,
+        (ready, existing): (&[ReadyRow], &mut [ExistingRow]),
+        options: &ImportOptions,
+        is_repeated: bool,
+    ) -> Result<Vec<u32>> {
+        if self.stored.is_none() && !prices.is_empty() {
+            let lists = stored_lists(workspace)?
+                .lists
+                .into_iter()
+                .filter(PriceList::is_standard);
+            self.stored = Some(
+                lists
+                    .map(|list| (list.currency.clone(), (list.base_prices(), list.prices.len())))
+                    .collect(),
+            );
+        }
+        let ready: BTreeSet<u32> = ready.iter().map(|row| row.row).collect();
+        let mut existing: BTreeMap<u32, &mut ExistingRow> = existing.iter_mut().map(|row| (row.row, row)).collect();
+        let mut differing = Vec::new();
+        for new in prices {
+            let (stored, entries) = self
+                .stored
+                .get_or_insert_default()
+                .entry(new.currency.clone())
+                .or_default();
+            let old = stored.get(&new.number).copied();
+            let row = existing.remove(&new.row);
+            let is_alone = row
+                .as_ref()
+                .is_some_and(|row| row.is_active && row.changes.iter().all(|change| !change.applied));
+            if old == Some(new.price) || !(is_alone || ready.contains(&new.row)) {
+                continue;
+            }
+            *entries += usize::from(old.is_none());
+            if old.is_none() && *entries > MAX_LIST_PRICES {
+                self.left_out.push(new.number);
+                continue;
+            }
+            let conflict = match old.filter(|_| row.is_some()) {
+                Some(old) => is_repeated || workspace.local_store.get(IMPORTED_PRICES, &new.key(old))?.is_none(),
+                None => false,
+            };
+            let is_chosen = options
+                .overwrite
+                .iter()
+                .flatten()
+                .any(|cell| cell.0 == new.row && cell.1 == FIELD);
+            let applied = !conflict || is_chosen || options.overwrite_all == Some(true);
+            if let Some(row) = row {
+                differing.extend(row.changes.is_empty().then_some(row.row));
+                row.changes.push(ImportChange {
+                    field: FIELD.to_owned(),
+                    old: old.map(|old| new.value(old)),
+                    new: Some(new.value(new.price)),
+                    conflict,
+                    applied,
+                });
+            }
+            self.rows_alone.extend((is_alone && applied).then_some(new.row));
+            if applied {
+                self.changed.push(new)
+            } else {
+                self.kept.push(new.number)
+            }
+        }
+        Ok(differing)
+    }
+
+    /// Shows the prices in the preview and says where they go, or why they cannot be signed.
+    pub(in crate::files) fn finish(
+        &mut self,
+        workspace: &Workspace,
+        values: &mut ImportValues,
+        language: Language,
+        report: &mut ImportReport,
+    ) -> Result<()> {
+        if !self.changed.is_empty() {
+            let changed = self.changed.clone();
+            let document = Document {
+                build: Some(Box::new(move |workspace| list_changes(workspace, &changed))),
+                ..Document::default()
+            };
+            if let Some(problem) = signing::first_problem(workspace, &[document])? {
+                report.notes.push(notes::import_note(
+                    "import.prices-refused",
+                    &problem.message(language),
+                    language,
+                ));
+                *self = Self::default();
+            }
+        }
+        let by_row: BTreeMap<u32, &RowPrice> = self.changed.iter().map(|new| (new.row, new)).collect();
+        for row in values.rows.iter_mut().filter(|row| row.state == "new") {
+            row.values
+                .extend(by_row.get(&row.row).map(|new| (FIELD.to_owned(), new.value(new.price))));
+        }
+        let lists: BTreeSet<String> = self.changed.iter().map(|new| new.currency.clone()).collect();
+        for (code, value) in [
+            ("import.prices-listed", table::join_names(lists.into_iter())),
+            ("import.prices-kept", table::join_names(self.kept.drain(..))),
+            ("import.price-list-full", table::join_names(self.left_out.drain(..))),
+        ] {
+            report
+                .notes
+                .extend((!value.is_empty()).then(|| notes::import_note(code, &value, language)));
+        }
+        Ok(())
+    }
+
+    pub(in crate::files) fn sign(&self, workspace: &Workspace) -> Result<()> {
+        if !self.changed.is_empty() {
+            let keys = self.changed.iter().map(|new| (new.key(new.price), json!(true)));
+            workspace.local_store.put_all(IMPORTED_PRICES, keys)?;
+            sign_changes(workspace, list_changes(workspace, &self.changed)?)?;
+        }
+        Ok(())
+    }
+}
+
+/// The record of the lists as they are now, with these prices. Prices from a quantity on stay.
+fn list_changes(workspace: &Workspace, changed: &[RowPrice]) -> Result<Vec<Change>> {
+    let mut all = stored_lists(workspace)?;
+    for currency in changed.iter().map(|new| &new.currency).collect::<BTreeSet<_>>() {
+        let stored = all.lists.extract_if(.., |list| list.name == *currency).next();
+        let mut list = stored.unwrap_or_else(|| PriceList {
+            name: currency.clone(),
+            currency: currency.clone(),
+            prices: Vec::new(),
+        });
+        if !list.is_standard() {
+            return Err(ErrorCode::SalesListTaken.with("value", list.name));
+        }
+        let new = changed.iter().filter(|new| new.currency == *currency);
+        let mut new: BTreeMap<String, &RowPrice> = new.map(|new| (new.number.clone(), new)).collect();
+        for entry in list.prices.iter_mut().filter(|entry| entry.from <= 1) {
+            if let Some(new) = new.remove(&entry.number) {
+                *entry = new.entry(entry.from);
+            }
+        }
+        list.prices.extend(new.into_values().map(|new| new.entry(0)));
+        all.lists.push(list);
+    }
+    all.lists.order_by(|a, b| a.name.cmp(&b.name));
+    Ok(vec![details::change(
+        workspace,
+        &Subject::party(&workspace.party()),
+        &all,
+    )?])
+}

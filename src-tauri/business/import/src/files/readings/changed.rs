@@ -1,0 +1,100 @@
+//! Finds the readings whose present meaning differs from the one under which something was signed.
+
+use super::{answers, known, usage};
+use base::error::Result;
+use ledger::Subject;
+use parcels::tracking::misread as parcel;
+use parcels::tracking::misread::PARCEL_READING;
+use shipping::tracking::misread as freight;
+use shipping::tracking::origin::{ChangedReadings, SHIPMENT_READING, UsedReading};
+use std::collections::{BTreeMap, BTreeSet};
+use workspace::firm_data::namespaces::STATUS_DISMISSED;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::Role;
+
+/// The changed readings, by where their earlier meanings were used.
+#[derive(Default)]
+pub(crate) struct Changes {
+    pub(crate) freight: ChangedReadings,
+    pub(crate) parcels: ChangedReadings,
+    pub(crate) imports: ChangedReadings,
+    /// A wrong meaning often keeps an event from being signed at all.
+    pub(crate) waiting: Vec<freight::WaitingEvent>,
+}
+
+impl Changes {
+    pub(crate) fn find(workspace: &Workspace) -> Result<Self> {
+        let mut present = BTreeMap::new();
+        for (id, meaning) in known::meanings(&workspace.local_store)? {
+            let reading = UsedReading::new(&id, &meaning);
+            present.insert(reading.digest.clone(), reading);
+        }
+        if present.is_empty() {
+            return Ok(Self::default());
+        }
+        let changed = |keys: Vec<String>, is_usable: fn(&str) -> bool| -> Result<ChangedReadings> {
+            let mut changed = ChangedReadings::new();
+            for key in keys {
+                let found = key.split_once('/').and_then(|(digest, _)| present.get(digest));
+                if let Some(reading) = found
+                    && reading.key() != key
+                    && is_usable(&reading.meaning)
+                    && workspace
+                        .local_store
+                        .get(STATUS_DISMISSED, &dismissal(&key, &reading.meaning))?
+                        .is_none()
+                {
+                    changed.insert(key, reading.meaning.clone());
+                }
+            }
+            Ok(changed)
+        };
+        let keys = |role: Role| -> Result<Vec<String>> {
+            Ok(role.targets(workspace, "")?.into_iter().map(|(key, _)| key).collect())
+        };
+        let waiting = freight::waiting_events(workspace)?;
+        let mut freight_keys = keys(SHIPMENT_READING)?;
+        freight_keys.extend(
+            waiting
+                .iter()
+                .filter_map(|one| one.event.reading.as_ref())
+                .map(UsedReading::key),
+        );
+        Ok(Self {
+            waiting,
+            freight: changed(freight_keys, |meaning| freight::kind_of(meaning).is_some())?,
+            parcels: changed(keys(PARCEL_READING)?, |meaning| parcel::status_of(meaning).is_some())?,
+            imports: changed(usage::keys(&workspace.local_store)?, |_| true)?,
+        })
+    }
+
+    pub(crate) fn subjects(&self, workspace: &Workspace) -> Result<BTreeSet<Subject>> {
+        let mut subjects = BTreeSet::new();
+        for (role, changed) in [(SHIPMENT_READING, &self.freight), (PARCEL_READING, &self.parcels)] {
+            for key in changed.keys() {
+                subjects.extend(role.subjects(workspace, key)?);
+            }
+        }
+        let misread = self
+            .waiting
+            .iter()
+            .filter(|one| freight::reread(&one.event, &self.freight).is_some());
+        subjects.extend(misread.map(|one| one.shipment.clone()));
+        Ok(subjects)
+    }
+}
+
+/// Names the decision to keep what was signed under `key`, for as long as the reading has this meaning.
+pub(crate) fn dismissal(key: &str, meaning: &str) -> String {
+    UsedReading::new(key, meaning).key()
+}
+
+/// Undoing forgets an import's answers, since any may be the wrong one. Once a person has named that one, the others stay.
+pub(crate) fn keep_other_answers(workspace: &Workspace) -> Result<()> {
+    let affected = usage::affected(workspace, &Changes::find(workspace)?.imports)?;
+    if affected.is_empty() {
+        return Ok(());
+    }
+    let files = affected.into_iter().map(|import| (import.id, import.name)).collect();
+    answers::detach(&workspace.local_store, &files)
+}

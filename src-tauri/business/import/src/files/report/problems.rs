@@ -1,0 +1,64 @@
+//! Shortens the lists of problems in a report, since a long sheet can have the same one in every row.
+
+use crate::files::types::{ImportReport, RowProblem, UnlistedRows};
+use std::collections::BTreeMap;
+
+/// A copy of the report that lists each code for the first `limit` rows that have it, and counts the other rows.
+pub(in crate::files) fn limited(report: &ImportReport, limit: Option<u32>) -> ImportReport {
+    let limit = limit.unwrap_or(u32::MAX);
+    let (refused, unlisted_refused) = split(&report.refused, limit);
+    let (doubtful, unlisted_doubtful) = split(&report.doubtful, limit);
+    // Answered questions make room for further open ones.
+    let mut listed = [0_u32; 2];
+    let questions = report.questions.iter().filter(|question| {
+        let count = &mut listed[usize::from(question.answer.is_some())];
+        *count += 1;
+        *count <= limit
+    });
+    let questions = questions.cloned().collect();
+    let unlisted: u32 = listed.iter().map(|count| count.saturating_sub(limit)).sum();
+    ImportReport {
+        questions,
+        unlisted_questions: (unlisted > 0).then_some(unlisted),
+        tally: report.tally.clone(),
+        reading: report.reading.as_ref().filter(|_| limit > 0).cloned(),
+        rows: report.rows,
+        accepted: report.accepted,
+        refused,
+        doubtful,
+        unlisted_refused,
+        unlisted_doubtful,
+        already_imported: report.already_imported.clone(),
+        notes: report.notes.clone(),
+        status: report.status.clone(),
+        goods: report.goods.clone(),
+    }
+}
+
+/// A row is listed with all its problems or none.
+fn split(problems: &[RowProblem], limit: u32) -> (Vec<RowProblem>, Vec<UnlistedRows>) {
+    let mut listed = Vec::new();
+    let mut rows_by_code = BTreeMap::<&str, u32>::new();
+    let mut unlisted = BTreeMap::<Vec<&str>, u32>::new();
+    for row in problems.chunk_by(|one, next| one.row == next.row) {
+        let mut codes: Vec<&str> = row.iter().map(|problem| problem.code.as_str()).collect();
+        codes.sort_unstable();
+        codes.dedup();
+        let mut is_listed = false;
+        for code in &codes {
+            let count = rows_by_code.entry(code).or_default();
+            is_listed |= *count < limit;
+            *count += 1;
+        }
+        if is_listed {
+            listed.extend_from_slice(row)
+        } else {
+            *unlisted.entry(codes).or_default() += 1;
+        }
+    }
+    let unlisted = unlisted.into_iter().map(|(codes, rows)| UnlistedRows {
+        codes: codes.into_iter().map(str::to_owned).collect(),
+        rows,
+    });
+    (listed, unlisted.collect())
+}

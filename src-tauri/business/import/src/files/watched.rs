@@ -1,0 +1,88 @@
+//! Reads a status file of the watched folder, which nobody previews.
+
+use super::open::parse_file;
+use super::pass;
+use super::readings::columns::apply_decisions;
+use super::readings::store;
+use super::readings::usage::used_in;
+use super::report::remark::QUESTION_OPEN;
+use super::source::ImportContent;
+use super::source::imported::was_completed;
+use super::statuses::parcel_status::SheetParcels;
+use super::statuses::sheet::SheetEvents;
+use super::statuses::status::read;
+use super::types::ImportOptions;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use base::i18n::Language;
+use formats::fields::SheetKind;
+use formats::status_layout;
+use formats::table::{MAX_FILE_BYTES, ReadOptions};
+use shipping::tracking::types::StatusEvent;
+use workspace::open_ledger::Workspace;
+
+/// The events of a file that nobody previews, and the number of its open questions. Rows that cannot be read are among
+/// the events, with their error; rows that wait for an answer are not. Refused rows of parcels count as one question.
+/// Its new readings are noted for Home, and the keys of all that it uses come last.
+pub fn read_file(
+    workspace: &Workspace,
+    name: &str,
+    bytes: &[u8],
+    confirmed_only: bool,
+) -> Result<(Vec<StatusEvent>, SheetParcels, u32, Vec<String>)> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
+    }
+    let choices = ReadOptions {
+        kind: Some(SheetKind::Events.name()),
+        ..ReadOptions::default()
+    };
+    let options = ImportOptions {
+        confirmed_only: Some(confirmed_only),
+        ..ImportOptions::default()
+    };
+    let mut file = parse_file(
+        &workspace.local_store,
+        name.to_owned(),
+        bytes.to_vec(),
+        &choices,
+        options,
+    )?;
+    apply_decisions(&workspace.local_store, &mut file, false)?;
+    let (mut read, pass) = pass::run(&file, &[], Language::En, |file| read(workspace, file, &[]))?;
+    let reading = pass.reading(Language::En).unwrap_or_default();
+    let has_hidden_rows = matches!(&file.content, ImportContent::Sheet(_, table) if !table.source.hidden.is_empty());
+    // Hidden rows are left out, as in every import, and nobody would see the note on them.
+    let is_held = (confirmed_only && reading.new > 0) || has_hidden_rows;
+    let asked = pass.file.answers.asked();
+    let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);
+    let open = if was_completed(&workspace.local_store, &file)? {
+        0
+    } else {
+        saturating_u32((open + read.questions.len() + usize::from(read.parcels.has_errors())) as u64)
+    };
+    read.unread.retain(|(_, remark)| remark.code != QUESTION_OPEN);
+    if read.events.is_empty()
+        && read.parcels.is_empty()
+        && matches!(&file.content, ImportContent::Sheet(_, table) if !status_layout::fits(&table.headers))
+    {
+        return Err(ErrorCode::StatusNotASheet.into());
+    }
+    // An open format holds the whole file, as in every import.
+    if !read.questions.is_empty() {
+        read = SheetEvents::default();
+    }
+    let used = used_in(&reading, &[]);
+    store::note_unconfirmed(&workspace.local_store, reading.unconfirmed)?;
+    for (mut event, remark) in read.unread {
+        let is_time = !remark.value.is_empty() && remark.value == event.time;
+        let code = if is_time {
+            ErrorCode::StatusTime
+        } else {
+            ErrorCode::StatusUnread
+        };
+        event.error = Some(code.with("value", remark.value));
+        read.events.push(event);
+    }
+    Ok((read.events, read.parcels, open, used))
+}

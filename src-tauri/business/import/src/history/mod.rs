@@ -1,0 +1,44 @@
+//! What imports and their undoing both consult: the past imports, and what is or has been undone.
+
+pub(crate) mod marks;
+pub mod types;
+pub(crate) mod undo_job;
+
+use base::error::{ErrorCode, Result};
+use types::PastImport;
+use workspace::local::import_history::{ImportRun, RUNS_NAMESPACE};
+use workspace::open_ledger::Workspace;
+
+/// The imports whose undoing has begun and not ended, by number.
+pub(crate) const UNFINISHED_NAMESPACE: &str = "imports-undoing";
+
+pub(crate) fn stored(workspace: &Workspace, import: u32) -> Result<ImportRun> {
+    let run = workspace
+        .local_store
+        .get_as::<ImportRun>(RUNS_NAMESPACE, &import.to_string())?;
+    run.ok_or_else(|| ErrorCode::ImportUndoUnknown.at("import").with("value", import))
+}
+
+pub(crate) fn past_import(workspace: &Workspace, id: u32) -> Result<PastImport> {
+    let run = stored(workspace, id)?;
+    let state = match run.kept {
+        _ if workspace
+            .local_store
+            .get(UNFINISHED_NAMESPACE, &id.to_string())?
+            .is_some() =>
+        {
+            "undoing"
+        }
+        None => "imported",
+        Some(0) => "undone",
+        Some(_) => "partly-undone",
+    };
+    Ok(PastImport {
+        id,
+        name: run.name,
+        r#as: run.kind,
+        when: run.started.to_string(),
+        records: run.ended.map(|(_, records)| records),
+        state: state.to_owned(),
+    })
+}
