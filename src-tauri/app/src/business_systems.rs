@@ -132,7 +132,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         shipments_outside_invoice: marketplace::invoiced_shipments::others,
         last_container_eta: logistics::last_container_eta,
         awaits_container: logistics::awaits_container,
-        containers_behind: shipping::working_status::delivery::containers_behind,
+        containers_behind: shipping::freight::delivery::containers_behind,
         advised_lots: trade::purchases::expected::advised_lots,
         stated_recall: partner_files::links::stated_recall,
         parcel_lost_on: parcels::tracking::lost_on,

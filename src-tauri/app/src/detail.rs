@@ -14,9 +14,9 @@ use membership::mailbox::types::Conversation;
 use partner_files::contents;
 use partner_files::types::{BoughtInLot, PartnerCopy};
 use serde::Serialize;
+use shipping::freight;
 use shipping::logistics::twin_jobs::{self, TwinJobs};
 use shipping::tracking::positions::Positions;
-use shipping::working_status;
 use std::collections::BTreeMap;
 use systems::projection::DisclosedGoods;
 use systems::shared::goods::PartyRef;
@@ -176,7 +176,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     }
     Ok(Detail {
         row,
-        freight: shipping::freight::stated(&pending, &subject, &records)?,
+        freight: freight::stated(&pending, &subject, &records)?,
         twins: if_here(twin_jobs::find(&pending, &subject))?.flatten(),
         reported_place: position.map(|position| position.place),
         received: first_received(workspace, &subject)?,
@@ -249,8 +249,8 @@ fn show_working_status<'a>(
     mentioned: impl Iterator<Item = &'a mut Row>,
 ) -> Result<()> {
     match row.subject_type() {
-        SubjectType::Order => working_status::rows::show_in_all(pending, mentioned),
-        _ => working_status::rows::show_on_page(pending, row),
+        SubjectType::Order => freight::rows::show_in_all(pending, mentioned),
+        _ => freight::rows::show_on_page(pending, row),
     }
 }
 

@@ -21,7 +21,7 @@ use node::{NodeError, Tables};
 use parcels::orders::codes::order_with_code;
 use partner_files::serial_search::lots_advised_with;
 use serde::Serialize;
-use shipping::working_status;
+use shipping::freight;
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::MAX_SERIAL_LENGTH;
@@ -361,7 +361,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     rows.iter_mut().for_each(|row| show_deadline(&pending, row));
     rows.iter_mut().for_each(|row| hide_unstated_place(&pending, row));
     goods::supply_chain::recalls::recalled_rows::mark(&pending, &mut rows)?;
-    working_status::rows::show_in_all(&pending, &mut rows)?;
+    freight::rows::show_in_all(&pending, &mut rows)?;
     let mut recalls = recalls::collect_recalls(workspace, &resolved.known)?;
     recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);
     let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));

@@ -24,9 +24,9 @@ use membership::alliance::decisions;
 use membership::mailbox;
 use membership::{direct_exchange, grants, parties};
 use recall::cases::page;
+use shipping::freight;
 use shipping::outlook;
 use shipping::tracking::problems;
-use shipping::working_status;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trade::billing;
@@ -71,7 +71,7 @@ pub fn home_page(
         let further = entry.further.iter_mut().flatten();
         entry.row.iter_mut().chain(further.filter_map(|one| one.row.as_mut()))
     });
-    working_status::rows::show_in_all(&workspace.pending(), rows)?;
+    freight::rows::show_in_all(&workspace.pending(), rows)?;
     Ok(home)
 }
 

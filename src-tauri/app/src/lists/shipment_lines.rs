@@ -4,7 +4,7 @@ use base::i18n::{self, Language};
 use formats::cell_value::ImportValue;
 use import::files::field_values::{self, FieldValues};
 use shipping::freight::facts::Freight;
-use shipping::freight::main_carriage;
+use shipping::journey::route::main_carriage;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::Mode;
 use workspace::query::days::day_of_event;

@@ -20,7 +20,7 @@ static MODULES: &[fn() -> Handlers] = &[
     parcels::orders::calls::handlers,
     parcels::tracking::calls::handlers,
     recall::cases::calls::handlers,
-    shipping::containers::calls::handlers,
+    shipping::tracking::calls::handlers,
     trade::billing::calls::handlers,
     trade::packing::calls::handlers,
     trade::payables::calls::handlers,

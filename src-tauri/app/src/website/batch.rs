@@ -62,7 +62,7 @@ impl Batch<'_> {
             return Ok(());
         }
         let mark = match self.kind {
-            PageKind::Shipment => shipping::waybills::live_page::MARK,
+            PageKind::Shipment => shipping::waybills::render::status_page::MARK,
             PageKind::Parcel | PageKind::ParcelLot | PageKind::Passport => parcel_pages::DATA_ID,
         };
         let results = transfer::in_parallel(pages, self.is_stopped, |(_, page), cancel| match &page.erasable_path {

@@ -12,7 +12,7 @@ use ledger::disclosure::Disclosure;
 use ledger::{Hash, Party, Subject};
 use serde::Deserialize;
 use serde_json::json;
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use systems::logistics::plan::plan_of;

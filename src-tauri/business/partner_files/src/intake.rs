@@ -11,7 +11,7 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::catalog;
 use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::{Hash, Subject, Time};
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use std::collections::BTreeMap;
 use systems::marketplace::records::Received;
 use systems::shared::goods::PartyRef;

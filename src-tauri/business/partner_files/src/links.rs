@@ -6,7 +6,7 @@ use base::error::Result;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity, Unit};

@@ -17,7 +17,7 @@ use formats::status_words::StatusKind;
 use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
 use ledger::Subject;
 use serde_json::{Map, Value, json};
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
 use systems::parties::records::Role;

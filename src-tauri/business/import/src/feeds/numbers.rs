@@ -5,8 +5,8 @@ use super::spellings;
 use super::types::FeedKey;
 use super::voyages::{self, Attribution};
 use base::error::ErrorCode;
+use shipping::journey::types::StatusEvent;
 use shipping::tracking::carried::{CarriedShipment, document_numbers};
-use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The shipments that travel under a number.

@@ -7,8 +7,8 @@ use formats::status_words::StatusKind::{
 };
 use formats::status_words::is_nearby;
 use ledger::{DAY_MILLIS, Time};
+use shipping::journey::types::StatusEvent;
 use shipping::tracking::carried::CarriedShipment;
-use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use systems::shared::goods::Place;

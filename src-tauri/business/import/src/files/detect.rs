@@ -7,7 +7,7 @@ use formats::shop_layouts::SHOP_ORDERS;
 use formats::table::{self, ReadOptions, Table};
 use formats::{epcis, status_layout};
 use serde::Deserialize;
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 
 /// The detected file type; a table is already parsed.
 pub(super) enum DetectedFile {

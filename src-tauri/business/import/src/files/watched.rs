@@ -18,7 +18,7 @@ use base::i18n::Language;
 use formats::fields::SheetKind;
 use formats::status_layout;
 use formats::table::{MAX_FILE_BYTES, ReadOptions};
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use workspace::open_ledger::Workspace;
 
 /// The events of a file that nobody previews, and the number of its open questions. Rows that cannot be read are among

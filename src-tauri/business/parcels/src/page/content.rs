@@ -12,7 +12,7 @@ use base::logging::warn_on_error;
 use goods::passport::copy::PassportCopy;
 use ledger::Subject;
 use serde_json::{Map, Value, json};
-use shipping::tracking::times;
+use shipping::journey::times;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::marketplace::view::EU_COUNTRIES;

@@ -7,7 +7,7 @@ use crate::selection::{CHUNK, Exclusive, Run};
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
 use serde::Serialize;
-use shipping::tracking::times;
+use shipping::journey::times;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStatus};
 use ts_rs::TS;

@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use formats::status_words::parcels::ATTENTION;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
-use shipping::tracking::origin::UsedReading;
+use shipping::journey::origin::UsedReading;
 use std::collections::BTreeMap;
 use systems::shared::annotation::notes_subject;
 use systems::{HasSubjectType, Payload, SubjectType};

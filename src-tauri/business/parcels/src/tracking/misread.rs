@@ -6,7 +6,7 @@ use base::error::Result;
 use formats::status_words::Qualifier;
 use formats::status_words::parcels::{ATTENTION, OTHER};
 use ledger::{Subject, Time};
-use shipping::tracking::origin::ChangedReadings;
+use shipping::journey::origin::ChangedReadings;
 use systems::SubjectType;
 use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStatus};
 use workspace::open_ledger::Workspace;

@@ -3,11 +3,11 @@
 use super::shipment::Shipment;
 use super::types::BulkValue;
 use super::{Step, time_at};
+use crate::journey::Journey;
+use crate::journey::log::Report;
+use crate::journey::types::ShipmentStatus;
 use crate::tracking::intake::{CLOCK_SLACK_MILLIS, Intake, Sink};
-use crate::tracking::journey::Journey;
 use crate::tracking::judge::Setting;
-use crate::tracking::log::Report;
-use crate::tracking::types::ShipmentStatus;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use ledger::Hash;

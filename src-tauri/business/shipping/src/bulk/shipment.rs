@@ -2,8 +2,8 @@
 
 use crate::containers::types::{CargoStatus, ContainerEvent, ContainerProgress};
 use crate::containers::walk;
-use crate::freight::port_of_loading;
-use crate::tracking::journey::Journey;
+use crate::journey::Journey;
+use crate::journey::route::port_of_loading;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
 use formats::status_words::StatusKind;

@@ -4,7 +4,7 @@ use super::MAX_SHIPMENTS;
 use super::types::{Train, TrainPage, TrainRun, TrainStep};
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::freight::facts::Freight;
-use crate::tracking::log::is_same_conveyance;
+use crate::journey::log::is_same_conveyance;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use std::cmp::Reverse;

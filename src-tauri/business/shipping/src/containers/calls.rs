@@ -1,12 +1,12 @@
 //! The calls of `containers`.
 
-use super::types::{ShipmentProgress, SplitInput, StatusEntry};
-use super::{by_hand, eta_slips, split};
+use super::eta_slips;
+use super::types::ShipmentProgress;
 use base::convert::parse_subject;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::signing::types::{Review, SignResult};
+use workspace::signing::types::SignResult;
 
 calls!(
     /// The status, vessel, ETA, legs and history of each container of a shipment; null if it is cancelled.
@@ -19,35 +19,6 @@ calls!(
             return Ok(None);
         };
         Ok(Some(super::summarise(&journey.with_sources(workspace)?).of_boxes()))
-    }
-
-    /// Review entering a status, vessel or ETA by hand, removing a wrong one, or both.
-    fn review_status(
-        workspace: &Workspace,
-        /// The shipment.
-        shipment: String,
-        /// What to enter.
-        #[ts(optional)]
-        entry: Option<Box<StatusEntry>>,
-        /// The id of a line of its history. No source brings it back.
-        #[ts(optional)]
-        removes: Option<String>,
-    ) -> Result<Review> {
-        by_hand::review(
-            workspace,
-            &parse_subject(&shipment)?,
-            entry.as_deref(),
-            removes.as_deref(),
-        )
-    }
-
-    /// End the alert about the rolled containers of a shipment.
-    fn rollovers_settle(
-        workspace: &Workspace,
-        /// The shipment.
-        shipment: String,
-    ) -> Result<SignResult> {
-        by_hand::settle_rollovers(workspace, &parse_subject(&shipment)?)
     }
 
     /// End the alert about the slipped ETA of a shipment, until it slips further.
@@ -71,25 +42,5 @@ calls!(
         day: Option<String>,
     ) -> Result<SignResult> {
         eta_slips::reopen(workspace, &parse_subject(&shipment)?, day.as_deref())
-    }
-
-    /// Review moving containers or packages to a new shipment.
-    fn review_split(
-        workspace: &Workspace,
-        /// The shipment.
-        shipment: String,
-        /// What goes.
-        input: Box<SplitInput>,
-    ) -> Result<Review> {
-        split::review(workspace, &parse_subject(&shipment)?, &input)
-    }
-
-    /// Review taking back a split.
-    fn review_split_undo(
-        workspace: &Workspace,
-        /// The shipment that was split off.
-        shipment: String,
-    ) -> Result<Review> {
-        split::review_join(workspace, &parse_subject(&shipment)?)
     }
 );

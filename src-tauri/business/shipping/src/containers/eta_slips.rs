@@ -1,19 +1,17 @@
 //! Compares a container's ETA with the first that was stated for the same place.
 
-use super::by_hand;
-use super::route::Section;
 use super::types::ContainerProgress;
-use crate::freight::{main_carriage, port_of_discharge};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::{AcceptedSlip, Report, StatusLog};
+use crate::journey::Journey;
+use crate::journey::log::{AcceptedSlip, Report, StatusLog};
+use crate::journey::route::{Section, port_of_discharge};
+use crate::journey::signed_etas::SignedEta;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use formats::gazetteer::days::day_at;
 use formats::gazetteer::is_same_place;
 use formats::status_words::StatusKind;
-use ledger::{DAY_MILLIS, Subject, Time};
-use serde::{Deserialize, Serialize};
+use ledger::Subject;
 use systems::shared::goods::{EventTime, Place};
 use systems::shared::working_status::EtaSlip;
 use workspace::open_ledger::Workspace;
@@ -26,63 +24,12 @@ const ALERT_DAYS: u32 = 2;
 /// An ETA that lies further back had the wrong year.
 const MAX_SLIP_DAYS: i64 = 300;
 
-/// An ETA that a plan or a delay has stated.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct SignedEta {
-    time: Time,
-    place: Place,
-    /// None for the first plan, which precedes all reports.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    noted: Option<Time>,
-}
-
 /// The largest slip; one that alerts comes first.
 pub(crate) fn worst(slips: impl Iterator<Item = EtaSlip>) -> Option<EtaSlip> {
     slips.max_by_key(|slip| (slip.is_open, slip.days))
 }
 
 impl Journey {
-    /// The ETAs that are in force, without those that precede the planned departure.
-    pub(crate) fn etas_in_force(&self, noted: Option<Time>) -> Vec<SignedEta> {
-        let legs = &self.plan.legs;
-        let Some((main, last)) = main_carriage(legs).last().zip(legs.last()) else {
-            return Vec::new();
-        };
-        let own = self.etas.last().copied().flatten();
-        let at_port = main.arrives.filter(|_| self.has_on_carriage());
-        let is_final = self.is_overland()
-            || at_port.is_some()
-            || self
-                .logged_etas(Section::Beyond)
-                .any(|report| Some(report.time()) == own);
-        let own_place = if is_final { &last.to } else { &main.to };
-        let departs = legs.first().and_then(|leg| leg.departs);
-        let stated = [(own, own_place), (at_port, &main.to)].into_iter();
-        let possible = stated.filter_map(|(time, place)| {
-            Some(SignedEta {
-                time: time.filter(|time| Some(time.plus_millis(DAY_MILLIS)) > departs)?,
-                place: place.clone(),
-                noted,
-            })
-        });
-        possible.collect()
-    }
-
-    /// Lets a part that is split off slip against the ETAs of the whole.
-    pub(super) fn inherit_etas(&mut self, whole: &Self) {
-        let inherited = &mut self.log.inherited_etas;
-        for eta in &whole.signed_etas {
-            if inherited
-                .iter()
-                .all(|known| known.time != eta.time || known.place != eta.place)
-            {
-                inherited.push(eta.clone());
-            }
-        }
-        self.log.accepted_slips.clone_from(&whole.log.accepted_slips);
-        self.log.mistaken_etas.clone_from(&whole.log.mistaken_etas);
-    }
-
     /// The days of a container's ETAs at a place, in the order in which we learnt of them.
     fn eta_days(&self, container: Option<&String>, section: Section, place: &Place) -> Vec<NaiveDate> {
         // A wrong report may have amended the plan before it was removed.
@@ -151,7 +98,7 @@ impl Journey {
 
 /// Accepts the present ETAs of a shipment, or notes that the first ETA of its worst slip was a mistake.
 pub(super) fn settle(workspace: &Workspace, shipment: &Subject, is_mistake: bool) -> Result<SignResult> {
-    let journey = by_hand::load(workspace, shipment)?;
+    let journey = Journey::load_for_change(workspace, shipment)?;
     let containers = super::summarise(&journey).containers;
     let mut log = journey.log.clone();
     let shown = worst(containers.iter().filter_map(|cargo| cargo.eta_slip.clone()));
@@ -172,7 +119,7 @@ pub(super) fn settle(workspace: &Workspace, shipment: &Subject, is_mistake: bool
 
 /// Lets the ETA of a day count again, or without a day, lets accepted slips alert again.
 pub(super) fn reopen(workspace: &Workspace, shipment: &Subject, day: Option<&str>) -> Result<SignResult> {
-    let journey = by_hand::load(workspace, shipment)?;
+    let journey = Journey::load_for_change(workspace, shipment)?;
     let mut log = journey.log.clone();
     match day {
         Some(day) => log.mistaken_etas.retain(|mistaken| mistaken != day),

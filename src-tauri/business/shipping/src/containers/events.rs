@@ -1,6 +1,6 @@
 //! States a shipment's history as events that another shipment can take in.
 
-use crate::tracking::types::StatusEvent;
+use crate::journey::types::StatusEvent;
 use base::error::Result;
 use formats::status_words::StatusKind;
 use ledger::Subject;

@@ -1,8 +1,8 @@
 //! Recognises a container that comes back to the terminal of discharge laden, as when its consignee refuses it.
 
 use super::types::{CargoStatus, ContainerProgress};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::Report;
+use crate::journey::Journey;
+use crate::journey::log::Report;
 use formats::status_words::StatusKind;
 use systems::shared::goods::Mode;
 use workspace::query::days::day_of_event;

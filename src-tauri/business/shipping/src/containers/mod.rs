@@ -3,24 +3,17 @@
 //! The ledger knows one journey for a shipment: it moves with its first container, and arrives at its destination and
 //! is delivered with its last.
 
-pub(crate) mod by_hand;
 pub mod calls;
-pub(crate) mod estimates;
 pub(crate) mod eta_slips;
 pub mod events;
 mod laden_returns;
-mod ports;
 pub mod replaced;
-pub(crate) mod reports;
-pub(crate) mod route;
-pub mod split;
-mod split_goods;
 pub mod types;
 pub(crate) mod walk;
 
-use crate::freight::port_of_discharge;
-use crate::tracking::journey::Journey;
-use crate::tracking::log::is_same_conveyance;
+use crate::journey::Journey;
+use crate::journey::log::is_same_conveyance;
+use crate::journey::route::port_of_discharge;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;

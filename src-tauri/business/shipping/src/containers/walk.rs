@@ -1,11 +1,9 @@
 //! Follows one container through the reports of its shipment, in the order of their times.
 
-use super::route::{Section, is_same_country};
 use super::types::{CargoStatus, ContainerEvent, ContainerLeg, ContainerProgress, Rollover};
-use crate::freight::{main_carriage, port_of_discharge, port_of_loading};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::{Report, is_same_conveyance};
-use crate::tracking::times;
+use crate::journey::log::{Report, is_same_conveyance};
+use crate::journey::route::{Section, is_same_country, main_carriage, port_of_discharge, port_of_loading};
+use crate::journey::{Journey, times};
 use formats::status_words::{StatusKind, names_no_actor};
 use ledger::Time;
 use systems::shared::goods::Mode;

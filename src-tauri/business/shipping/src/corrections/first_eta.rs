@@ -1,7 +1,6 @@
 //! Takes back a shipment's first ETA with the departure in whose form it was entered.
 
-use crate::containers::by_hand;
-use crate::tracking::journey::Journey;
+use crate::journey::Journey;
 use base::error::Result;
 use formats::gazetteer::days::day_at;
 use formats::status_words::StatusKind;
@@ -47,7 +46,7 @@ pub(super) fn follow_departures(correction: &mut Plan) -> Result<()> {
             && shipment.owner() == Some(correction.after().party())
             && let Some((amendment, log)) = withdrawal(
                 correction.after(),
-                &by_hand::load(correction.after(), &shipment)?,
+                &Journey::load_for_change(correction.after(), &shipment)?,
                 signed,
             )?
         {

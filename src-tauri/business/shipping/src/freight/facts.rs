@@ -3,8 +3,8 @@
 use super::free_time::{self, Terms};
 use crate::containers::summarise;
 use crate::containers::types::{CargoStatus, ContainerProgress, ShipmentProgress};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::is_same_conveyance;
+use crate::journey::Journey;
+use crate::journey::log::is_same_conveyance;
 use crate::working_status::{self, Consignment, is_awaited, rank};
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -128,7 +128,7 @@ impl Freight {
         fields: &PlanFields,
     ) -> Result<(Self, Option<Journey>)> {
         let plan = found.records.iter().rev().find_map(|record| plan_of(&record.payload));
-        let main = plan.and_then(|plan| super::main_carriage(&plan.legs).last());
+        let main = plan.and_then(|plan| crate::journey::route::main_carriage(&plan.legs).last());
         let (State::Shipment(state), Some((plan, main))) = (&*found.entry.state, plan.zip(main)) else {
             return Ok((Self::default(), None));
         };
@@ -169,7 +169,7 @@ impl Freight {
                 .filter_map(|cargo| free_time::of_container(cargo, &terms, &main.to, today))
                 .collect(),
         };
-        let parcel = working_status::rows::of_parcel(pending, shipment, plan)?;
+        let parcel = working_status::of_parcel(pending, shipment, plan)?;
         let parcel = parcel.filter(|_| progress.status != CargoStatus::Lost);
         // Exports print the lines in freight's words, which have none for a return.
         let returned = parcel.as_ref().filter(|status| status.code == "returned");

@@ -1,16 +1,11 @@
 //! The available actions on shipments.
 
+use crate::freight::is_forwarder;
 use ledger::Party;
 use systems::KindId;
 use systems::logistics::view::{ShipmentView, Stage};
 use systems::shared::goods::PartyRef;
 use workspace::hooks::system::AvailableAction;
-
-/// Whether a shipment's plan names this firm as its forwarder.
-pub(crate) fn is_forwarder(shipment: &ShipmentView, firm: Party) -> bool {
-    let plan = shipment.plan.as_ref();
-    plan.is_some_and(|plan| plan.forwarder == Some(PartyRef::Party(firm)))
-}
 
 /// The actions available to `us`, who may be the owner, on a shipment.
 pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) -> Vec<AvailableAction> {

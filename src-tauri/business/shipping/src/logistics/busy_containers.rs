@@ -1,6 +1,6 @@
 //! Warns of a container that is under way with another shipment, which is most often a mistyped number.
 
-use crate::tracking::log::is_same_conveyance;
+use crate::journey::log::is_same_conveyance;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use ledger::{Party, Time};

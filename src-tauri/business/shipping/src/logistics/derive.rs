@@ -1,11 +1,12 @@
 //! Adds a shipment to the read model: its facts, its tasks, and the relations of its outlook, polling and reports.
 
 use super::{facts, home, shared_jobs};
-use crate::freight::{self, facts::Freight, numbers};
+use crate::freight::facts::Freight;
+use crate::freight::{self, chips, numbers};
+use crate::journey::origin;
 use crate::outlook;
-use crate::tracking::{carried, origin};
+use crate::tracking::carried;
 use crate::waybills::{customers, live_page};
-use crate::working_status::chips;
 use base::error::Result;
 use systems::logistics::plan::plan_of;
 use systems::view::Stage;

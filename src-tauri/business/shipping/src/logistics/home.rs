@@ -1,6 +1,6 @@
 //! Home page entries for shipments: custody offers, delays, shortages and exceptions.
 
-use super::actions::is_forwarder;
+use crate::freight::is_forwarder;
 use crate::working_status::exceptions::{exception_place, is_overtaken};
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
@@ -65,7 +65,7 @@ fn add_problems(derivation: &Derivation<'_>, view: &ShipmentView, found: &Pendin
     let missing = i64::from(row.discrepancy.map_or(0, |found| found.missing));
     let is_recent = |at: Time| !derivation.is_past(at.plus_millis(SHORTAGE_VISIBLE_MILLIS));
     let is_shortage_listed = missing > 0
-        && !super::shortage::is_resolved(view, &found.records)
+        && !crate::receiving::shortage::is_resolved(view, &found.records)
         && (!delivered || row.at.parse().is_ok_and(is_recent));
     if is_shortage_listed {
         let sent = row.quantity.as_ref().map_or(0, |packages| packages.value);

@@ -1,7 +1,8 @@
 //! Logistics use cases: packing, moving and handing over shipments.
 
-pub(crate) mod actions;
+mod actions;
 pub mod busy_containers;
+pub mod calls;
 mod derive;
 pub mod facts;
 pub mod former_readers;
@@ -9,11 +10,10 @@ mod home;
 mod package_marks;
 pub mod repeated_jobs;
 pub mod shared_jobs;
-pub(crate) mod shortage;
 mod sign_preview;
 pub mod twin_jobs;
 
-use crate::working_status::delivery;
+use crate::freight::delivery;
 use base::error::{Result, UserError};
 use ledger::{Record, Subject, Time};
 use systems::marketplace::records::Delivery;

@@ -1,8 +1,8 @@
 //! Decides whether a forwarder's job is a shipment that a customer has already booked with it.
 
-use super::actions::is_forwarder;
 use super::twin_jobs;
-use crate::tracking::log::is_same_conveyance;
+use crate::freight::is_forwarder;
+use crate::journey::log::is_same_conveyance;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use ledger::Subject;

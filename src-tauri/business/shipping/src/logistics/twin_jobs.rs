@@ -1,8 +1,8 @@
 //! Finds a job that a forwarder has entered beside the shipment that it shares with its customer, and merges the two.
 
-use super::actions::is_forwarder;
 use super::shared_jobs::{Job, is_unnumbered};
 use crate::containers::events::as_events;
+use crate::freight::is_forwarder;
 use crate::tracking;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};

@@ -120,7 +120,7 @@ impl Expected {
         parts.retain(|one| one.party == workspace.party().to_string() && one.receipt.awaited.is_some());
         let mut expected = Self {
             counted_before: parts.iter().map(|one| one.receipt.counted).fold(0, u32::saturating_add),
-            awaited: crate::working_status::delivery::containers_behind(&pending, shipment)?,
+            awaited: crate::freight::delivery::containers_behind(&pending, shipment)?,
             shipment: shipment.clone(),
             packages: offered.map_or(list.totals.packages, |offer| offer.packages),
             marks: Vec::new(),

@@ -10,6 +10,7 @@ mod receipt;
 mod records;
 pub(crate) mod recount;
 mod scan;
+pub(crate) mod shortage;
 pub(crate) mod types;
 
 use base::convert::parse_subject;

@@ -4,7 +4,7 @@ use super::count::Count;
 use super::expected::Expected;
 use super::scan::last_shipment;
 use super::types::{GoodsReceipt, SealFinding};
-use crate::logistics::actions::is_forwarder;
+use crate::freight::is_forwarder;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
 use ledger::{DAY_MILLIS, Time};

@@ -1,14 +1,14 @@
 //! Signs the events of several shipments. An event that the rules refuse becomes a conflict and does not hold up the others.
 
 use super::intake::{Intake, Sink, Taken};
-use super::journey::Journey;
 use super::judge::Setting;
-use super::log::{Report, signable};
 use super::matching::{Lines, Matched};
-use super::origin::SOURCE_FIELD;
 use super::part_deliveries::PackagesSent;
-use super::times;
-use super::types::{ShipmentStatus, StatusLine, StatusOutcome};
+use super::types::{StatusLine, StatusOutcome};
+use crate::journey::log::{Report, signable};
+use crate::journey::origin::SOURCE_FIELD;
+use crate::journey::types::ShipmentStatus;
+use crate::journey::{Journey, times};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;

@@ -1,10 +1,12 @@
 //! The calls of `tracking`.
 
-use super::problems;
-use super::types::{StatusProblems, StatusResolution};
+use super::types::{StatusEntry, StatusProblems, StatusResolution};
+use super::{by_hand, problems};
+use base::convert::parse_subject;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::signing::types::{Review, SignResult};
 
 calls!(
     /// Status events that conflict with what is signed or have no shipment.
@@ -26,5 +28,34 @@ calls!(
         resolution: StatusResolution,
     ) -> Result<StatusProblems> {
         problems::resolve(workspace, &ids, &resolution)
+    }
+
+    /// Review entering a status, vessel or ETA by hand, removing a wrong one, or both.
+    fn review_status(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+        /// What to enter.
+        #[ts(optional)]
+        entry: Option<Box<StatusEntry>>,
+        /// The id of a line of its history. No source brings it back.
+        #[ts(optional)]
+        removes: Option<String>,
+    ) -> Result<Review> {
+        by_hand::review(
+            workspace,
+            &parse_subject(&shipment)?,
+            entry.as_deref(),
+            removes.as_deref(),
+        )
+    }
+
+    /// End the alert about the rolled containers of a shipment.
+    fn rollovers_settle(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<SignResult> {
+        by_hand::settle_rollovers(workspace, &parse_subject(&shipment)?)
     }
 );

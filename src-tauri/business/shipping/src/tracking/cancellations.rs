@@ -2,7 +2,7 @@
 //! so a person decides whether that event is meant.
 
 use super::intake::{Intake, Sink, Taken};
-use super::log::Report;
+use crate::journey::log::Report;
 use base::error::{ErrorCode, Result};
 use formats::status_words::{StatusKind, cancelled_kind};
 

@@ -1,9 +1,9 @@
 //! Lists the shipments that a carrier has news about, with the numbers under which it knows them.
 
 use super::documents::{is_same_document, is_same_series, listed};
-use super::types::StatusEvent;
 use crate::containers::types::ShipmentProgress;
-use crate::freight::{port_of_discharge, port_of_loading};
+use crate::journey::route::{port_of_discharge, port_of_loading};
+use crate::journey::types::StatusEvent;
 use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Time};
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! Compares the B/L and booking of a status event with those of a shipment, since containers are used again.
 
-use super::types::StatusEvent;
+use crate::journey::types::StatusEvent;
 use systems::logistics::records::ShipmentPlanned;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::shipments::number_key;

@@ -2,20 +2,16 @@
 //! container, and the vessel, ETA and containers of the plan.
 
 use super::intake::{Intake, Sink, Taken};
-use super::journey::{Journey, Step};
 use super::judge::Verdict;
-use super::log::{Report, is_same_conveyance};
-use crate::containers::route::Section;
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::containers::walk;
+use crate::journey::log::{Report, is_same_conveyance};
+use crate::journey::route::Section;
+use crate::journey::{Journey, Step};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
-use ledger::Party;
-use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
-use systems::shared::amendment::Amendment;
-use systems::shared::goods::PartyRef;
 use systems::shared::goods::{Mode, Place};
 use workspace::records::compose::PrivateValues;
 
@@ -38,23 +34,6 @@ pub(crate) fn common_conveyance(containers: &[ContainerProgress]) -> Option<Stri
 }
 
 impl Journey {
-    /// The plan with the ETA in force, which a delay may have set.
-    pub(crate) fn current_plan(&self) -> ShipmentPlanned {
-        ShipmentPlanned {
-            eta: self.etas.last().copied().flatten(),
-            ..self.plan.clone()
-        }
-    }
-
-    pub(crate) fn amendment(&self, plan: ShipmentPlanned) -> Payload {
-        Payload::ShipmentAmended(Amendment::of_shipment(self.subject.owner(), self.version, plan))
-    }
-
-    /// Whether a firm may change the plan: its planner, or its forwarder.
-    pub(crate) fn is_planned_by(&self, firm: Party) -> bool {
-        self.subject.owner() == Some(firm) || self.plan.forwarder == Some(PartyRef::Party(firm))
-    }
-
     /// Whether a report is an arrival at the destination of several containers, which the ledger gets with the last.
     pub(crate) fn is_shared_end(&self, report: &Report) -> bool {
         report.kind() == StatusKind::Arrived && self.is_destination(report.place()) && self.units().len() > 1

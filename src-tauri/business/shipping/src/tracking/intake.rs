@@ -1,13 +1,12 @@
 //! Takes in the reports of one shipment, from a source or by hand: each goes into its log, onto the ledger, or both.
 
-use super::journey::{Journey, Step};
 use super::judge::{Case, Setting, Verdict};
-use super::log::Report;
-use super::times;
-use super::types::ShipmentStatus;
-use crate::containers::route::{Section, is_same_country};
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::containers::walk;
+use crate::journey::log::Report;
+use crate::journey::route::{Section, is_same_country};
+use crate::journey::types::ShipmentStatus;
+use crate::journey::{Journey, Step, times};
 use base::error::{ErrorCode, Result, UserError};
 use formats::status_words::StatusKind;
 use ledger::Hash;

@@ -1,11 +1,10 @@
 //! Compares a status event with what is signed, and builds its record.
 
-use super::journey::{Journey, Step};
-use super::log::Report;
-use super::times;
-use super::types::ShipmentStatus;
 use super::unknown_ports;
-use crate::containers::route::Section;
+use crate::journey::log::Report;
+use crate::journey::route::Section;
+use crate::journey::types::ShipmentStatus;
+use crate::journey::{Journey, Step, times};
 use base::error::{ErrorCode, Result};
 use base::i18n;
 use formats::gazetteer::is_same_place;

@@ -1,11 +1,11 @@
 //! Finds the shipments of status events by their numbers.
 
 use super::documents::Documents;
-use super::journey::Journey;
-use super::log::is_same_conveyance;
-use super::times;
-use super::types::{StatusEvent, StatusLine};
-use crate::freight::port_of_loading;
+use super::types::StatusLine;
+use crate::journey::log::is_same_conveyance;
+use crate::journey::route::port_of_loading;
+use crate::journey::types::StatusEvent;
+use crate::journey::{Journey, times};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use formats::gazetteer::is_same_place;

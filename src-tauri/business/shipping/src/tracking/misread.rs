@@ -2,12 +2,12 @@
 //!
 //! The events wait among the open problems meanwhile, so neither a crash nor a conflict loses one.
 
-use super::journey::Journey;
-use super::log::Report;
-use super::origin::{ChangedReadings, Origin, UsedReading};
-use super::problems;
-use super::types::{ShipmentStatus, StatusEvent, StatusLine, StatusProblem, StatusResolution};
-use crate::containers::by_hand;
+use super::types::{StatusLine, StatusProblem, StatusResolution};
+use super::{by_hand, problems};
+use crate::journey::Journey;
+use crate::journey::log::Report;
+use crate::journey::origin::{ChangedReadings, Origin, UsedReading};
+use crate::journey::types::{ShipmentStatus, StatusEvent};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::answers::StoredAnswer;
@@ -142,7 +142,7 @@ pub fn list(
     shipment: &Subject,
     changed: &ChangedReadings,
 ) -> Result<Vec<(ShipmentStatus, StatusEvent)>> {
-    Ok(replacements(&by_hand::load(workspace, shipment)?, changed))
+    Ok(replacements(&Journey::load_for_change(workspace, shipment)?, changed))
 }
 
 fn plan_removal(workspace: &Workspace, before: &Journey, changed: &ChangedReadings, reason: &str) -> Result<Plan> {
@@ -150,12 +150,14 @@ fn plan_removal(workspace: &Workspace, before: &Journey, changed: &ChangedReadin
     let mut correction = Plan::with_reason(workspace, Some(reason))?;
     // Removing one report may sign others again, so each is looked up in what is left.
     for _ in wrong_reports(before, changed) {
-        if let Some((newest, _)) = wrong_reports(&by_hand::load(correction.after(), shipment)?, changed).pop() {
+        if let Some((newest, _)) =
+            wrong_reports(&Journey::load_for_change(correction.after(), shipment)?, changed).pop()
+        {
             by_hand::add_steps(&mut correction, shipment, None, Some(&newest.id()))?;
         }
     }
     // Unlike a report that a person has removed, these may come back if the reading does.
-    let mut log = by_hand::load(correction.after(), shipment)?.log;
+    let mut log = Journey::load_for_change(correction.after(), shipment)?.log;
     if log.removed_entries != before.log.removed_entries {
         log.removed_entries.clone_from(&before.log.removed_entries);
         correction.add(vec![details::change(correction.after(), shipment, &log.stored())?])?;
@@ -167,7 +169,7 @@ fn plan_removal(workspace: &Workspace, before: &Journey, changed: &ChangedReadin
 pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedReadings, reason: &str) -> Result<()> {
     let signing = workspace.extension::<super::Signing>();
     let _alone = signing.0.lock();
-    let before = by_hand::load(workspace, shipment)?;
+    let before = Journey::load_for_change(workspace, shipment)?;
     if wrong_reports(&before, changed).is_empty() {
         return Ok(());
     }

@@ -1,8 +1,8 @@
 //! Turns status events of any source into records: each is matched to its shipments and found to be new, a repeat, a
 //! conflict or unmatched.
 
-mod authorities;
 mod batch;
+pub(crate) mod by_hand;
 pub mod calls;
 mod cancellations;
 pub mod carried;
@@ -10,27 +10,23 @@ pub mod dcsa;
 mod documents;
 pub(crate) mod follow;
 pub(crate) mod intake;
-pub(crate) mod journey;
 pub(crate) mod judge;
-pub mod log;
 mod matching;
 pub mod misread;
-pub mod origin;
 mod part_deliveries;
-mod places;
 pub mod positions;
 pub mod problems;
-pub mod query;
 mod redating;
 mod rollovers;
 mod sequence;
-pub mod times;
 mod truck_departures;
 pub mod types;
 pub mod unknown_ports;
 
 pub use matching::{flies_from, stop_names};
 
+use crate::journey::log::StatusLog;
+use crate::journey::types::StatusEvent;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -38,12 +34,12 @@ use ledger::Hash;
 use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::BTreeSet;
-use types::{StatusEvent, StatusLine, StatusOutcome, StatusReport};
+use types::{StatusLine, StatusOutcome, StatusReport};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.
-pub const DETAILS: &[Declaration] = &[Declaration::of::<log::StatusLog>()];
+pub const DETAILS: &[Declaration] = &[Declaration::of::<StatusLog>()];
 
 /// Maximum events in one list.
 pub const MAX_EVENTS: usize = 50_000;

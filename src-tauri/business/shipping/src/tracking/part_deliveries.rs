@@ -1,9 +1,9 @@
 //! Keeps the delivery of some packages from counting as that of the whole shipment.
 
 use super::intake::Taken;
-use super::journey::Journey;
 use super::matching::{Lines, Matched};
 use super::types::StatusLine;
+use crate::journey::Journey;
 use base::error::ErrorCode;
 use formats::status_words::StatusKind;
 use ledger::Time;

@@ -1,8 +1,8 @@
 //! Finds shipments that a transloading, hold or other status shows beyond their last movement. States and tables know
 //! only movements, and no arrival is invented for such a place.
 
-use super::log::Report;
-use super::query::{open_hold, read_logs};
+use crate::journey::log::Report;
+use crate::journey::query::{open_hold, read_logs};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;

@@ -1,7 +1,8 @@
 //! Keeps conflicts and unmatched events in the local store until a person deals with them.
 
 use super::misread::reread_problems;
-use super::types::{StatusEvent, StatusLine, StatusOutcome, StatusProblem, StatusProblems, StatusResolution};
+use super::types::{StatusLine, StatusOutcome, StatusProblem, StatusProblems, StatusResolution};
+use crate::journey::types::StatusEvent;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;

@@ -1,8 +1,8 @@
 //! Takes in a discharge or a gate-out. Free time goes by the first of each, so a corrected day must replace it.
 
 use super::intake::{Intake, Sink, Taken};
-use super::log::Report;
-use crate::containers::route::Section;
+use crate::journey::log::Report;
+use crate::journey::route::Section;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use workspace::query::days::day_of_event;

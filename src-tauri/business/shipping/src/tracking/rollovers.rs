@@ -1,11 +1,10 @@
 //! Logs that a container has missed its vessel, as reported or as seen from its loading on another.
 
 use super::intake::{Intake, Sink, Taken};
-use super::log::Report;
-use crate::containers::route::Section;
 use crate::containers::types::CargoStatus;
 use crate::containers::walk;
-use crate::freight::{main_carriage, port_of_loading};
+use crate::journey::log::Report;
+use crate::journey::route::{Section, main_carriage, port_of_loading};
 use base::error::Result;
 use formats::status_words::StatusKind;
 use ledger::DAY_MILLIS;
@@ -72,7 +71,7 @@ impl<S: Sink> Intake<'_, S> {
         let former = until.conveyance.or_else(|| until.rolled?.from);
         report.former = former.filter(|_| until.status != CargoStatus::AtTransshipment);
         let taken = self.log(report)?;
-        let newest = self.journey.movements.last().map(super::journey::Step::report);
+        let newest = self.journey.movements.last().map(crate::journey::Step::report);
         if newest.is_some_and(|newest| self.is_rolled_since(&newest)) {
             self.undo_newest()?;
         }

@@ -3,11 +3,11 @@
 //! Hours are not compared: sources confirm late and mix time zones, and free time goes by days.
 
 use super::intake::{Intake, Sink, Taken};
-use super::journey::Journey;
-use super::log::Report;
-use crate::containers::route::Section;
 use crate::containers::types::CargoStatus;
 use crate::containers::walk;
+use crate::journey::Journey;
+use crate::journey::log::Report;
+use crate::journey::route::Section;
 use base::error::ErrorCode;
 use formats::status_words::StatusKind;
 use workspace::query::days::day_of_event;

@@ -1,9 +1,9 @@
 //! Reads a truck's departure from the port of discharge as the gate-out, which some carriers report in no other way.
 
-use super::journey::Journey;
-use super::log::Report;
 use super::types::StatusLine;
-use crate::containers::route::Section;
+use crate::journey::Journey;
+use crate::journey::log::Report;
+use crate::journey::route::Section;
 use formats::status_words::StatusKind;
 use systems::shared::goods::Mode;
 

@@ -2,12 +2,13 @@
 //! discharge. Taken for a stop on the way, it would start no free time.
 
 use super::intake::{Intake, Sink, Taken};
-use super::journey::Journey;
-use super::log::Report;
 use super::matching::match_events;
-use super::types::{StatusEvent, StatusProblem};
+use super::types::StatusProblem;
 use crate::containers::types::CargoStatus;
-use crate::freight::port_of_discharge;
+use crate::journey::Journey;
+use crate::journey::log::Report;
+use crate::journey::route::port_of_discharge;
+use crate::journey::types::StatusEvent;
 use base::error::{ErrorCode, Result};
 use formats::answers::{StoredAnswer, question_id};
 use formats::gazetteer::is_same_place;

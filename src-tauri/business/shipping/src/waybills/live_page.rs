@@ -23,8 +23,6 @@ use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
 
 const KIND: PageKind = PageKind::Shipment;
-/// The id of an element by which the uploader knows the page as ours.
-pub const MARK: &str = "shipment-status";
 
 /// Details about a shipment; none once its link is ended.
 #[derive(Serialize, Deserialize)]

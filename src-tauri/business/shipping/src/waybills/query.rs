@@ -103,7 +103,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
             .or(delivered.map(|(_, packages)| packages)),
         count,
         goods_found,
-        is_shortage_resolved: crate::logistics::shortage::is_resolved(&view, &found.records),
+        is_shortage_resolved: crate::receiving::shortage::is_resolved(&view, &found.records),
         delivered_by: delivered.map(|(by, _)| names::party_name(workspace, by)).transpose()?,
         view,
     })

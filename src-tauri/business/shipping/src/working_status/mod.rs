@@ -1,18 +1,20 @@
 //! Derives the one status that every list, page, report and action shows of a shipment.
 
-pub(crate) mod chips;
-pub mod delivery;
 pub(crate) mod exceptions;
-pub mod rows;
 
 use crate::containers::eta_slips;
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use base::convert::saturating_u32;
+use base::error::Result;
 use formats::status_words::StatusKind;
-use ledger::Time;
+use ledger::{Subject, Time};
+use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::Mode;
 use systems::shared::working_status::{Lateness, WorkingStatus};
 use systems::view::Stage;
+use trade::consumers;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 
 pub(crate) const BACK_IN_TERMINAL: &str = "back-in-terminal";
 pub(crate) const AT_PLACE: &str = "at-place";
@@ -126,4 +128,21 @@ impl Consignment {
             eta: latest.map(|eta| eta.to_string()),
         })
     }
+}
+
+/// A parcel to a consumer has the status that its order shows. None for any other shipment.
+pub(crate) fn of_parcel(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    plan: &ShipmentPlanned,
+) -> Result<Option<WorkingStatus>> {
+    let Some(order) = plan.orders.iter().flatten().next() else {
+        return Ok(None);
+    };
+    if !consumers::is_shop_subject(pending, shipment)? {
+        return Ok(None);
+    }
+    let order = if_here(consumers::read(pending, order))?.flatten();
+    let own = order.filter(|order| order.shipment.as_ref() == Some(shipment));
+    Ok(own.map(|order| named("states", order.stage.name())))
 }

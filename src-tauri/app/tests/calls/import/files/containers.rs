@@ -418,7 +418,8 @@ fn a_booking_gets_its_containers_and_a_reused_one_its_job() {
 #[test]
 fn the_log_keeps_every_line_and_replaces_one_that_is_understood() {
     use formats::status_words::StatusKind::{GateIn, Other};
-    use shipping::tracking::{apply, types::StatusEvent};
+    use shipping::journey::types::StatusEvent;
+    use shipping::tracking::apply;
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     jobs(&app, &["S1,,,"]);
@@ -505,7 +506,7 @@ fn days_without_times_and_trucks_leave_the_main_carriage_right() {
         "delivered Bremen 04-10 -"
     );
     // What released programs read of the log. The truck's departure is a line of text.
-    let log = workspace::records::details::read::<shipping::tracking::log::StatusLog>(
+    let log = workspace::records::details::read::<shipping::journey::log::StatusLog>(
         &app.workspace().unwrap(),
         &subject(&app, "S2").parse().unwrap(),
     );

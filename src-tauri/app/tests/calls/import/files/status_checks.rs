@@ -5,7 +5,8 @@ use crate::testing::{TestFolder, app_with_firm, call_ok};
 use app::App;
 use formats::status_words::StatusKind;
 use serde_json::{Value, json};
-use shipping::tracking::{self, types::StatusEvent};
+use shipping::journey::types::StatusEvent;
+use shipping::tracking;
 
 const HEADER: &str = "Container,Event,Location,Time";
 

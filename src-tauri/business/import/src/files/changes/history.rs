@@ -6,7 +6,7 @@ use crate::files::source::source_file;
 use crate::history::marks;
 use base::error::Result;
 use formats::cell_value::ImportValue;
-use shipping::freight::main_carriage;
+use shipping::journey::route::main_carriage;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::logistics::plan::plan_of;

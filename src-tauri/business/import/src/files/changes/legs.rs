@@ -3,7 +3,7 @@
 
 use super::amend::{Changes, same_time, set_if_present, update_field};
 use crate::files::field_values::{intermediate_stops, same_place};
-use shipping::freight::main_carriage;
+use shipping::journey::route::main_carriage;
 use systems::logistics::records::Leg;
 use systems::shared::goods::Place;
 

@@ -4,8 +4,8 @@ use super::ImportJob;
 use crate::files::report::remark::{Remark, row_problem};
 use crate::files::shipments::actual_dates::field_of;
 use base::error::Result;
+use shipping::journey::types::StatusEvent;
 use shipping::tracking;
-use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeSet;
 use workspace::open_ledger::Workspace;
 

@@ -63,7 +63,7 @@ pub(super) struct ImportPlan {
     pub(super) partners: Vec<Payload>,
     pub(super) ready: ReadyRows,
     /// The actual dates of the shipments among them.
-    pub(super) events: Vec<shipping::tracking::types::StatusEvent>,
+    pub(super) events: Vec<shipping::journey::types::StatusEvent>,
     pub(super) edited_cells: Vec<EditedCells>,
     pub(super) prices: PricePlan,
     /// Partners, lots, orders or packing lists, which take the place of the above.

@@ -8,7 +8,7 @@ use crate::history::types::PastImport;
 use base::error::Result;
 use node::LocalStore;
 use serde_json::json;
-use shipping::tracking::origin::{ChangedReadings, UsedReading};
+use shipping::journey::origin::{ChangedReadings, UsedReading};
 use std::collections::BTreeSet;
 use workspace::local::import_history::RUNS_NAMESPACE;
 use workspace::open_ledger::Workspace;

@@ -2,7 +2,7 @@
 
 use crate::files::field_values::FieldValues;
 use crate::files::report::remark::Remark;
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use trade::pricing::SellingUnit;

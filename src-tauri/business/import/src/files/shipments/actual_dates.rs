@@ -11,9 +11,10 @@ use chrono::{NaiveDate, NaiveTime};
 use formats::answers::{Question, question_id};
 use formats::status_words::{self, StatusKind};
 use formats::{freight_words, zones};
-use shipping::freight::{main_carriage, port_of_discharge, port_of_loading};
+use shipping::journey::route::{main_carriage, port_of_discharge, port_of_loading};
+use shipping::journey::types::StatusEvent;
 use shipping::tracking;
-use shipping::tracking::types::{StatusEvent, StatusOutcome};
+use shipping::tracking::types::StatusOutcome;
 use systems::logistics::records::ShipmentPlanned;
 use workspace::open_ledger::Workspace;
 

@@ -8,7 +8,7 @@ use formats::answers::Answers;
 use formats::gazetteer::days::day_ending_at;
 use formats::status_words::StatusKind;
 use formats::values::{Decimal, stored_decimal};
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::logistics::plan::plan_of;

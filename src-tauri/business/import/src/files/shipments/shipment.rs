@@ -9,7 +9,7 @@ use formats::gazetteer::days::day_ending_at;
 use formats::values::stored_decimal;
 use formats::{countries, places};
 use ledger::{DAY_MILLIS, Time};
-use shipping::freight::port_of_discharge;
+use shipping::journey::route::port_of_discharge;
 use systems::logistics::records::{Cargo, ShipmentPlanned};
 use systems::parties::records::PartnerNamed;
 use systems::shared::goods::{PartyRef, Place};

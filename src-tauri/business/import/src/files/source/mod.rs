@@ -14,7 +14,7 @@ use formats::shop_layouts::ShopLayout;
 use formats::table::{Mapping, Table};
 use ledger::Hash;
 use serde_json::json;
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use workspace::local::import_history::SOURCES_NAMESPACE;

@@ -10,9 +10,9 @@ use base::error::Result;
 use base::i18n::Language;
 use formats::answers::{Answers, Hold, Question, question_id};
 use node::LocalStore;
+use shipping::journey::origin::UsedReading;
+use shipping::journey::types::StatusEvent;
 use shipping::tracking::misread::with_meaning;
-use shipping::tracking::origin::UsedReading;
-use shipping::tracking::types::StatusEvent;
 
 /// Gives an event the meaning that its codes have in this firm. Returns what it must wait for.
 fn decide(answers: &Answers, row: u32, event: &mut StatusEvent) -> Option<Hold> {

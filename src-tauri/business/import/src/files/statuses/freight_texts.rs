@@ -4,7 +4,7 @@ use super::rows::Draft;
 use crate::files::report::remark::Remark;
 use formats::answers::{Answers, Question, question_id};
 use formats::status_words::{Phrase, Statement};
-use shipping::tracking::origin::UsedReading;
+use shipping::journey::origin::UsedReading;
 
 /// The answers to an unknown status: its unknown words are a place, or a kind of status.
 pub(super) const CHOICES: [&str; 24] = [

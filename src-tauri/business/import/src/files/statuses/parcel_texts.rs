@@ -6,7 +6,7 @@ use formats::spelling::{spelling_key, tokenize};
 use formats::status_words::Qualifier;
 use formats::status_words::parcels::{self as words, MEANINGS, OTHER, Wording};
 use formats::table::Cell;
-use shipping::tracking::origin::UsedReading;
+use shipping::journey::origin::UsedReading;
 use std::collections::HashMap;
 use trade::consumers::types::Consumer;
 

@@ -18,7 +18,7 @@ use formats::status_layout::NUMBER_FIELDS;
 use formats::status_words::{self, Context, Phrase, Qualifier, Statement, StatusKind};
 use formats::table::{Cell, Row};
 use formats::vocabulary::{self, is_placeholder};
-use shipping::tracking::origin::UsedReading;
+use shipping::journey::origin::UsedReading;
 use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 use systems::shared::goods::Mode;

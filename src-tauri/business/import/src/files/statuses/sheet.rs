@@ -21,7 +21,7 @@ use formats::table::{Cell, Mapping, Row, Table};
 use formats::vocabulary::is_placeholder;
 use formats::zones::{self, Zone};
 use formats::{dates, gazetteer};
-use shipping::tracking::types::StatusEvent;
+use shipping::journey::types::StatusEvent;
 use shipping::tracking::{self, MAX_EVENTS};
 use std::collections::BTreeMap;
 use systems::shared::goods::{Mode, Place};

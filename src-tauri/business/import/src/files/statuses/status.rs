@@ -18,7 +18,8 @@ use base::i18n::{self, Language};
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use formats::table::{Mapping, Table};
-use shipping::tracking::types::{ShipmentStatus, StatusEvent, StatusLine, StatusOutcome};
+use shipping::journey::types::{ShipmentStatus, StatusEvent};
+use shipping::tracking::types::{StatusLine, StatusOutcome};
 use shipping::tracking::{self, dcsa};
 use workspace::open_ledger::Workspace;
 

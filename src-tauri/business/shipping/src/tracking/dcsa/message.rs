@@ -3,7 +3,7 @@
 
 use super::read::{self, code};
 use super::version_2;
-use crate::tracking::types::StatusEvent;
+use crate::journey::types::StatusEvent;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;

@@ -1,7 +1,7 @@
 //! Turns a DCSA event into a status event. Every member is optional in the standard, so none is relied on.
 
 use super::{EQUIPMENT_CODES, MODES};
-use crate::tracking::types::StatusEvent;
+use crate::journey::types::StatusEvent;
 use base::error::ErrorCode;
 use formats::gazetteer::{self, GazetteerEntry};
 use formats::status_words::{PlaceRole, StatusKind};

@@ -8,7 +8,7 @@ mod lists;
 pub mod model;
 mod rail;
 mod status;
-mod status_page;
+pub mod status_page;
 
 use crate::receiving::types::SignedReceipt;
 use base::error::Result;

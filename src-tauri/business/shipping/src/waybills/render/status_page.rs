@@ -4,10 +4,11 @@ use super::Issuer;
 use super::boxes::{joined, moment};
 use super::model::Waybill;
 use super::status::{Entry, due, entries, eta, etd, iso, last_free_day, references};
-use crate::waybills::live_page::MARK;
 use quick_xml::escape::escape;
 use systems::shared::goods::LocalText;
 
+/// The id of an element by which the uploader knows the page as ours.
+pub const MARK: &str = "shipment-status";
 const STYLE: &str = ":root{color-scheme:light dark;--soft:#5c6470;--line:#d5d9df;--mark:#1c5fa8;--warn:#a8400b}\
 @media(prefers-color-scheme:dark){:root{--soft:#a4acb8;--line:#3c424b;--mark:#7db5f2;--warn:#f5a36c}}\
 body{font:15px/1.45 system-ui,sans-serif;max-width:60rem;margin:0 auto;padding:1rem;overflow-wrap:anywhere}\

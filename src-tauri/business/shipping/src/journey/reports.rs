@@ -1,8 +1,8 @@
 //! Joins a shipment's signed movements and holds with its logs into one history.
 
+use super::log::Report;
 use super::route::Section;
-use crate::tracking::journey::{Journey, Step};
-use crate::tracking::log::Report;
+use super::{Journey, Step};
 use formats::gazetteer::days::day_ending_at;
 use formats::status_words::StatusKind;
 use ledger::DAY_MILLIS;

@@ -1,6 +1,6 @@
 //! Seals with a status the reading that gave it its meaning, so that each of the firm's computers finds it again.
 
-use super::journey::Journey;
+use super::Journey;
 use super::log::Report;
 use super::types::StatusEvent;
 use base::convert::any_language;
@@ -22,7 +22,7 @@ pub const SHIPMENT_READING: Role = Role::new("shipment-reading", &[SubjectType::
 /// The private field of a movement or hold that has no entry in the log.
 const ORIGIN_FIELD: &str = "status_origin";
 /// The private field of a movement, hold or release that names the file or feed which reported it.
-pub(super) const SOURCE_FIELD: &str = "status_source";
+pub(crate) const SOURCE_FIELD: &str = "status_source";
 const DIGEST_CHARS: usize = 16;
 
 /// A reading with the meaning that it had when it was applied. A stored form.
@@ -87,7 +87,7 @@ pub(crate) struct Origin {
 }
 
 impl Origin {
-    pub(super) fn of(event: &StatusEvent, kind: StatusKind) -> Option<Box<Self>> {
+    pub(crate) fn of(event: &StatusEvent, kind: StatusKind) -> Option<Box<Self>> {
         Some(Box::new(Self {
             reading: event.reading.clone()?,
             kind,
@@ -100,7 +100,7 @@ impl Origin {
 
 impl Report {
     /// The private fields of the movement or hold that is signed for it.
-    pub(super) fn origin_fields(&self) -> PrivateValues {
+    pub(crate) fn origin_fields(&self) -> PrivateValues {
         let mut fields = PrivateValues::new();
         if let Some(mut origin) = self.origin.clone()
             && (self.is_movement() || self.kind() == StatusKind::Held)

@@ -1,7 +1,8 @@
 //! Finds the containers that stand against the delivery of a whole shipment.
 
+use super::facts::Freight;
 use crate::containers::types::{CargoStatus, ContainerProgress};
-use crate::freight::facts::Freight;
+use crate::working_status::AT_PLACE;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -28,7 +29,7 @@ enum Obstacle {
 fn obstacle(freight: &Freight, cargo: &ContainerProgress, status: &WorkingStatus) -> Option<Obstacle> {
     let is_behind = !cargo.is_at_end && freight.progress.containers.iter().any(|other| other.is_at_end);
     // A consignee may take over a train or truck at any stop, but not cargo in a port of transshipment.
-    let is_transshipped = cargo.status == CargoStatus::AtTransshipment && status.code != super::AT_PLACE;
+    let is_transshipped = cargo.status == CargoStatus::AtTransshipment && status.code != AT_PLACE;
     match cargo.status {
         CargoStatus::Delivered => None,
         CargoStatus::Returned | CargoStatus::Lost => Some(Obstacle::Gone),

@@ -1,37 +1,15 @@
 //! Puts the working status into the rows of shipments, which the tables store without it.
 
-use super::named;
-use crate::freight::facts::Freight;
+use super::facts::Freight;
 use base::convert::parse_subject;
 use base::error::Result;
-use ledger::Subject;
-use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::LocalText;
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
-use systems::shared::working_status::WorkingStatus;
 use systems::view::{Row, Stage};
-use trade::consumers;
 use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::reads::{if_here, or_mark_row};
-
-/// A parcel to a consumer has the status that its order shows. None for any other shipment.
-pub(crate) fn of_parcel(
-    pending: &PendingView<'_>,
-    shipment: &Subject,
-    plan: &ShipmentPlanned,
-) -> Result<Option<WorkingStatus>> {
-    let Some(order) = plan.orders.iter().flatten().next() else {
-        return Ok(None);
-    };
-    if !consumers::is_shop_subject(pending, shipment)? {
-        return Ok(None);
-    }
-    let order = if_here(consumers::read(pending, order))?.flatten();
-    let own = order.filter(|order| order.shipment.as_ref() == Some(shipment));
-    Ok(own.map(|order| named("states", order.stage.name())))
-}
 
 impl Freight {
     /// That of a row of the board, which it completes. A row that cannot be read is marked.

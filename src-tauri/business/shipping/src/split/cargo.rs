@@ -1,7 +1,7 @@
 //! Divides the cargo, packed cartons, seals and labels of a shipment. Each pair is what stays and what goes.
 
 use super::types::SplitInput;
-use crate::tracking::journey::Journey;
+use crate::journey::Journey;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use goods::labels::sscc::{self, IssuedSsccs, SsccRun};

@@ -1,12 +1,13 @@
 //! Enters, corrects and removes the statuses of containers by hand.
 
-use super::types::{CargoStatus, StatusEntry};
-use super::walk;
-use crate::tracking::intake::{Intake, Sink, Taken};
-use crate::tracking::journey::{Journey, Step};
-use crate::tracking::judge::Setting;
-use crate::tracking::log::Report;
-use crate::tracking::types::StatusEvent;
+use super::intake::{Intake, Sink, Taken};
+use super::judge::Setting;
+use super::types::StatusEntry;
+use crate::containers::types::CargoStatus;
+use crate::containers::walk;
+use crate::journey::log::Report;
+use crate::journey::types::StatusEvent;
+use crate::journey::{Journey, Step};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::status_words::{PlaceRole, StatusKind};
@@ -16,13 +17,13 @@ use systems::Payload;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Change, DetailsReader};
+use workspace::records::details::{self, Change};
 use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::{Review, SignResult};
 
 /// Adds records to a plan.
-pub(super) struct Steps<'a>(pub &'a mut Plan);
+pub(crate) struct Steps<'a>(pub &'a mut Plan);
 
 impl Sink for Steps<'_> {
     fn sign(&mut self, change: Change) -> Result<Hash> {
@@ -39,7 +40,7 @@ impl Sink for Steps<'_> {
 
 impl Intake<'_, Steps<'_>> {
     /// Adds what follows from the reports, and the log.
-    pub(super) fn close(mut self) -> Result<()> {
+    pub(crate) fn close(mut self) -> Result<()> {
         self.finish()?;
         if self.journey.log != self.before.log {
             let change = details::change(self.sink.0.after(), &self.journey.subject, &self.journey.log.stored())?;
@@ -49,17 +50,7 @@ impl Intake<'_, Steps<'_>> {
     }
 }
 
-/// A shipment whose log may be replaced.
-pub(crate) fn load(workspace: &Workspace, shipment: &Subject) -> Result<Journey> {
-    let pending = workspace.pending();
-    match Journey::load(&pending, &DetailsReader::sharing(&pending)?, shipment)? {
-        None => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
-        Some(journey) if journey.is_log_missing => Err(ErrorCode::DetailsNotHere.into()),
-        Some(journey) => journey.with_origins(workspace),
-    }
-}
-
-pub(super) fn require_containers(journey: &Journey, containers: &[String]) -> Result<()> {
+pub(crate) fn require_containers(journey: &Journey, containers: &[String]) -> Result<()> {
     let known = Vec::from_iter(journey.plan.containers().cloned());
     match containers.iter().find(|container| !known.contains(container)) {
         Some(other) => Err(ErrorCode::UnknownChoice
@@ -85,16 +76,16 @@ pub(super) fn review(
 }
 
 /// Adds the steps that enter a status, remove the report with an id, or both.
-pub(crate) fn add_steps(
+pub(super) fn add_steps(
     correction: &mut Plan,
     shipment: &Subject,
     entry: Option<&StatusEntry>,
     removes: Option<&str>,
 ) -> Result<()> {
     let setting = Setting::of(correction.after())?;
-    let first = load(correction.after(), shipment)?;
+    let first = Journey::load_for_change(correction.after(), shipment)?;
     let removed = removes.map(|id| remove(correction, first.clone(), id)).transpose()?;
-    let before = load(correction.after(), shipment)?;
+    let before = Journey::load_for_change(correction.after(), shipment)?;
     let mut intake = Intake::new(&setting, Steps(correction), &before, true);
     if let Some((_, rest)) = &removed {
         (intake.journey.log, intake.journey.undone) = (rest.log.clone(), rest.undone.clone());
@@ -330,7 +321,7 @@ fn restore_plan(correction: &mut Plan, journey: &Journey, wrong: &Report) -> Res
 }
 
 /// Notes that the open rollovers of a shipment are dealt with.
-pub(super) fn settle(journey: &mut Journey) {
+pub(crate) fn settle(journey: &mut Journey) {
     for progress in walk::all(journey) {
         let open = progress.rolled.filter(|rolled| rolled.is_open);
         journey
@@ -341,7 +332,7 @@ pub(super) fn settle(journey: &mut Journey) {
 }
 
 pub(super) fn settle_rollovers(workspace: &Workspace, shipment: &Subject) -> Result<SignResult> {
-    let mut journey = load(workspace, shipment)?;
+    let mut journey = Journey::load_for_change(workspace, shipment)?;
     settle(&mut journey);
     sign_changes(
         workspace,

@@ -1,10 +1,10 @@
-//! Says in which part of a shipment's route a report lies.
+//! Finds the main carriage of a shipment's route, and says in which part of the route a report lies.
 
-use crate::freight::{main_carriage, port_of_discharge, port_of_loading};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::Report;
+use super::Journey;
+use super::log::Report;
 use formats::gazetteer::is_same_place;
 use formats::status_words::PlaceRole;
+use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
 
 /// Relative to the main carriage.
@@ -15,6 +15,26 @@ pub(crate) enum Section {
     Between,
     Discharge,
     Beyond,
+}
+
+/// The legs from the port of loading to the port of discharge; likewise for airports and rail terminals.
+pub fn main_carriage(legs: &[Leg]) -> &[Leg] {
+    let by = |mode: Mode| {
+        let is_by = |leg: &Leg| leg.mode == mode;
+        legs.get(legs.iter().position(is_by)?..=legs.iter().rposition(is_by)?)
+    };
+    [Mode::Vessel, Mode::Air, Mode::Rail]
+        .into_iter()
+        .find_map(by)
+        .unwrap_or(legs)
+}
+
+pub fn port_of_loading(legs: &[Leg]) -> Option<&Place> {
+    main_carriage(legs).first().map(|leg| &leg.from)
+}
+
+pub fn port_of_discharge(legs: &[Leg]) -> Option<&Place> {
+    main_carriage(legs).last().map(|leg| &leg.to)
 }
 
 pub(crate) fn is_same_country(left: Option<&Place>, right: Option<&Place>) -> bool {

@@ -1,24 +1,29 @@
 //! Moves containers or a part of the packages to a new shipment, and takes that back.
 
-use super::by_hand::{Steps, load, require_containers, settle};
-use super::route::Section;
-use super::split_goods::{self, Packings};
-use super::types::{CargoStatus, ContainerProgress, SplitInput};
-use super::walk;
+pub mod calls;
+mod cargo;
+pub mod types;
+
+use crate::containers::types::{CargoStatus, ContainerProgress};
+use crate::containers::walk;
+use crate::journey::log::{Report, SplitOff, StatusLog};
+use crate::journey::route::Section;
+use crate::journey::{Journey, Step};
 use crate::temperature::types::TemperatureLimits;
+use crate::tracking::by_hand::{Steps, require_containers, settle};
 use crate::tracking::follow::{common_conveyance, set_containers};
 use crate::tracking::intake::Intake;
-use crate::tracking::journey::{Journey, Step};
 use crate::tracking::judge::Setting;
-use crate::tracking::log::{Report, SplitOff, StatusLog};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
+use cargo::Packings;
 use formats::status_words::StatusKind;
 use goods::supply_chain::recalls::blocking::CarriesRecalled;
 use ledger::Subject;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, SubjectType};
+use types::SplitInput;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -81,9 +86,9 @@ fn copy<T: Details>(correction: &mut Plan, from: &Subject, to: &Subject) -> Resu
     correction.add(Vec::from_iter(change.transpose()?)).map(drop)
 }
 
-pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Result<Review> {
+fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Result<Review> {
     let mut steps = Plan::new(workspace);
-    let journey = load(workspace, shipment)?;
+    let journey = Journey::load_for_change(workspace, shipment)?;
     // Only the customer knows which goods are in each container, so a forwarder does not split its copy either.
     let is_booking = journey.plan.forwarder == Some(PartyRef::Party(workspace.party()));
     if shipment.owner() != Some(workspace.party()) || is_booking || journey.delivery().is_some() {
@@ -111,7 +116,7 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInp
     let packings = Packings::divide(workspace, &journey, &records, input)?;
     let fields = PlanFields::read(workspace, &records)?;
     let [rest_fields, part_fields] =
-        split_goods::divide(&journey, &fields, input, packings.moved_count(), [&mut rest, &mut part])?;
+        cargo::divide(&journey, &fields, input, packings.moved_count(), [&mut rest, &mut part])?;
     let packages = packings.moved_count() + part.cargo.as_ref().map_or(0, |cargo| cargo.packages);
     let effect = effect_message("consequence.shipment-split", [])
         .with_value("number", &rest.number)
@@ -166,7 +171,7 @@ fn move_reports(
     stays_behind: bool,
 ) -> Result<()> {
     let setting = Setting::of(correction.after())?;
-    let before = load(correction.after(), new)?;
+    let before = Journey::load_for_change(correction.after(), new)?;
     let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     intake.journey.log.split_from = Some(old.plan.number.clone());
     intake.journey.log.removed_entries.clone_from(&old.log.removed_entries);
@@ -202,11 +207,11 @@ fn move_reports(
 /// The log keeps the reports of the containers that have gone, since they say whose the signed movements are.
 fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> Result<()> {
     let setting = Setting::of(correction.after())?;
-    let before = load(correction.after(), shipment)?;
+    let before = Journey::load_for_change(correction.after(), shipment)?;
     let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     let kept = walk::all(&before);
     let has_reached = |step: &Step, progress: &ContainerProgress| {
-        let at = |leg: &super::types::ContainerLeg| match step.status.kind {
+        let at = |leg: &crate::containers::types::ContainerLeg| match step.status.kind {
             StatusKind::Departed => leg.departed.is_some() && step.report().is_at(leg.from.as_ref()),
             _ => leg.arrived.is_some() && step.report().is_at(leg.to.as_ref()),
         };
@@ -238,14 +243,14 @@ fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> R
 }
 
 /// Cancels a shipment that was split off, and gives its goods and statuses back.
-pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
+fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
     let mut correction = Plan::new(workspace);
-    let journey = load(workspace, part)?;
+    let journey = Journey::load_for_change(workspace, part)?;
     let whole = own_shipment(
         workspace,
         journey.log.split_from.as_ref().ok_or(ErrorCode::SplitClosed)?,
     )?;
-    let mut old = load(workspace, &whole)?;
+    let mut old = Journey::load_for_change(workspace, &whole)?;
     let is_open = old.delivery().is_none() && journey.log.split_into.is_empty();
     let split = old
         .log
@@ -279,7 +284,7 @@ pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Revie
     }
     correction.add(packings)?;
     // Either shipment may have been edited since.
-    let restored = load(correction.after(), &whole)?;
+    let restored = Journey::load_for_change(correction.after(), &whole)?;
     let mut plan = restored.current_plan();
     let further = journey
         .plan
@@ -302,7 +307,7 @@ pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Revie
 
 fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject), split: &SplitOff) -> Result<()> {
     let setting = Setting::of(correction.after())?;
-    let before = load(correction.after(), whole)?;
+    let before = Journey::load_for_change(correction.after(), whole)?;
     let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     intake.journey.undone.clear();
     let log = &mut intake.journey.log;
@@ -349,7 +354,7 @@ pub fn without_split_off(pending: &PendingView<'_>, shipment: &Subject, plan: &m
     {
         return Ok(());
     }
-    let Some(journey) = if_here(load(pending.workspace, shipment))? else {
+    let Some(journey) = if_here(Journey::load_for_change(pending.workspace, shipment))? else {
         return Ok(());
     };
     let splits = &journey.log.split_into;

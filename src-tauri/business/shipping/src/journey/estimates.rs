@@ -1,10 +1,8 @@
 //! Chooses a container's ETAs between those reported for it and that of its shipment.
 
-use super::route::Section;
-use crate::freight::{main_carriage, port_of_discharge};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::Report;
-use crate::tracking::times;
+use super::log::Report;
+use super::route::{Section, main_carriage, port_of_discharge};
+use super::{Journey, times};
 use formats::status_words::StatusKind;
 use ledger::Time;
 use systems::shared::goods::EventTime;
@@ -14,7 +12,7 @@ impl Journey {
         main_carriage(self.legs()).last()?.arrives
     }
 
-    pub(super) fn logged_etas(&self, section: Section) -> impl Iterator<Item = &Report> {
+    pub(crate) fn logged_etas(&self, section: Section) -> impl Iterator<Item = &Report> {
         let etas = self.logged().filter(|report| report.kind() == StatusKind::Eta);
         etas.filter(move |report| self.section_of(report) == Some(section))
     }

@@ -1,9 +1,9 @@
 //! The sealed log of a shipment: what is reported of each container and what no rule needs.
 
 use super::origin::Origin;
+use super::signed_etas::SignedEta;
 use super::times;
 use super::types::{ShipmentStatus, StatusEvent};
-use crate::containers::eta_slips::SignedEta;
 use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
@@ -286,7 +286,7 @@ impl StatusEvent {
     }
 
     /// As a plan lists it. A column of containers may hold other numbers too.
-    pub(super) fn container_number(&self) -> Option<String> {
+    pub(crate) fn container_number(&self) -> Option<String> {
         let number: String = self
             .container
             .as_ref()?
@@ -302,7 +302,7 @@ impl StatusEvent {
 }
 
 /// The first characters of a source's text that a record can hold.
-pub(super) fn signable(text: &str, most: usize) -> Option<String> {
+pub(crate) fn signable(text: &str, most: usize) -> Option<String> {
     let allowed = |c: &char| !c.is_control() && ledger::canonical::to_bytes(c).is_ok();
     let text: String = text.trim().chars().filter(allowed).take(most).collect();
     (!text.is_empty()).then_some(text)

@@ -1,28 +1,40 @@
 //! What is signed and logged about a shipment's journey.
 
-use super::log::{Report, StatusLog, signable};
-use super::origin::Origin;
-use super::query::{reports_of_former_forwarders, shared_reports};
-use super::types::{ShipmentStatus, StatusEvent};
-use super::{places, times};
-use crate::containers::eta_slips::SignedEta;
-use crate::containers::route::Section;
-use crate::freight::{port_of_discharge, port_of_loading};
-use base::error::Result;
+mod authorities;
+mod estimates;
+pub mod log;
+pub mod origin;
+mod places;
+mod ports;
+pub mod query;
+mod reports;
+pub mod route;
+pub(crate) mod signed_etas;
+pub mod times;
+pub mod types;
+
+use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
 use goods::supply_chain::inventory::loss::lost_on;
-use ledger::{DAY_MILLIS, Hash, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
+use log::{Report, StatusLog, signable};
+use origin::Origin;
+use query::{reports_of_former_forwarders, shared_reports};
+use route::{Section, port_of_discharge, port_of_loading};
+use signed_etas::SignedEta;
 use std::cmp::Ordering;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Corrected, CorrectionReason, ExceptionCode, Leg, ShipmentPlanned};
 use systems::logistics::summary::package_count;
-use systems::shared::amendment::Version;
-use systems::shared::goods::{EventTime, Mode, Place};
+use systems::shared::amendment::{Amendment, Version};
+use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
 use systems::view::Stage;
 use systems::{Payload, State, SubjectType};
+use types::{ShipmentStatus, StatusEvent};
 use workspace::local::import_history::is_undone;
+use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::signed_history;
 use workspace::reads::{Lookups, if_here};
@@ -91,6 +103,16 @@ impl Journey {
     ) -> Result<Option<Self>> {
         let found = pending.find(subject)?;
         found.map_or(Ok(None), |found| Self::of(pending, reader, subject, &found))
+    }
+
+    /// A shipment whose log may be replaced.
+    pub(crate) fn load_for_change(workspace: &Workspace, shipment: &Subject) -> Result<Self> {
+        let pending = workspace.pending();
+        match Self::load(&pending, &DetailsReader::sharing(&pending)?, shipment)? {
+            None => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
+            Some(journey) if journey.is_log_missing => Err(ErrorCode::DetailsNotHere.into()),
+            Some(journey) => journey.with_origins(workspace),
+        }
     }
 
     /// Like [`Self::load`], for a caller that has the records.
@@ -326,6 +348,23 @@ impl Journey {
         }
     }
 
+    /// The plan with the ETA in force, which a delay may have set.
+    pub(crate) fn current_plan(&self) -> ShipmentPlanned {
+        ShipmentPlanned {
+            eta: self.etas.last().copied().flatten(),
+            ..self.plan.clone()
+        }
+    }
+
+    pub(crate) fn amendment(&self, plan: ShipmentPlanned) -> Payload {
+        Payload::ShipmentAmended(Amendment::of_shipment(self.subject.owner(), self.version, plan))
+    }
+
+    /// Whether a firm may change the plan: its planner, or its forwarder.
+    pub(crate) fn is_planned_by(&self, firm: Party) -> bool {
+        self.subject.owner() == Some(firm) || self.plan.forwarder == Some(PartyRef::Party(firm))
+    }
+
     /// Its containers, or none for its cargo.
     pub(crate) fn units(&self) -> Vec<Option<&String>> {
         let containers = Vec::from_iter(self.plan.containers().map(Some));
@@ -333,7 +372,7 @@ impl Journey {
     }
 
     /// Whether two reports are of the same containers. The log also keeps those of containers that were split off.
-    pub(super) fn has_same_cargo(&self, known: &Report, report: &Report) -> bool {
+    pub(crate) fn has_same_cargo(&self, known: &Report, report: &Report) -> bool {
         known.container == report.container || matches!(self.units()[..], [only] if known.concerns(only))
     }
 

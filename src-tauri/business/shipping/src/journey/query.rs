@@ -18,7 +18,7 @@ use workspace::reads::if_here;
 use workspace::records::details::DetailsReader;
 
 /// Our log of a shipment merged with those of `others`, oldest first.
-pub(super) fn read_logs(reader: &DetailsReader<'_>, shipment: &Subject, others: Vec<Party>) -> Result<Vec<Report>> {
+pub(crate) fn read_logs(reader: &DetailsReader<'_>, shipment: &Subject, others: Vec<Party>) -> Result<Vec<Report>> {
     let mut reports = reader.read::<StatusLog>(shipment)?.unwrap_or_default().joined().entries;
     reports.extend(shared_reports(reader, shipment, others)?);
     reports.order_by_key(Report::time);

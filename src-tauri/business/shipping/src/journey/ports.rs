@@ -1,10 +1,9 @@
 //! Finds the port of discharge: where a vessel last discharged the cargo. All carriage from there is on-carriage.
 
-use super::route::is_same_country;
-use crate::freight::{port_of_discharge, port_of_loading};
-use crate::tracking::journey::Journey;
-use crate::tracking::log::Report;
-use crate::tracking::types::ShipmentStatus;
+use super::Journey;
+use super::log::Report;
+use super::route::{is_same_country, port_of_discharge, port_of_loading};
+use super::types::ShipmentStatus;
 use base::sort::IndirectSort;
 use formats::gazetteer::is_seaport;
 use formats::status_words::{PlaceRole, StatusKind};
@@ -23,7 +22,7 @@ impl Journey {
         self.is_destination(port_of_discharge(&self.plan.legs))
     }
 
-    pub(super) fn booked_port(&self) -> Option<&Place> {
+    pub(crate) fn booked_port(&self) -> Option<&Place> {
         let may_lie_inland = self.main_mode() == Mode::Vessel && self.is_planned_direct();
         port_of_discharge(&self.plan.legs).filter(|port| !may_lie_inland || is_seaport(port))
     }

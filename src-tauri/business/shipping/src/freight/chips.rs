@@ -1,7 +1,7 @@
 //! Lists a shipment under the chips of the board: where its cargo is, and whether it is late, recalled or has an exception.
 
+use super::facts::Freight;
 use crate::containers::types::CargoStatus;
-use crate::freight::facts::Freight;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::{RowTransport, ShipmentView, Stage};
 use workspace::query::shipments::{ARRIVING, DEPARTING, EXCEPTION, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
