@@ -77,7 +77,7 @@ route!(
     membership::mailbox::calls,
     membership::parties::calls,
     membership::sealed::calls,
-    trade::billing::calls,
+    trade::invoicing::calls,
     trade::buyers::calls,
     trade::contracts::calls,
     trade::dispatches::goods_issue::calls,

@@ -10,9 +10,9 @@ use base::platform::file_name;
 use ledger::Subject;
 use trade::papers::issued::{self, Wanted};
 use trade::papers::render::TradeDocument;
-use trade::papers::render::wording::Languages;
 use trade::papers::types::{PaperChoice, PaperFormat, PdfKind};
 use trade::papers::{self, language};
+use trade::wording::Languages;
 use workspace::open_ledger::Workspace;
 
 /// Makes one document about a subject. The evidence for its addressee is embedded in a PDF only on request.

@@ -14,8 +14,8 @@ use recall::cases::files;
 use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::read_invoice;
 use trade::papers::issued::{self, Wanted};
-use trade::papers::render::wording::Languages;
 use trade::papers::types::PdfKind;
+use trade::wording::Languages;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 

@@ -29,7 +29,6 @@ use shipping::outlook;
 use shipping::tracking::problems;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trade::billing;
 use workspace::hooks::home_entries::{entry_with_party, home_entry, read_or_mark};
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::local::drafts;
@@ -83,7 +82,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         outlook::home::add_entries(workspace, home),
         trade::dispatches::unknown::add_home_entry(workspace, home),
         parcels::orders::add_home_entries(workspace, home),
-        billing::add_home_entries(workspace, home),
+        trade::accounts::home::add_home_entries(workspace, home),
         trade::contracts::delays::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),
         supply_chain::home::add_entries(workspace, home),

@@ -22,10 +22,10 @@ use systems::shared::money::Money;
 use systems::view::Row;
 use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::invoice::read_invoice;
-use trade::sales::outstanding::Outstanding;
-use trade::sales::types::{CustomerTerms, OrderSheetLine};
-use trade::sales::types::{PriceLists, UnitPrice};
-use trade::{consumers, packing, payables, sales};
+use trade::orders::rest::Outstanding;
+use trade::orders::types::{CustomerTerms, OrderSheetLine, PriceLists};
+use trade::pricing::unit_price::UnitPrice;
+use trade::{consumers, payables};
 use workspace::backup::{losses, types::LossKind};
 use workspace::open_ledger::Workspace;
 use workspace::query::booking::Booking;
@@ -453,7 +453,7 @@ impl Reader<'_> {
             return Ok(entries);
         }
         let packed = self.read_or_mark(
-            packing::query::packing_list(self.pending.workspace, subject),
+            trade::shipments::packing_list(self.pending.workspace, subject),
             &mut entries,
         );
         if let Some(list) = packed.filter(|list| !list.ranges.is_empty()) {
@@ -588,8 +588,8 @@ impl Reader<'_> {
             return Ok(consumer_orders::lines(&order, &head));
         }
         // The parts of a large order may not have arrived yet.
-        let sheet =
-            if_here(sales::query::order_sheet(self.pending.workspace, subject))?.ok_or(ErrorCode::DetailsNotHere)?;
+        let sheet = if_here(trade::orders::query::order_sheet(self.pending.workspace, subject))?
+            .ok_or(ErrorCode::DetailsNotHere)?;
         let customer = self.row(&names::subject_of(&sheet.view.buyer))?;
         let seller = self.row(&names::subject_of(&sheet.view.seller))?;
         let delivery = sheet.view.delivery;

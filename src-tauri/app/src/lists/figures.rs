@@ -11,7 +11,7 @@ use systems::State;
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use trade::billing::types::AccountSide;
 use trade::marketplace::ratings::RatingReader;
-use trade::sales::outstanding::Outstanding;
+use trade::orders::rest::Outstanding;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::Table;
 use workspace::query::parallel::read_each;

@@ -9,7 +9,7 @@ use chrono::NaiveDate;
 use formats::cell_value::{ImportValue, money_value};
 use formats::list_file::{Cell, Sheet};
 use std::collections::BTreeMap;
-use trade::billing::supplier_payment::payment_line;
+use trade::accounts::supplier_payment::payment_line;
 use trade::payables::types::{Payable, PayableFilter};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;

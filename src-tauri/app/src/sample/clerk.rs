@@ -21,7 +21,7 @@ static MODULES: &[fn() -> Handlers] = &[
     parcels::tracking::calls::handlers,
     recall::cases::calls::handlers,
     shipping::tracking::calls::handlers,
-    trade::billing::calls::handlers,
+    trade::invoicing::calls::handlers,
     trade::packing::calls::handlers,
     trade::payables::calls::handlers,
     trade::purchases::calls::handlers,

@@ -8,7 +8,7 @@ use partner_files::copies::FileCopy;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
 use systems::{HasSubjectType, Payload, SubjectType, ValidatedPayload};
-use trade::sales::query::TERMS_FIELD;
+use trade::orders::query::TERMS_FIELD;
 use workspace::local::import_history::{self, ImportRun};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, timeline};

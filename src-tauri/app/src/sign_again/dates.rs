@@ -5,7 +5,7 @@ use base::error::Result;
 use serde_json::{Value, json};
 use systems::Payload;
 use trade::marketplace::dates::payment_period;
-use trade::sales::query::TERMS_FIELD;
+use trade::orders::query::TERMS_FIELD;
 use workspace::records::compose::{Composer, SaltedFields};
 
 /// Counts an invoice's payment period from its first signing, if a rule set of that time left it unstated.

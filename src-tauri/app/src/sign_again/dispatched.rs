@@ -16,9 +16,9 @@ use systems::shared::corrections::creates;
 use systems::shared::goods::PartyRef;
 use systems::{HasSubjectType, Payload, State, SubjectType};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
-use trade::dispatches::goods_issue::is_issue_number;
-use trade::dispatches::{self, Dispatch};
-use trade::returns::shipment::is_return_number;
+use trade::shipments::dispatch::Dispatch;
+use trade::shipments::goods_issue::is_issue_number;
+use trade::shipments::return_numbers::is_return_number;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -140,7 +140,7 @@ impl<'a> Rejected<'a> {
             return Ok(None);
         };
         Ok(Some(Dispatch {
-            packings_before: dispatches::packings(pending, shipment)?,
+            packings_before: trade::shipments::dispatch::packings(pending, shipment)?,
             packages,
             products,
             place: last.place,
@@ -214,7 +214,7 @@ impl<'a> Rejected<'a> {
         let Some(mut dispatch) = self.dispatch(pending, self.shipment)? else {
             return Ok(Replacement::default());
         };
-        let rivals = dispatches::packings_with_marks(pending, self.shipment, &dispatch.packages)?;
+        let rivals = trade::shipments::dispatch::packings_with_marks(pending, self.shipment, &dispatch.packages)?;
         let has_same_customer = self.plan().is_none_or(|(_, plan)| plan.consignee == state.consignee);
         if self.replaces_standing() || (has_same_customer && self.is_repeated(pending, &dispatch, &rivals)?) {
             return Ok(Replacement::default());
@@ -236,7 +236,11 @@ impl<'a> Rejected<'a> {
                 .push(self.numbers.payload(pending.workspace, movement.record())?);
             replaced.push(movement);
         }
-        let changes = vec![dispatches::change(pending.workspace, self.shipment, Some(dispatch))?];
+        let changes = vec![trade::shipments::dispatch::change(
+            pending.workspace,
+            self.shipment,
+            Some(dispatch),
+        )?];
         Ok(Replacement {
             changes,
             replaced,
@@ -265,7 +269,11 @@ impl<'a> Rejected<'a> {
         if let Some(shipment) = unpacked.filter(|_| !self.needs_others())
             && let Some(dispatch) = self.dispatch(pending, &shipment)?
         {
-            changes.push(dispatches::change(workspace, &shipment, Some(dispatch))?);
+            changes.push(trade::shipments::dispatch::change(
+                workspace,
+                &shipment,
+                Some(dispatch),
+            )?);
         }
         for original in &self.records {
             let mut statuses = private::readable_fields(workspace, &original.id())?;

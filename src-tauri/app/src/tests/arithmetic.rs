@@ -6,8 +6,8 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use systems::shared::goods::Quantity;
 use systems::shared::money::{Bps, minor_digits};
+use trade::pricing::unit_price::UnitPrice;
 use trade::sales::order::value_shares;
-use trade::sales::types::UnitPrice;
 
 const CASES: &str = include_str!("../../../../tests/fixtures/arithmetic-cases.json");
 

@@ -5,7 +5,7 @@ use formats::incoterms::{self, is_by_sea, names_origin};
 use serde_json::{Map, Value, json};
 use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
-use trade::sales::types::UnitPrice;
+use trade::pricing::unit_price::UnitPrice;
 use workspace::records::shape::{AMENDMENT, Matching, Shape};
 
 /// The currencies whose minor unit is not a hundredth.

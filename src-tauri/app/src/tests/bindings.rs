@@ -28,7 +28,7 @@ can be left out. The types are defined in `ui/src/api/generated/index.ts`.
 ";
 
 struct Declaration {
-    /// Its crate and folder: `trade/billing`.
+    /// Its crate and folder: `trade/invoicing`.
     module: String,
     name: String,
     docs: String,

@@ -9,7 +9,7 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::money::Money;
 use trade::billing::query::book::OrderBook;
-use trade::billing::query::invoice::MAX_BILLED;
+use trade::billing::types::MAX_BILLED;
 use trade::payables::bookings::{self, Booking, BookingKind};
 use trade::payables::types::StatedInvoice;
 use trade::payables::{is_currency, statement_key};

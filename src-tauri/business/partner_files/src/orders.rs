@@ -14,11 +14,12 @@ use std::collections::BTreeMap;
 use systems::marketplace::records::Delivery;
 use systems::marketplace::state::OrderStage;
 use systems::{State, SubjectType};
+use trade::orders::query::order_sheet;
+use trade::orders::steps::add_step;
+use trade::orders::types::{OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
 use trade::pricing::Pricing;
-use trade::sales::change::{add_changes, add_step};
+use trade::sales::change::add_changes;
 use trade::sales::order::{default_number, order_changes};
-use trade::sales::query::order_sheet;
-use trade::sales::types::{OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
 use workspace::query::names;
 
 /// The parts of an order that change independently. What a file does not disclose is left out.

@@ -3,13 +3,18 @@
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 
+pub mod accounts;
 pub mod billing;
 pub mod buyers;
+pub mod checks;
 pub mod consumers;
 pub mod contracts;
 pub mod dispatches;
+pub mod invoicing;
 pub mod marketplace;
+pub mod orders;
 pub mod packing;
+mod paper_gaps;
 pub mod papers;
 pub mod payables;
 pub mod pricing;
@@ -18,3 +23,5 @@ mod repeated;
 pub mod returns;
 pub mod sales;
 pub mod series;
+pub mod shipments;
+pub mod wording;

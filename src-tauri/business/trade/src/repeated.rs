@@ -3,8 +3,8 @@
 
 use crate::billing::query::invoice::{BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::{BankTransfer, Billed, PaymentLine};
-use crate::sales::query::TERMS_FIELD;
-use crate::sales::types::OrderTerms;
+use crate::orders::query::TERMS_FIELD;
+use crate::orders::types::OrderTerms;
 use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Record, Subject};
 use print::values;

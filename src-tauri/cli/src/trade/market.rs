@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use systems::shared::goods::LocalText;
 use systems::shared::money::{Money, minor_digits};
 use trade::buyers::types::OpinionsPage;
-use trade::sales::types::UnitPrice;
+use trade::pricing::unit_price::UnitPrice;
 
 /// Market subcommands.
 #[derive(Debug, Subcommand)]

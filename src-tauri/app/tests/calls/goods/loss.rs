@@ -90,7 +90,7 @@ fn lost_goods_are_open_to_ship_again_until_they_turn_up() {
     assert_eq!(open(), pieces(5));
     let workspace = trade.app.workspace().unwrap();
     let pending = workspace.pending();
-    let left = trade::sales::outstanding::Outstanding::read(&pending, &order.parse().unwrap()).unwrap();
+    let left = trade::orders::rest::Outstanding::read(&pending, &order.parse().unwrap()).unwrap();
     assert_eq!(json!(left.goods()), json!([pieces(5)]));
 
     let at =

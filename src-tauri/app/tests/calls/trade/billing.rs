@@ -18,7 +18,7 @@ use base::convert;
 use base64::Engine as _;
 use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
-use trade::billing::query::customer::{AccountPages, customer_account};
+use trade::accounts::customer::{AccountPages, customer_account};
 use trade::billing::query::due;
 use trade::sales::order::order_changes;
 use workspace::hooks::home_types::HomeEntry;

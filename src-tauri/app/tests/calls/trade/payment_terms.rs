@@ -3,10 +3,10 @@
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use systems::shared::money::Bps;
-use trade::sales::payment_terms::{Milestone, PaymentTerms, wording};
-use trade::sales::query::schedule_wording;
-use trade::sales::types::Instalment;
-use trade::sales::types::PaymentTrigger::{BeforeShipment, BlCopy, Deposit, LetterOfCredit, Net};
+use trade::orders::payment_terms::schedule::schedule_wording;
+use trade::orders::payment_terms::{Milestone, PaymentTerms, wording};
+use trade::orders::types::Instalment;
+use trade::orders::types::PaymentTrigger::{BeforeShipment, BlCopy, Deposit, LetterOfCredit, Net};
 
 /// The schedule, or else the due day of an invoice of 10 January, and the texts that give it.
 const TERMS: [(&str, &str); 21] = [

@@ -19,7 +19,7 @@ use formats::decimal::Decimal;
 use serde_json::json;
 use systems::customs::records::Regime;
 use systems::shared::goods::{LocalText, Mode, PartyRef};
-use trade::papers::report_data::subject_number;
+use trade::papers::consignment::subject_number;
 use workspace::open_ledger::Workspace;
 
 pub(crate) const NAMESPACE: &str = "customs";

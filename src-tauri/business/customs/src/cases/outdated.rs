@@ -25,7 +25,7 @@ use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use trade::papers::consignment::values;
 use trade::papers::issued::{affected_subjects, shipments_of_lot};
 use trade::papers::render::consignment::{Quantities, are_same_goods, is_same_quantity, sum_by_product};
-use trade::papers::render::wording::{Languages, in_each_language};
+use trade::wording::{Languages, in_each_language};
 use workspace::hooks::effects::{effect_message, prices_total};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;

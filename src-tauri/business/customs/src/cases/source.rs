@@ -15,9 +15,9 @@ use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::{Place, Quantity};
 use systems::shared::money::Prices;
 use systems::shared::places::trade_place;
-use trade::packing::types::PackingList;
 use trade::papers::consignment::values::GoodsValues;
 use trade::papers::render::consignment::{Consignment, Quantities, sum_by_product};
+use trade::shipments::types::PackingList;
 
 /// A line of the filing: one product from one country.
 pub(crate) struct Line {

@@ -30,13 +30,13 @@ use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::{Money, Prices, minor_digits};
 use systems::view::OrderView;
 use systems::{HasSubjectType, SubjectType};
+use trade::billing;
+use trade::orders::query::{TERMS_FIELD, calculation_of};
+use trade::orders::types::OrderTerms;
 use trade::papers::consignment::values::{self, GoodsValues};
 use trade::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use trade::pricing::{Calculation, FeeKind, ProductValue};
 use trade::purchases::expected::advised_packing;
-use trade::sales::query::{TERMS_FIELD, calculation_of};
-use trade::sales::types::OrderTerms;
-use trade::{billing, packing};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -144,7 +144,7 @@ impl Cargo {
         let mut goods = goods::lines_from_packages(pending, &subject, &shipment.packages)?;
         // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
         if !goods.is_empty()
-            && let Some(list) = if_here(packing::query::packing_list(workspace, &subject))?
+            && let Some(list) = if_here(trade::shipments::packing_list(workspace, &subject))?
         {
             let gross = list.with_pallets.gross_grams.map(|grams| Decimal::from_minor(grams, 3));
             waybill.gross = gross.or(waybill.gross);

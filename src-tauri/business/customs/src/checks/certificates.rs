@@ -9,7 +9,7 @@ use formats::day::Day;
 use goods::conformity::query::rules::{Exemption, bundled_pack};
 use goods::conformity::types::{ConformityPack, ConformityRule};
 use systems::shared::goods::LocalText;
-use trade::papers::render::wording::in_each_language;
+use trade::wording::in_each_language;
 
 /// The market of the EU's regimes.
 const EU_MARKET: &str = "EU";

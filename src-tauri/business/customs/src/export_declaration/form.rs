@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use systems::customs::records::Regime;
 use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
-use trade::papers::report_data::subject_number;
+use trade::papers::consignment::subject_number;
 
 /// Items of one declaration.
 pub(super) const MAX_ITEMS: usize = 50;

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::PartyRef;
 use systems::{HasSubjectType, SubjectType};
-use trade::sales;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
@@ -22,7 +21,7 @@ const PLAN_FIELDS: [&str; 4] = ["customer", "notify_party", "from_address", "to_
 /// The names in a private field of any record.
 pub(super) fn names_in(field: &str, value: &Value) -> Vec<String> {
     let pointers: &[&str] = match field {
-        sales::query::TERMS_FIELD => &["/ship_to/name", "/notify/name"],
+        trade::orders::query::TERMS_FIELD => &["/ship_to/name", "/notify/name"],
         "persons" => &["/exporter/name", "/consignee/name"],
         "import_form" => &["/declarant_name", "/seller_name", "/buyer_name"],
         _ if PLAN_FIELDS.contains(&field) => &[""],
@@ -86,9 +85,9 @@ impl NamedFirms {
         };
         match views::build_view(pending, subject, &found.entry, &found.records)? {
             Some(View::Order(order)) => {
-                let sheet = sales::query::sheet_of(workspace, order, &found.records)?;
+                let sheet = trade::orders::query::sheet_of(workspace, order, &found.records)?;
                 self.stated
-                    .extend(names_in(sales::query::TERMS_FIELD, &json!(sheet.terms)));
+                    .extend(names_in(trade::orders::query::TERMS_FIELD, &json!(sheet.terms)));
                 self.add_parties([sheet.view.buyer, sheet.view.seller]);
             }
             Some(View::Shipment(shipment)) => {

@@ -6,9 +6,9 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::currencies::money_text;
 use systems::shared::money::Money;
-use trade::billing::query::customer::firm_of;
-use trade::billing::query::pro_rata;
+use trade::billing::query::firm::firm_of;
 use trade::billing::types::{BankTransfer, ForeignAmount, PayableItem, PaymentLine};
+use trade::pricing::arithmetic::pro_rata;
 
 impl Allocation {
     /// What it gets if there is money enough.

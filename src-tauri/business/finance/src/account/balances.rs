@@ -14,7 +14,7 @@ use node::model::{FirmBalance, ReadModel};
 use std::collections::BTreeMap;
 use systems::shared::money::Money;
 use trade::billing::entries::UNINVOICED;
-use trade::billing::query::customer::firm_of;
+use trade::billing::query::firm::firm_of;
 use trade::billing::roles::IN_CREDIT;
 use trade::billing::types::{AccountSide, CustomerBalance};
 use trade::payables::PAYABLE_CREDIT;

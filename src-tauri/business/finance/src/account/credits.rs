@@ -4,7 +4,7 @@
 use super::proposal::{exact_match, mentions};
 use super::types::{CashReceiptDraft, CashReceiptInput, SupplierCredit};
 use base::error::{ErrorCode, Result};
-use trade::billing::supplier_payment::PaymentPlan;
+use trade::accounts::supplier_payment::PaymentPlan;
 use trade::billing::types::{BankTransfer, PayableItem};
 use trade::payables;
 

@@ -10,7 +10,7 @@ use formats::list_file::{Cell, Sheet};
 use node::model::{MonthlySales, SalesFilter, month_number};
 use std::ops::RangeInclusive;
 use systems::{HasSubjectType, SubjectType};
-use trade::billing::query::customer::firm_of;
+use trade::billing::query::firm::firm_of;
 use trade::billing::roles::UNREAD_INVOICE;
 use trade::consumers::derive::UNREADABLE;
 use trade::consumers::roles::PARCEL_STAGE;

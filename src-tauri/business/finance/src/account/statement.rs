@@ -11,7 +11,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::{HasSubjectType, SubjectType};
 use trade::billing::entries::EntryKind;
-use trade::billing::query::customer::subjects_of_firm;
+use trade::billing::query::firm::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::roles::RECEIPT_FROM;
 use trade::billing::types::{AccountSide, PaymentLine};

@@ -15,7 +15,7 @@ use systems::logistics::records::{Leg, ShipmentPlanned};
 use systems::parties::records::{ContactPerson, IdentifierScheme, Profile};
 use systems::shared::goods::{EventTime, LocalText, PartyRef, Place};
 use systems::supply_chain::records::ProductDefined;
-use trade::packing::types::{Dimensions, UsualPacking};
+use trade::shipments::types::{Dimensions, UsualPacking};
 use workspace::records::compose::PrivateValues;
 
 /// Field → value.

@@ -55,7 +55,7 @@ fn freight_statuses(workspace: &Workspace, shipment: &Subject, changes: &Changes
 fn parcel_statuses(workspace: &Workspace, subject: &Subject, changed: &ChangedReadings) -> Result<Vec<MisreadStatus>> {
     let pending = workspace.pending();
     let order = consumers::require(&pending, subject)?;
-    let destination = consumers::country_place(&order.sale.country);
+    let destination = trade::shipments::steps::country_place(&order.sale.country);
     let found = parcel::list(&pending, &order, changed)?.into_iter();
     let statuses = found.map(|event| MisreadStatus {
         subject: subject.to_string(),

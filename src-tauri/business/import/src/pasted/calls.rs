@@ -2,7 +2,7 @@
 
 use base::error::Result;
 use goods::supply_chain::products::catalog;
-use trade::sales::types::{LinesSource, PastedLines};
+use trade::orders::types::{LinesSource, PastedLines};
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 

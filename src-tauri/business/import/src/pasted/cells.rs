@@ -11,7 +11,7 @@ use formats::table::Symbol;
 use formats::units::Per;
 use formats::values::DecimalMark;
 use std::collections::BTreeMap;
-use trade::sales::types::LineColumn;
+use trade::orders::types::LineColumn;
 
 const FIGURES: [(&str, LineColumn); 5] = [
     ("quantity", LineColumn::Quantity),

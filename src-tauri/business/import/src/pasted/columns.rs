@@ -6,7 +6,7 @@ use formats::fields::SheetKind;
 use formats::table::Cell;
 use formats::units::Measure;
 use goods::supply_chain::products::catalog::Catalog;
-use trade::sales::types::LineColumn::{self, Amount, Ignored, Name, Number, Price, Quantity, Unit};
+use trade::orders::types::LineColumn::{self, Amount, Ignored, Name, Number, Price, Quantity, Unit};
 
 /// Rows from whose values the columns are inferred.
 const SAMPLE_ROWS: usize = 50;

@@ -10,7 +10,7 @@ use formats::table::Cell;
 use formats::units::Measure;
 use formats::values::Decimal;
 use systems::shared::goods::{Quantity, Unit};
-use trade::sales::types::{LineColumn, PastedLine, PastedPackages};
+use trade::orders::types::{LineColumn, PastedLine, PastedPackages};
 
 /// The last of a unit price's four decimals.
 const PRICE_STEP: i64 = 100;

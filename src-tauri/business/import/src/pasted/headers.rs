@@ -6,7 +6,7 @@ use formats::columns::keywords::is_named;
 use formats::fields::{Header, SheetKind};
 use formats::table::Cell;
 use goods::supply_chain::products::catalog::Catalog;
-use trade::sales::types::LineColumn::{
+use trade::orders::types::LineColumn::{
     self, Amount, Cartons, CustomerArticle, Discount, Ignored, Name, Number, PerCarton, Price, Quantity, Unit,
 };
 

@@ -28,9 +28,10 @@ use goods::supply_chain::products::catalog::CatalogProduct;
 use products::Products;
 use std::collections::BTreeSet;
 use systems::shared::goods::Unit;
+use trade::orders::query::MAX_LIST_PRICES;
+use trade::orders::types::{LineColumn, LinesSource, PastedLine, PastedLines};
 use trade::packing::usual::usual;
-use trade::sales::query::{MAX_LINES, MAX_LIST_PRICES};
-use trade::sales::types::{LineColumn, LinesSource, PastedLine, PastedLines};
+use trade::pricing::types::MAX_LINES;
 use workspace::open_ledger::Workspace;
 
 /// Longest pasted text: 1 MiB.

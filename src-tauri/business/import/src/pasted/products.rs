@@ -6,7 +6,7 @@ use crate::files::products::similar::is_like_code;
 use goods::supply_chain::products::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::products::product_index::Match;
 use std::collections::BTreeMap;
-use trade::sales::types::{LineColumn, PastedLine};
+use trade::orders::types::{LineColumn, PastedLine};
 
 pub(super) struct Products<'a> {
     pub(super) catalog: Catalog<'a>,

@@ -9,7 +9,7 @@ use formats::values::to_half_width;
 use formats::vocabulary::parse_unit;
 use goods::supply_chain::products::catalog::Catalog;
 use systems::shared::goods::Unit;
-use trade::sales::types::LineColumn::{self, Amount, Cartons, Name, Number, PerCarton, Price, Quantity};
+use trade::orders::types::LineColumn::{self, Amount, Cartons, Name, Number, PerCarton, Price, Quantity};
 
 /// The cells that [`split_line`] returns.
 pub(super) const COLUMNS: [LineColumn; 7] = [Number, Name, Quantity, Price, Amount, Cartons, PerCarton];

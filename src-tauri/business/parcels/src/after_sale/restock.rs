@@ -17,7 +17,8 @@ use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::shared::stock::received;
 use systems::{Payload, State};
 use trade::consumers::types::ConsumerOrder;
-use trade::returns::shipment::{self, Return, delivery};
+use trade::returns::shipment::{self, Return};
+use trade::shipments::steps::delivery;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
@@ -215,7 +216,7 @@ pub(super) fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &Parcel
         }
         _ => delivery(parcel, out, &at, 1).into(),
     };
-    let (_, subject) = shipment::numbered_after(steps.after(), &order.order)?;
+    let (_, subject) = trade::shipments::return_numbers::numbered_after(steps.after(), &order.order)?;
     let plan = ShipmentPlanned {
         number: number_of(&subject),
         consignor: plan.consignee.clone(),

@@ -3,8 +3,8 @@
 use ledger::Subject;
 use systems::logistics::records::{Content, Leg, Package, ShipmentPlanned};
 use systems::shared::goods::{Mode, PartyRef};
-use trade::consumers::country_place;
 use trade::consumers::types::ConsumerOrder;
+use trade::shipments::steps::country_place;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 

@@ -8,7 +8,7 @@ use formats::list_file::Cell;
 use formats::table::template::{self, MAX_HEAD_ROWS, TemplateFormat};
 use serde_json::json;
 use std::cmp::Reverse;
-use trade::sales::terms::{check_text, out_of_bounds};
+use trade::checks::{check_text, out_of_bounds};
 use workspace::firm_data::namespaces::BOOKING_TEMPLATES;
 use workspace::open_ledger::Workspace;
 

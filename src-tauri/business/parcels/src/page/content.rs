@@ -71,7 +71,7 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
     });
     let events = tracking::events(pending, order)?.into_iter();
     let events = events.map(|event| {
-        let place = consumers::country_place(event.country.as_ref().unwrap_or(&sale.country));
+        let place = trade::shipments::steps::country_place(event.country.as_ref().unwrap_or(&sale.country));
         let zone = times::at_place(event.at, &place).zone;
         json!({ "at": event.at, "zone": zone, "status": event.status, "country": event.country })
     });

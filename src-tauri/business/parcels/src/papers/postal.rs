@@ -16,7 +16,7 @@ use print::page::{Cell, Paper, Section, SectionKind, Sheet, Style, fitted_column
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::minor_digits;
-use trade::papers::consignment::letterhead;
+use trade::orders::letterhead::letterhead;
 use workspace::query::names::number_of;
 use workspace::query::parallel::read_each;
 

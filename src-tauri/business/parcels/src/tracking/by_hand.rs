@@ -50,7 +50,7 @@ pub(super) fn lines(workspace: &Workspace, order: &Subject, with_earlier: bool) 
     let history = History::read(&pending, &order, true)?;
     let line = |(entry, status): (&Entry, _)| {
         let (place, text) = entry.wording.clone();
-        let country = consumers::country_place(entry.country.as_ref().unwrap_or(&order.sale.country));
+        let country = trade::shipments::steps::country_place(entry.country.as_ref().unwrap_or(&order.sale.country));
         ParcelEventLine {
             at: entry.at,
             zone: times::at_place(entry.at, &country).zone,

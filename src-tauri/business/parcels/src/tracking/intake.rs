@@ -9,8 +9,9 @@ use ledger::{DAY_MILLIS, Subject, Time};
 use shipping::journey::origin::UsedReading;
 use shipping::journey::times;
 use std::collections::{BTreeMap, BTreeSet};
+use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus};
-use trade::consumers::{self, country_place};
+use trade::shipments::steps::country_place;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::Composer;
 

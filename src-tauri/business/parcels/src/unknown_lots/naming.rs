@@ -13,10 +13,11 @@ use systems::logistics::records::{Arrived, Content, Delivered, Packed};
 use systems::logistics::state::Stage;
 use systems::shared::goods::EventTime;
 use systems::{HasSubjectType, Payload, State, SubjectType};
+use trade::consumers;
 use trade::consumers::elsewhere::Booked;
-use trade::consumers::{self, country_place};
 use trade::dispatches::unknown::UnknownGoods;
-use trade::dispatches::{self, Dispatch};
+use trade::shipments::dispatch::Dispatch;
+use trade::shipments::steps::country_place;
 use workspace::query::days::{day_of, start_of};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
@@ -228,7 +229,7 @@ pub(super) fn name(pending: &PendingView<'_>, shelf: &mut Shelf, goods: &[Unknow
         let chosen = if named.is_empty() { goods } else { &named };
         taken.has_returns = chosen.iter().any(|one| one.returned > 0);
         book_elsewhere(pending, &mut left, subject, chosen, &mut taken)?
-    } else if let Some(dispatch) = dispatches::open(pending, subject)? {
+    } else if let Some(dispatch) = trade::shipments::dispatch::open(pending, subject)? {
         repack(pending, &mut left, subject, dispatch, &mut taken)?
     } else {
         let packed = pack_parcel(pending, &mut left, subject, goods, &mut taken)?;

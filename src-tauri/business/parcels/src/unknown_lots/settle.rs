@@ -185,7 +185,7 @@ fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
     let changes = if subject.is_a(SubjectType::Order) {
         reopen(&pending, entry)?
     } else {
-        vec![dispatches::change(workspace, subject, None)?]
+        vec![trade::shipments::dispatch::change(workspace, subject, None)?]
     };
     sign(workspace, &mut Composer::new(workspace), &changes)
 }

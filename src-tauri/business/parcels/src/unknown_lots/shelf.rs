@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use systems::logistics::records::{Content, Package};
 use systems::shared::goods::{Quantity, Unit};
 use systems::{HasSubjectType, State, SubjectType};
-use trade::packing::query::catalogue::plus;
+use trade::shipments::catalogue::plus;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model;

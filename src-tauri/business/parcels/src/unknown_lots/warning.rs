@@ -12,7 +12,7 @@ use systems::shared::goods::Quantity;
 use systems::shared::stock::uses;
 use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::is_shop_subject;
-use trade::dispatches::{self, goods_issue::sale_of};
+use trade::dispatches::goods_issue::sale_of;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::ReviewHooks;
@@ -50,7 +50,7 @@ fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Sto
     if let Payload::Packed(packed) = payload
         && pending.state(&packed.shipment)?.is_some()
     {
-        for former in dispatches::packings_with_marks(pending, &packed.shipment, &packed.packages)? {
+        for former in trade::shipments::dispatch::packings_with_marks(pending, &packed.shipment, &packed.packages)? {
             for used in uses(&Payload::Packed(former)) {
                 let sum = taken.entry(Stock::new(used.goods, used.received_in)).or_default();
                 *sum = sum.saturating_sub(used.amount);

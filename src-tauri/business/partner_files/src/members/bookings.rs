@@ -10,7 +10,7 @@ use systems::logistics::records::{Cargo, Package};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::PartyRef;
 use systems::view::Stage;
-use trade::packing::query::packing_list;
+use trade::shipments::packing_list;
 use workspace::open_ledger::Workspace;
 use workspace::query::booking::{Booking, IN_USE};
 use workspace::query::pending::PendingView;

@@ -20,8 +20,8 @@ use print::picture::Picture;
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
+use trade::papers::letterhead;
 use trade::papers::set::zip_files;
-use trade::papers::{consignment, letterhead};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::reads::Lookups;
@@ -143,7 +143,7 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
     let products: BTreeSet<String> = goods.map(|one| one.product.clone()).collect();
     Ok(RecallPapers {
         page,
-        firm: consignment::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
+        firm: trade::orders::letterhead::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
         stationery: letterhead::stationery(workspace)?,
         pictures: products.iter().filter_map(picture).collect(),
         gtins: Lookups::run(|lookups| products.iter().filter_map(|product| gtin(lookups, product)).collect())?,
@@ -162,7 +162,7 @@ fn letter(
 ) -> Result<Vec<(String, Vec<u8>)>> {
     let language = language.map_or_else(|| parse_language(&customer.language), Ok)?;
     let to = match holdings::holder_ref(&customer.id) {
-        Some(who) => consignment::letterhead(workspace, &who, None)?,
+        Some(who) => trade::orders::letterhead::letterhead(workspace, &who, None)?,
         None => Letterhead {
             name: customer.name.clone(),
             ..Letterhead::default()

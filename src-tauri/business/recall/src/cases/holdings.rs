@@ -9,7 +9,7 @@ use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallProgress};
 use std::collections::BTreeMap;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::{HasSubjectType, SubjectType};
-use trade::{consumers, sales};
+use trade::consumers;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::reads::if_here;
@@ -37,7 +37,7 @@ pub(super) fn holder_ref(id: &str) -> Option<PartyRef> {
 
 /// The language of a customer's documents, or else the one of its country.
 fn language_of(workspace: &Workspace, id: &str, country: &str) -> Result<String> {
-    let terms = match holder_ref(id).map_or(Ok(None), |who| sales::query::customer_terms(workspace, &who)) {
+    let terms = match holder_ref(id).map_or(Ok(None), |who| trade::orders::query::customer_terms(workspace, &who)) {
         // A warehouse's device does not read them.
         Err(error) if error.code == ErrorCode::DetailsNotHere => None,
         terms => terms?,

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};
 use trade::dispatches::unknown::{UnknownGoods, UnknownLotCause};
 use trade::dispatches::unpacked::UnpackedSale;
-use trade::packing::query::catalogue::plus;
+use trade::shipments::catalogue::plus;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::names::{self, number_of};

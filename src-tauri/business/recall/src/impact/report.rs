@@ -31,7 +31,6 @@ use systems::shared::places::localised_name;
 use systems::supply_chain::records::SerialSeries;
 use systems::view::Row;
 use systems::{State, SubjectType};
-use trade::sales;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
@@ -195,7 +194,7 @@ impl<'a> Report<'a> {
         let orders = state.tells.iter().skip(state.held.len());
         let sheets = orders
             .clone()
-            .filter_map(|order| if_here(sales::query::order_sheet(self.snapshot.workspace, order)).transpose());
+            .filter_map(|order| if_here(trade::orders::query::order_sheet(self.snapshot.workspace, order)).transpose());
         let sheets = sheets.collect::<Result<Vec<_>>>()?.into_iter();
         // The letter goes to the consignee, who must not learn another buyer's reference.
         let references = sheets

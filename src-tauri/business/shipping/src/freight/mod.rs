@@ -16,7 +16,7 @@ use systems::logistics::view::ShipmentView;
 use systems::shared::goods::PartyRef;
 use systems::{HasSubjectType, SubjectType};
 use trade::packing::dangerous_goods;
-use trade::packing::query::packing_list;
+use trade::shipments::packing_list;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::timeline::DecodedRecord;

@@ -10,7 +10,7 @@ use ledger::{Hash, Subject};
 use systems::Payload;
 use systems::logistics::records::{Packed, ShipmentPlanned, count_packages};
 use systems::shared::codes::Sscc;
-use trade::packing::query::division::{self, Part};
+use trade::shipments::division::{self, Part};
 use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::shipments::shipment_view;

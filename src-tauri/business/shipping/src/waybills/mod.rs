@@ -24,9 +24,9 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::{RowFilter, Stage};
-use trade::papers::render::wording::Languages;
+use trade::papers::letterhead;
 use trade::papers::types::PaperFormat;
-use trade::papers::{consignment, letterhead};
+use trade::wording::Languages;
 use types::{TransportFile, TransportOptions, TransportPaper, TransportPaperRequest};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
@@ -45,7 +45,7 @@ const MAX_SHIPMENTS: usize = 2_000;
 fn issuer(workspace: &Workspace, language: &str) -> Result<Issuer> {
     Ok(Issuer {
         words: Languages::parse(language)?,
-        firm: consignment::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
+        firm: trade::orders::letterhead::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
         stationery: letterhead::stationery(workspace)?,
         time: workspace.clock.now(),
     })

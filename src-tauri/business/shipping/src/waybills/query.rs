@@ -10,12 +10,12 @@ use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use systems::view::ShipmentView;
 use systems::{HasSubjectType, Payload, SubjectType};
-use trade::packing::query::details;
-use trade::packing::{self, dangerous_goods};
+use trade::orders::types::NamedAddress;
+use trade::packing::dangerous_goods;
 use trade::papers::consignment;
 use trade::papers::render::consignment::Consignment;
 use trade::purchases::found_goods::{self, FoundGoods};
-use trade::sales::types::NamedAddress;
+use trade::shipments::details;
 use workspace::query::booking::Booking;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::plan_fields::{JOB_NUMBER, Measures, PackedContainer, PlanFields};
@@ -75,8 +75,8 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
     let freight = if_here(Freight::of(pending, shipment, &found, &fields))?.unwrap_or_default();
     Ok(Waybill {
         freight,
-        consignor: consignment::letterhead(workspace, &view.consignor, None)?,
-        consignee: consignment::letterhead(workspace, &view.consignee, None)?,
+        consignor: trade::orders::letterhead::letterhead(workspace, &view.consignor, None)?,
+        consignee: trade::orders::letterhead::letterhead(workspace, &view.consignee, None)?,
         customer: fields.text("customer"),
         notify: fields.text("notify_party").or(trade.notify.map(named)),
         pickup_address: fields.text("from_address"),
@@ -140,12 +140,12 @@ fn container_packages(containers: &[PackedContainer], fields: &PlanFields, total
 /// Without orders or packages there is nothing more to read.
 fn of_cargo(view: &ShipmentView) -> Consignment {
     let details = details::PackingDetails {
-        containers: packing::query::current_containers(view, Vec::new()),
+        containers: trade::shipments::current_containers(view, Vec::new()),
         ..Default::default()
     };
     let cargo = view.plan.as_ref().and_then(|plan| plan.cargo.clone());
     Consignment {
-        packing: packing::query::build_list(&[], &details, &Default::default(), cargo),
+        packing: trade::shipments::build_list(&[], &details, &Default::default(), cargo),
         ..Consignment::default()
     }
 }

@@ -11,8 +11,8 @@ use goods::labels;
 use goods::labels::sscc::{IssuedSsccs, LabelledPackage};
 use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
-use trade::packing::query::catalogue::plus;
-use trade::packing::types::PackedRange;
+use trade::shipments::catalogue::plus;
+use trade::shipments::types::PackedRange;
 use workspace::open_ledger::Workspace;
 
 /// Labels in one file.

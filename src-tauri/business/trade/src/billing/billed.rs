@@ -1,10 +1,9 @@
 //! Reads what an invoice or credit note bills by order and by shipment, whichever version has written it.
 
-use super::query::invoice::MAX_BILLED;
-use super::types::{Billed, BilledLine, BilledPart, BilledShipment};
-use crate::packing::types::Shipped;
-use crate::pricing::{Calculation, CommercialLine, Part, Pricing, TaxGroup};
-use crate::sales::types::UnitPrice;
+use super::types::{Billed, BilledLine, BilledPart, BilledShipment, MAX_BILLED};
+use crate::pricing::unit_price::UnitPrice;
+use crate::pricing::{Calculation, CommercialLine, Part, PricedLine, Pricing, TaxGroup};
+use crate::shipments::types::Shipped;
 use base::error::Result;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -31,7 +30,7 @@ pub(crate) fn add_goods(sum: &mut Goods, sign: i64, goods: impl IntoIterator<Ite
 }
 
 /// What a shipment carries of an order.
-pub(super) fn packed_goods(shipped: &Shipped, shipment: &str) -> Goods {
+pub(crate) fn packed_goods(shipped: &Shipped, shipment: &str) -> Goods {
     let mut goods = Goods::new();
     if let Some(part) = shipped.shipments.iter().find(|part| part.shipment.as_str() == shipment) {
         let products = shipped.lines.iter().map(|line| line.product.to_string());
@@ -208,7 +207,7 @@ impl Billed {
     }
 
     /// Whether its parts are well-formed and give its sums. No validator has checked that.
-    pub(super) fn adds_up(&self) -> bool {
+    pub(crate) fn adds_up(&self) -> bool {
         if self.parts.is_empty() {
             return self.plain_part().is_some() && self.stated_taxes.is_none();
         }
@@ -302,4 +301,12 @@ impl Billed {
             .flat_map(|part| part.calculation.taxes.iter().chain(&part.adjustment_taxes));
         self.total() - taxes.map(|group| group.tax).sum::<i64>()
     }
+}
+
+/// The same line of the order in another calculation.
+pub(crate) fn same_line<'a>(among: &'a Calculation, line: &PricedLine) -> Option<&'a PricedLine> {
+    among
+        .lines
+        .iter()
+        .find(|other| (&other.product, other.free, other.ordinal) == (&line.product, line.free, line.ordinal))
 }

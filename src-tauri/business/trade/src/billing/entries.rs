@@ -3,8 +3,7 @@
 //! Each entry names its record, and setting off a deposit is an entry on both accounts. Undoing a record therefore
 //! means negating its entries.
 
-use super::query::book::OrderBook;
-use super::types::{OrderBalance, PaymentLine};
+use super::types::PaymentLine;
 
 /// The account of invoices.
 pub const RECEIVABLE: &str = "receivable";
@@ -53,7 +52,7 @@ impl EntryKind {
         }
     }
 
-    pub(super) fn entry(self, record: &str, day: &str, amount: i64) -> Entry {
+    pub(crate) fn entry(self, record: &str, day: &str, amount: i64) -> Entry {
         Entry {
             kind: self,
             record: record.parse().ok(),
@@ -63,7 +62,7 @@ impl EntryKind {
     }
 
     /// An entry that belongs to no single record.
-    pub(super) const fn summary(self, amount: Option<i64>) -> Entry {
+    pub(crate) const fn summary(self, amount: Option<i64>) -> Entry {
         Entry {
             kind: self,
             record: None,
@@ -76,15 +75,15 @@ impl EntryKind {
 /// What a record adds to the balance of an invoice or order.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Entry {
-    pub(super) kind: EntryKind,
-    pub(super) record: Option<ledger::Hash>,
-    pub(super) day: Option<chrono::NaiveDate>,
+    pub(crate) kind: EntryKind,
+    pub(crate) record: Option<ledger::Hash>,
+    pub(crate) day: Option<chrono::NaiveDate>,
     /// `None` if this device lacks it.
-    pub(super) amount: Option<i64>,
+    pub(crate) amount: Option<i64>,
 }
 
 /// A payment, deposit or refund, its exchange difference, and what banks kept of it.
-pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
+pub(crate) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
     let kind = match line.transfer.moved {
         Some(true) => EntryKind::Move,
         _ if line.amount < 0 && line.transfer.returned.is_some() => EntryKind::Reversal,
@@ -104,31 +103,4 @@ pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
         EntryKind::ExchangeDifference.entry(&line.record, &line.transfer.day, -difference),
         charge.entry(&line.record, &line.transfer.day, -line.transfer.charges),
     ]
-}
-
-/// The deposits of an order and their use by its invoices.
-pub(super) fn of_deposits(balance: &OrderBalance, book: &OrderBook) -> Vec<Entry> {
-    let mut entries = Vec::from_iter(
-        balance
-            .deposits
-            .iter()
-            .flat_map(|line| of_transfer(EntryKind::Deposit, line)),
-    );
-    let recorded: i64 = entries.iter().filter_map(|entry| entry.amount).sum();
-    // The rest was settled under the order's contract.
-    entries.push(EntryKind::Deposit.summary(Some(-balance.deposit_received - recorded)));
-    for sheet in &book.invoices {
-        let credited = sheet.credit_notes.iter().map(|note| (-1, &note.record, &note.credited));
-        for (sign, record, billed) in sheet
-            .billed
-            .iter()
-            .map(|billed| (1, &sheet.record, billed))
-            .chain(credited)
-        {
-            let used = billed.part_of(book.subject.as_str()).map_or(0, |part| part.deposit);
-            entries.push(EntryKind::DepositUse.entry(record, &billed.day, sign * used));
-        }
-    }
-    entries.extend(balance.is_incomplete.map(|_| EntryKind::Deposit.summary(None)));
-    entries
 }

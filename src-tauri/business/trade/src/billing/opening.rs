@@ -1,9 +1,9 @@
 //! Builds the records of an invoice that was issued before the firm used Sealroad.
 
-use super::query::invoice::{BILLED_FIELD, MAX_BILLED, TRANSFER_FIELD};
-use super::types::{BankTransfer, Billed};
+use super::query::invoice::{BILLED_FIELD, TRANSFER_FIELD};
+use super::types::{BankTransfer, Billed, MAX_BILLED};
 use super::{amount_field, billed_fields, check_text};
-use crate::sales::terms::check_currency;
+use crate::checks::check_currency;
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDate;
 use ledger::Party;

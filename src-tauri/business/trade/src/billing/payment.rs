@@ -1,10 +1,10 @@
 //! Records deposits, payments and refunds, each with its amount, day, bank charges and reference.
 
 use super::query::book::OrderBook;
-use super::query::invoice::{MAX_BILLED, TRANSFER_FIELD, read_invoice};
+use super::query::invoice::{TRANSFER_FIELD, read_invoice};
 use super::query::order::order_balance;
 use super::query::payable::MoneyHolder;
-use super::types::{BankTransfer, PaymentInput};
+use super::types::{BankTransfer, MAX_BILLED, PaymentInput};
 use super::{amount_field, check_amount, check_text, confirmation_time, day_or_today};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -20,10 +20,9 @@ use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
-use workspace::records::details;
-use workspace::records::details::Change;
+use workspace::records::details::{self, Change};
 
-pub(super) fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
+pub(crate) fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
     if amount <= most {
         Ok(())
     } else {
@@ -154,7 +153,7 @@ fn refund_from_account(
 }
 
 /// Checks the amount, and returns the particulars.
-pub(super) fn checked_transfer(workspace: &Workspace, input: &PaymentInput) -> Result<BankTransfer> {
+pub(crate) fn checked_transfer(workspace: &Workspace, input: &PaymentInput) -> Result<BankTransfer> {
     let day = day_or_today(workspace, input.day.as_deref())?;
     if day > days::today(workspace) {
         return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));

@@ -12,9 +12,9 @@ pub const MONEY_HOLDERS: &[SubjectType] = &[
 ];
 
 /// Our invoices: open ones first, then the newest.
-pub(super) const INVOICED_TO: Role = Role::new("invoiced-to", &[SubjectType::Invoice]);
+pub(crate) const INVOICED_TO: Role = Role::new("invoiced-to", &[SubjectType::Invoice]);
 /// Replacements by the seller and the number of the void invoice, which a line break separates.
-pub(super) const REPLACES: Role = Role::new("replaces-invoice", &[SubjectType::Invoice]);
+pub(crate) const REPLACES: Role = Role::new("replaces-invoice", &[SubjectType::Invoice]);
 /// Our invoices on which we owe money, ranked by that amount. Its data is the currency.
 pub const IN_CREDIT: Role = Role::new("invoice-in-credit", &[SubjectType::Invoice]);
 /// Our open invoices whose payee is a lender.
@@ -24,9 +24,9 @@ pub const PAID_BY: Role = Role::new("paid-by", &[SubjectType::Invoice]);
 /// Our overdue invoices, ranked by their due day, which counts from the start of the common era.
 pub const OVERDUE_FROM: Role = Role::new("overdue-from", &[SubjectType::Invoice]);
 /// Our overdue invoices of which this device lacks an amount, under the empty target.
-pub(super) const OVERDUE_UNREAD: Role = Role::new("overdue-unread", &[SubjectType::Invoice]);
+pub(crate) const OVERDUE_UNREAD: Role = Role::new("overdue-unread", &[SubjectType::Invoice]);
 /// Each deposit, payment and refund, the newest first. Its data is its position among the subject's confirmed ones.
-pub(super) const RECEIVED_FROM: Role = Role::new("received-from", MONEY_HOLDERS);
+pub(crate) const RECEIVED_FROM: Role = Role::new("received-from", MONEY_HOLDERS);
 /// The same under the id of its receipt. Its data is its RecordId.
 pub const RECEIPT_PART: Role = Role::new("receipt-part", MONEY_HOLDERS);
 /// The money that has come from a bank, ranked by its day. Its data is its currency and its `PaymentLine`.
@@ -38,11 +38,11 @@ pub const UNREAD_INVOICE: Role = Role::new("unread-invoice", &[SubjectType::Invo
 /// Our sales of which this device lacks an amount.
 pub const INCOMPLETE_SALE: Role = Role::new("incomplete-sale", MONEY_HOLDERS);
 /// Our sales by buyer and currency, which a line break separates.
-pub(super) const SOLD_IN: Role = Role::new("sold-in", &[SubjectType::Order, SubjectType::Invoice]);
+pub(crate) const SOLD_IN: Role = Role::new("sold-in", &[SubjectType::Order, SubjectType::Invoice]);
 /// The open requests for finance in which we have a part, by invoice. The credit system derives it.
 pub const FINANCING_ASKED: Role = Role::new("financing-asked", &[SubjectType::Finance]);
 /// Overdue invoices, under `late`.
-pub(super) const INVOICE_CHIP: Role = Role::new("invoice-chip", &[SubjectType::Invoice]);
+pub(crate) const INVOICE_CHIP: Role = Role::new("invoice-chip", &[SubjectType::Invoice]);
 
 /// The chips of a list of invoices, which have no sealed numbers.
 pub const INVOICE_INDEX: node::SealedIndex = node::SealedIndex {

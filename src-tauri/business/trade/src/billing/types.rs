@@ -3,16 +3,17 @@
 //! Amounts are in minor units of their currency. Days are `YYYY-MM-DD`.
 
 use super::entries::Entry;
-use super::query::settlement::OrderSettlement;
-use super::set_off::types::SetOffClause;
-use super::vat::types::{Supply, VatDraft, VatTreatment};
+use super::vat_treatment::{Supply, VatDraft, VatTreatment};
+use crate::orders::types::NamedAddress;
+use crate::pricing::unit_price::UnitPrice;
 use crate::pricing::{Calculation, Discount, FeeKind, PricedLine, TaxGroup, Vat};
-use crate::sales::types::{NamedAddress, UnitPrice};
 use base::error::UserError;
 use formats::spelling::spelling_key;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
+use systems::shared::money::{Bps, Money};
 use systems::view::Row;
 use ts_rs::TS;
 
@@ -1004,4 +1005,34 @@ pub struct CustomerAccount {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub rejected: Option<u32>,
+}
+
+/// The largest amount in minor units, so that no sum over a history overflows.
+pub const MAX_BILLED: i64 = 99_999_999_999_999;
+
+/// How far an order is invoiced and paid.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct OrderSettlement {
+    /// Its share of what is open of its invoices, in each of their currencies.
+    pub open: Vec<Money>,
+    /// The numbers of the invoices of which something is open.
+    pub unpaid: Vec<String>,
+    /// One of those is past its due date.
+    pub is_overdue: bool,
+    /// What is left to invoice, in the order's currency; null if that cannot be told.
+    pub uninvoiced: Option<i64>,
+    /// It is invoiced in full, and nothing is left to pay.
+    pub is_paid: bool,
+}
+
+/// The penalty or award that a payment sets off.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct SetOffClause {
+    /// The contract.
+    #[ts(type = "string")]
+    pub contract: Subject,
+    /// Index of the clause, from 0.
+    pub clause: u8,
+    /// The share that the buyer had marked as met before. Once that is higher, the ledger counts this set-off.
+    pub met: Bps,
 }

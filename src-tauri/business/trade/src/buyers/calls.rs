@@ -15,7 +15,7 @@ calls!(
         /// A party or a listing.
         about: String,
     ) -> Result<OpinionsPage> {
-        super::opinions(workspace, &about)
+        super::statements::opinions(workspace, &about)
     }
 
     /// The quotations or pledges of a tender of which we are a side.
@@ -24,7 +24,7 @@ calls!(
         /// The tender.
         subject: String,
     ) -> Result<Vec<TenderOrder>> {
-        super::orders(workspace, &subject)
+        super::tenders::orders(workspace, &subject)
     }
 
     /// The same side by side, as a workbook.
@@ -35,7 +35,7 @@ calls!(
         /// `en`, `zh` or `de`.
         language: String,
     ) -> Result<GeneratedFile> {
-        super::export(workspace, &subject, &language)
+        super::comparison::export(workspace, &subject, &language)
     }
 
     /// The totals of a group order; null while the validators give none.
@@ -44,7 +44,7 @@ calls!(
         /// The tender.
         subject: String,
     ) -> Result<Option<PledgeTotals>> {
-        super::pledge_totals(workspace, &subject)
+        super::statements::pledge_totals(workspace, &subject)
     }
 
     /// Prepare a pledge, the seller's price or the end of a tender for signing.
@@ -55,6 +55,6 @@ calls!(
         /// What to do.
         step: TenderStep,
     ) -> Result<Review> {
-        super::review(workspace, &subject, step)
+        super::tenders::review(workspace, &subject, step)
     }
 );

@@ -2,7 +2,7 @@
 
 use super::tenders::{load, net_total, orders};
 use super::types::TenderOrder;
-use crate::sales::types::OrderSheetLine;
+use crate::orders::types::OrderSheetLine;
 use base::convert::{encode_base64, in_language, parse_language, saturating_u32};
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};

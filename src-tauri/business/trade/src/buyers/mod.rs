@@ -6,7 +6,3 @@ pub(crate) mod derive;
 mod statements;
 mod tenders;
 pub mod types;
-
-use comparison::export;
-use statements::{opinions, pledge_totals};
-use tenders::{orders, review};

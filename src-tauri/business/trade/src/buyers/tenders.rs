@@ -2,13 +2,14 @@
 
 use super::derive::{PLEDGED_TO, QUOTED_FOR, request_key};
 use super::types::{TenderOrder, TenderStep};
-use crate::sales::order::{order_changes, with_domestic_vat};
-use crate::sales::query::order_sheet;
-use crate::sales::types::{
+use crate::orders::query::order_sheet;
+use crate::orders::types::{
     Instalment, LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderTerms, PaymentTrigger,
-    UnitPrice,
 };
-use crate::series::{self, types::SeriesKind};
+use crate::pricing::unit_price::UnitPrice;
+use crate::sales::order::{order_changes, with_domestic_vat};
+use crate::series;
+use crate::series::types::SeriesKind;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;

@@ -1,6 +1,6 @@
 //! Types of what buyers do together: opinions, requests for quotation and group orders.
 
-use crate::sales::types::OrderSheet;
+use crate::orders::types::OrderSheet;
 use ledger::Time;
 use serde::{Deserialize, Serialize};
 use systems::credit::score::quorum::OpinionTally;

@@ -3,11 +3,12 @@
 use super::concurrent::{TRACKING, version};
 use super::query::order_number;
 use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, SentAhead, Shop, ShopSale};
-use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, country_place, read};
-use crate::sales::change::propose;
-use crate::sales::order::load_order;
-use crate::sales::terms::{check_currency, out_of_bounds};
-use crate::sales::types::MAX_AMOUNT;
+use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, read};
+use crate::checks::{check_currency, out_of_bounds};
+use crate::orders::query::load_order;
+use crate::orders::steps::propose;
+use crate::pricing::types::MAX_AMOUNT;
+use crate::shipments::steps::country_place;
 use base::error::{ErrorCode, Result};
 use chrono::Days;
 use ledger::{Hash, Subject};

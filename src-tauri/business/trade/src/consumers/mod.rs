@@ -7,7 +7,7 @@ mod counts;
 pub mod derive;
 pub mod elsewhere;
 mod further;
-mod net_sales;
+pub(crate) mod net_sales;
 mod query;
 mod refunds;
 pub mod roles;
@@ -15,16 +15,16 @@ pub mod search;
 mod shop_settings;
 pub mod types;
 
-use workspace::records::details::Declaration;
-
 pub use address::{readdress, readdress_further};
 pub use changes::{add_alignment, align, annotate, enter, ledger_lines, set_numbers, settle, sign_aligned, update};
 pub(crate) use query::waited_until;
 pub use query::{
-    by_number, by_number_in, by_token, by_tracking, country_place, in_same_box, is_shop_subject, order_subject, read,
-    read_found, require, tracking_key, versions,
+    by_number, by_number_in, by_token, by_tracking, in_same_box, is_shop_subject, order_subject, read, read_found,
+    require, tracking_key, versions,
 };
 pub use shop_settings::{free_code, is_ioss_number, new_shop, save_shop, shop, shop_partners, shops};
+
+use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[Declaration::of::<types::Shop>()];

@@ -2,8 +2,8 @@
 
 use super::refunds::{self, Refund};
 use super::types::{ConsumerOrder, ParcelStage, ShopLine, ShopSale};
-use crate::billing::query::pro_rata;
 use crate::pricing::apportion;
+use crate::pricing::arithmetic::pro_rata;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
@@ -229,7 +229,7 @@ fn dated(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate)
     Ok(sales)
 }
 
-pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate) -> Result<()> {
     let sale = &order.sale;
     let is_cancelled = order.stage == ParcelStage::Cancelled;
     let was_paid = sale.is_paid || (is_cancelled && sale.refunded() > 0);

@@ -5,8 +5,8 @@ use super::counts::histories;
 use super::roles::{PARCEL_PAGE, PARCEL_TRACKING};
 use super::types::{ConsumerOrder, ParcelStage, SentParcel, Shop, ShopLine, ShopSale};
 use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, PAGE_ALIAS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
-use crate::dispatches;
-use crate::sales::terms::out_of_bounds;
+use crate::checks::out_of_bounds;
+use crate::shipments::dispatch;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
@@ -15,8 +15,7 @@ use serde::de::DeserializeOwned;
 use std::cell::OnceCell;
 use systems::shared::amendment::Lifecycle;
 use systems::shared::annotation::notes_subject;
-use systems::shared::goods::{PartyRef, Place};
-use systems::shared::places::country_name;
+use systems::shared::goods::PartyRef;
 use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
@@ -80,23 +79,6 @@ pub(super) fn order_number(shop: &Shop, number: &str) -> String {
 pub fn order_subject(workspace: &Workspace, shop: &Shop, number: &str) -> Result<Subject> {
     let order = SubjectType::Order.subject(&workspace.party(), &order_number(shop, number));
     order.map_err(|_| out_of_bounds("shared.text-length", "number", 1, 39))
-}
-
-/// All that a record's body says of where a consumer lives.
-pub fn country_place(country: &str) -> Place {
-    // Our own is unknown until the firm has stated it.
-    if country.is_empty() {
-        return formats::places::unlisted_place("—", None);
-    }
-    Place {
-        name: country_name(country)
-            .and_then(|name| name.en)
-            .unwrap_or_else(|| country.to_owned()),
-        country: Some(country.to_owned()),
-        locode: None,
-        gln: None,
-        point: None,
-    }
 }
 
 /// Whether it is a shop's partner, or an order or shipment for one. Only the subject's own state is read.
@@ -334,7 +316,7 @@ pub(super) fn read_alone(
 fn has_lost_packing(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
     Ok(pending.workspace.is_alliance()
         && (pending.find(shipment)?.is_some_and(|found| !found.has_voids)
-            || dispatches::open(pending, shipment)?.is_some()))
+            || dispatch::open(pending, shipment)?.is_some()))
 }
 
 /// The shipments that have left for the buyer: the packed ones first, and of those the newest.

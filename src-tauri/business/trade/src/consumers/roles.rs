@@ -1,5 +1,6 @@
 //! What consumers' orders are found by. Stage, shop and day list the oldest order first.
 
+use crate::orders::roles::ORDER_KIND;
 use systems::SubjectType;
 use workspace::read_model::Role;
 
@@ -16,17 +17,11 @@ pub const PARCEL_SENT_IN: Role = Role::new("parcel-sent-in", &[SubjectType::Orde
 pub const PARCEL_PAGE: Role = Role::new("parcel-page", &[SubjectType::Order]);
 /// By one text of all that a search finds it by.
 pub const PARCEL_WORDS: Role = Role::new("parcel-words", &[SubjectType::Order]);
-/// Every order, under [`CONSUMER`] or [`BUSINESS`]; the latter also under its step, `late`, and its
-/// [chips](crate::sales::outstanding::CHIPS).
-pub const ORDER_KIND: Role = Role::new("order-kind", &[SubjectType::Order]);
-pub const CONSUMER: &str = "consumer";
-pub const BUSINESS: &str = "business";
-
 /// Lets a list of orders search sealed words. Only its tracking tells whether a parcel is late, and parcels would bury
 /// the next steps of business orders.
 pub const SEALED: node::SealedIndex = node::SealedIndex {
     numbers: PARCEL_WORDS.name,
     chips: ORDER_KIND.name,
     fixed_chips: &["late", "agreed", "delivered", "received"],
-    sort_keys: crate::sales::outstanding::SORT_KEYS,
+    sort_keys: crate::orders::roles::SORT_KEYS,
 };

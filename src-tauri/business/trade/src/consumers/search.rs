@@ -42,7 +42,7 @@ fn spellings(name: &str) -> Vec<String> {
 }
 
 /// Each value as one key, of which any part matches, and then the words of the recipient.
-pub(super) fn indexed_text(order: &ConsumerOrder) -> String {
+pub(crate) fn indexed_text(order: &ConsumerOrder) -> String {
     let numbers = &order.numbers;
     let mut values = Vec::from_iter(numbers.tracking.iter().chain(&numbers.last_mile_tracking));
     values.extend(order.sale.lines.iter().map(|line| &line.sku));

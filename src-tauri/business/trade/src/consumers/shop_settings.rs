@@ -1,7 +1,7 @@
 //! Finds, adds and changes shops.
 
 use super::types::Shop;
-use crate::sales::terms::{check_currency, check_text, out_of_bounds};
+use crate::checks::{check_currency, check_text, out_of_bounds};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;

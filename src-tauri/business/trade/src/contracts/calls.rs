@@ -15,7 +15,7 @@ calls!(
         /// The order.
         order: String,
     ) -> Result<Vec<Template>> {
-        super::clause_templates(workspace, &order)
+        super::clauses::clause_templates(workspace, &order)
     }
 
     /// Render a clause of a contract on an order as text.
@@ -26,7 +26,7 @@ calls!(
         /// The clause.
         clause: Clause,
     ) -> Result<LocalText> {
-        super::clause_text(workspace, &order, &clause)
+        super::clauses::clause_text(workspace, &order, &clause)
     }
 
     /// Replay a contract from its records alone.
@@ -37,12 +37,12 @@ calls!(
         /// As of this height; none: the newest.
         height: Option<u32>,
     ) -> Result<ContractReplay> {
-        super::replay(workspace, &contract, height)
+        super::replay::replay(workspace, &contract, height)
     }
 
     /// The entries of our credit file that count against us and can be contested.
     fn credit_entries(workspace: &Workspace) -> Result<Vec<ContestableEntry>> {
-        super::contestable_entries(workspace)
+        super::disputes::contestable_entries(workspace)
     }
 
     /// Dismiss the task that tells of an order's late delivery or payment. The entry still counts, and can be contested.

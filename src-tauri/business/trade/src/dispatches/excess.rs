@@ -1,6 +1,6 @@
 //! Says on Home that an order was shipped twice, or beyond its quantity.
 
-use crate::packing::query::shipped::shipped_of;
+use crate::shipments::shipped::shipped_of;
 use base::error::Result;
 use ledger::DAY_MILLIS;
 use systems::Payload;

@@ -1,6 +1,6 @@
 //! Finds the packings that took more of a stock than was usable. What they hold instead is unknown.
 
-use crate::returns::shipment::is_return_number;
+use crate::shipments::return_numbers::is_return_number;
 use base::error::Result;
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use goods::supply_chain::receiving::overdrawn::{self, Overdrawn};

@@ -107,7 +107,7 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         is_deducted: false,
         ordered_on: None,
     };
-    if let Some(dispatch) = super::open(pending, shipment)? {
+    if let Some(dispatch) = crate::shipments::dispatch::open(pending, shipment)? {
         let goods = dispatch.goods().into_iter().map(|(product, quantity)| {
             let lots = dispatch.products.iter().filter(|(_, of)| **of == product);
             let picked = lots.map(|(lot, _)| lot.clone()).collect();

@@ -3,13 +3,12 @@
 //! Recalls list all that may have left. The stock deducts what a departure or an invoice shows, unless somebody has
 //! said whether those goods have left.
 
-use super::goods_issue::stored;
-use super::unknown;
+use super::{issued, unknown};
 use crate::billing::billed::{Goods, add_goods, millionths};
 use crate::billing::query::book::OrderBook;
 use crate::billing::types::InvoiceSheet;
-use crate::packing::query::catalogue::plus;
-use crate::packing::query::shipped_of;
+use crate::shipments::catalogue::plus;
+use crate::shipments::shipped_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::inventory::stock::on_hand;
@@ -200,7 +199,7 @@ impl Sale {
             Some(departures) => (departures, Goods::new(), Goods::new()),
             None if is_closed && (is_itemised || view.shipments.is_empty()) => (
                 invoices.iter().map(|(supplied, _)| *supplied).collect(),
-                stored::answered(pending, &book.subject)?,
+                issued::answered(pending, &book.subject)?,
                 credited_before_closing(pending, book)?,
             ),
             None => (Vec::new(), Goods::new(), Goods::new()),
@@ -245,8 +244,8 @@ impl Sale {
             return Ok(sale);
         };
         let supplied = supplied_at(sheet)?;
-        let answered = stored::answered(pending, &sale.subject)?;
-        let issued = stored::issued_goods(pending, &sale.subject)?;
+        let answered = issued::answered(pending, &sale.subject)?;
+        let issued = issued::issued_goods(pending, &sale.subject)?;
         let mut sums = BTreeMap::<Subject, Quantity>::new();
         for line in &billed.lines {
             sums.entry(parse_subject(&line.product)?)

@@ -3,7 +3,7 @@
 
 use super::derive::RECEIVED_PRODUCT;
 use super::unbilled::millionths;
-use crate::packing;
+use crate::shipments;
 use base::convert::parse_subject;
 use ledger::{Party, Subject};
 use systems::marketplace::records::Change;
@@ -175,7 +175,7 @@ pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &str) -> Option<Ava
     let Viewer {
         workspace, us, lookups, ..
     } = viewer;
-    let orders = lookups.value(packing::query::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
+    let orders = lookups.value(shipments::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
     let pending = workspace.pending();
     let sells = orders.iter().any(|order| {
         let state = lookups.value(pending.state(order));

@@ -1,11 +1,12 @@
 //! Derives the marketplace's subjects. Its own tasks are expiring certificates, claims that their evidence no longer
 //! supports, and deliveries that no invoice covers.
 
+use super::consumer_order;
 use super::unbilled::awaits_invoice;
 use crate::billing::query::book::OrderBook;
-use crate::consumers::roles::{BUSINESS, ORDER_KIND};
 use crate::dispatches::excess;
-use crate::packing::query::shipped_of;
+use crate::orders::roles::{BUSINESS, ORDER_KIND};
+use crate::shipments::shipped_of;
 use crate::{buyers, consumers, sales};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -54,7 +55,7 @@ pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
 
 fn order(derivation: &Derivation<'_>) -> Result<()> {
     if consumers::derive::is_consumer_order(derivation) {
-        return consumers::derive::order(derivation);
+        return consumer_order::order(derivation);
     }
     if derivation.row.vacant.is_none() {
         derivation.relate_ranked(ORDER_KIND, BUSINESS, 0, None);

@@ -6,6 +6,7 @@ mod buyers;
 pub mod calls;
 mod cargo;
 mod claim_warnings;
+mod consumer_order;
 pub mod dates;
 mod derive;
 pub mod invoiced_shipments;
@@ -19,8 +20,8 @@ mod unbilled;
 pub mod unread_amount;
 
 use crate::billing::query::bank::attach_account;
+use crate::orders::types::CustomerTerms;
 use crate::sales::facts;
-use crate::sales::types::CustomerTerms;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};

@@ -3,10 +3,10 @@
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::returned::unbilled_returns;
 use crate::billing::types::InvoiceSheet;
-use crate::dispatches::goods_issue::is_issue_number;
-use crate::packing::query::shipped_of;
-use crate::packing::types::Shipped;
-use crate::sales::order::load_order;
+use crate::orders::query::load_order;
+use crate::shipments::goods_issue::is_issue_number;
+use crate::shipments::shipped_of;
+use crate::shipments::types::Shipped;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;

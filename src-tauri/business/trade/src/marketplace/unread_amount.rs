@@ -4,8 +4,8 @@
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::invoice::read_invoice;
 use crate::billing::query::order::order_balance;
-use crate::sales::query::TERMS_FIELD;
-use crate::sales::types::OrderTerms;
+use crate::orders::query::TERMS_FIELD;
+use crate::orders::types::OrderTerms;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject};

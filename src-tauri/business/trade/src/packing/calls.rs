@@ -1,6 +1,7 @@
 //! The calls of `packing`.
 
-use super::types::{PackingDraft, PackingInput, PackingList, PackingPreview, PackingReview, Shipped, UsualPacking};
+use super::types::{PackingDraft, PackingInput, PackingPreview, PackingReview};
+use crate::shipments::types::{PackingList, Shipped, UsualPacking};
 use base::convert::parse_subject;
 use base::error::Result;
 use workspace::calls;
@@ -66,7 +67,7 @@ calls!(
         /// The product.
         product: String,
     ) -> Result<Option<UsualPacking>> {
-        super::usual(workspace, &product)
+        super::usual::usual(workspace, &product)
     }
 
     /// Replace and sign a product's usual packing.
@@ -77,6 +78,6 @@ calls!(
         /// Its packing.
         packing: UsualPacking,
     ) -> Result<SignResult> {
-        super::set_usual(workspace, &product, &packing)
+        super::usual::set_usual(workspace, &product, &packing)
     }
 );

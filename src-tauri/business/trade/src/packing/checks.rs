@@ -1,12 +1,13 @@
 //! Validates a packing as it is entered, since no rule reads its sealed part.
 
 use super::numbering::number_through;
-use super::query::build_list;
-use super::query::details::{MAX_CONTAINERS, MAX_PALLETS, PackingDetails, is_mass, is_size};
 use super::rows::{CartonReader, Cartons};
 use super::stated;
 use super::target::Target;
-use super::types::{Container, Dimensions, PackingInput, PackingList, PackingRow};
+use super::types::{PackingInput, PackingRow};
+use crate::shipments::build_list;
+use crate::shipments::details::{MAX_CONTAINERS, MAX_PALLETS, PackingDetails, is_mass, is_size};
+use crate::shipments::types::{Container, Dimensions, PackingList};
 use base::error::{ErrorCode, Result, UserError};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Content, Package};

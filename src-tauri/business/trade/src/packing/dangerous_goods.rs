@@ -1,6 +1,6 @@
 //! Says which dangerous goods a shipment holds, from what is stated of its products. No list of substances is consulted.
 
-use super::types::PackingList;
+use crate::shipments::types::PackingList;
 use base::error::{ErrorCode, Result};
 use formats::dangerous_goods::{FIELDS, NOT_DANGEROUS, is_usually_dangerous, normalise};
 use goods::serials::query::product_of;

@@ -1,15 +1,18 @@
 //! Prefills a packing: from the order, the usual packing of its products and the last shipment, or from what is packed.
 
-use super::derive::{ANYBODY, SHIPPED_TO};
 use super::open_rows::open_rows;
-use super::query::details::{InheritedMarks, PackingDetails, read_packing};
-use super::query::{build_list, current_containers, orders_of};
+use super::roles::{ANYBODY, SHIPPED_TO};
 use super::target::{Existing, Target};
-use super::types::{PackingDraft, PackingInput, PackingRow, Pallets};
-use crate::consumers::country_place;
-use crate::dispatches::goods_issue::is_issue_number;
-use crate::sales;
-use crate::series::{self, types::SeriesKind};
+use super::types::{PackingDraft, PackingInput, PackingRow};
+use crate::orders::overland::is_overland;
+use crate::orders::query::order_sheet;
+use crate::series;
+use crate::series::types::SeriesKind;
+use crate::shipments::details::{InheritedMarks, PackingDetails, read_packing};
+use crate::shipments::goods_issue::is_issue_number;
+use crate::shipments::steps::country_place;
+use crate::shipments::types::Pallets;
+use crate::shipments::{build_list, current_containers, orders_of};
 use base::convert::any_language;
 use base::error::Result;
 use formats::decimal::Decimal;
@@ -147,7 +150,7 @@ fn order_references(workspace: &Workspace, orders: &[Subject]) -> Result<[String
     let mut references = Vec::new();
     let mut numbers = Vec::new();
     for order in orders {
-        let sheet = if_here(sales::query::order_sheet(workspace, order))?;
+        let sheet = if_here(order_sheet(workspace, order))?;
         references.push(
             sheet
                 .and_then(|sheet| sheet.terms.reference)
@@ -212,7 +215,7 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         let stated = stated.and_then(|delivery| delivery.place.country.clone());
         let destination = stated.or(country(&target.consignee)?);
         let home = country(&PartyRef::Party(workspace.party()))?;
-        let is_by_road = sales::overland::is_overland(home.as_deref(), destination.as_deref());
+        let is_by_road = is_overland(home.as_deref(), destination.as_deref());
         propose_route(delivery, legs, to_customer.is_some(), is_by_road, draft);
     }
     let references = order_references(workspace, &target.order_subjects()?)?;

@@ -3,11 +3,11 @@
 use super::changes::{self, Planned};
 use super::checks;
 use super::draft::decimal;
-use super::query::catalogue::plus;
 use super::target::{HasLeft, Target};
 use super::types::{LotToMake, PackingInput, PackingRow};
-use crate::consumers::country_place;
-use crate::dispatches::goods_issue::types::IssueLine;
+use crate::shipments::catalogue::plus;
+use crate::shipments::goods_issue::IssueLine;
+use crate::shipments::steps::country_place;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::receiving::suppliers::own_subject;

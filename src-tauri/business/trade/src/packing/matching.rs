@@ -1,8 +1,8 @@
 //! Compares the cartons of a sheet with packages that are signed.
 
-use super::query::catalogue::Catalogue;
-use super::query::ranges::first_numbers;
 use super::rows::Cartons;
+use crate::shipments::catalogue::Catalogue;
+use crate::shipments::ranges::first_numbers;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::{Package, count_packages};

@@ -5,15 +5,14 @@ pub mod calls;
 mod changes;
 mod checks;
 pub mod dangerous_goods;
-mod derive;
-mod draft;
+pub mod draft;
 pub(crate) mod former_customer;
 pub(crate) mod loose;
 mod matching;
 mod numbering;
 mod open_rows;
-pub mod query;
 mod repack;
+pub(crate) mod roles;
 mod rows;
 pub mod stated;
 mod stock;
@@ -22,11 +21,12 @@ pub mod types;
 pub mod usual;
 
 pub use changes::lot_records;
-pub use derive::Packings;
 pub use draft::next_number;
 pub use stock::{Doubt, Stock, is_made_for};
 
-use crate::dispatches;
+use crate::shipments;
+use crate::shipments::dispatch::require_settled;
+use crate::shipments::types::{PackingList, Shipped, UsualPacking};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
@@ -35,8 +35,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::stock::uses;
 use target::Target;
-use types::{PackingDraft, PackingInput, PackingList, PackingPreview, PackingReview, Shipped};
-use usual::{set_usual, usual};
+use types::{PackingDraft, PackingInput, PackingPreview, PackingReview, StockDraw};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::{Change, Declaration};
@@ -45,9 +44,9 @@ use workspace::signing::types::Correcting;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
-    Declaration::of::<query::details::PackingDetails>(),
-    Declaration::of::<query::details::InheritedMarks>(),
-    Declaration::of::<types::UsualPacking>(),
+    Declaration::of::<shipments::details::PackingDetails>(),
+    Declaration::of::<shipments::details::InheritedMarks>(),
+    Declaration::of::<UsualPacking>(),
 ];
 
 /// The prefilled input for shipping an order, or for packing or correcting a shipment.
@@ -57,12 +56,12 @@ pub fn draft(workspace: &Workspace, subject: &str) -> Result<PackingDraft> {
 
 /// The packing list of a shipment.
 pub(crate) fn list(workspace: &Workspace, shipment: &str) -> Result<PackingList> {
-    query::packing_list(workspace, &parse_subject(shipment)?)
+    shipments::packing_list(workspace, &parse_subject(shipment)?)
 }
 
 /// How much of an order is shipped.
 pub(crate) fn shipped(workspace: &Workspace, order: &str) -> Result<Shipped> {
-    query::shipped(workspace, &parse_subject(order)?)
+    shipments::shipped(workspace, &parse_subject(order)?)
 }
 
 fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
@@ -80,7 +79,7 @@ fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)
 fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let (target, packing) = read(workspace, input)?;
     for order in target.orders.iter().filter(|_| target.existing.is_none()) {
-        dispatches::require_settled(&workspace.pending(), order)?;
+        require_settled(&workspace.pending(), order)?;
     }
     match packing.problems.first() {
         Some(problem) => Err(problem.clone()),
@@ -92,13 +91,6 @@ fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Pa
 pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPreview> {
     let (_, Packing { list, problems, .. }) = read(workspace, input)?;
     Ok(PackingPreview { list, problems })
-}
-
-/// What a packing needs of a product's free stock, in millionths of its unit.
-pub struct StockDraw {
-    pub product: Subject,
-    pub held: i64,
-    pub needed: i64,
 }
 
 /// A packing that is signed without a review.
@@ -163,7 +155,7 @@ pub(crate) fn review(
 ) -> Result<PackingReview> {
     let (mut target, packing) = read_valid(workspace, input)?;
     if corrects.is_some() && target.existing.is_some() {
-        target.corrected = if_here(query::packing_list(workspace, &target.subject))?;
+        target.corrected = if_here(shipments::packing_list(workspace, &target.subject))?;
     }
     let is_repacked = corrects.is_some() && repack::is_needed(workspace, &target, input, &packing)?;
     let (planned, mut review) = match corrects.filter(|_| is_repacked) {

@@ -3,9 +3,10 @@
 use super::draft::decimal;
 use super::stated;
 use super::target::Target;
-use super::types::{GoodsToShip, PackingRow, UsualPacking};
+use super::types::{GoodsToShip, PackingRow};
+use crate::orders::query::order_sheet;
 use crate::pricing::{CommercialLine, SellingUnitKind};
-use crate::sales::query::order_sheet;
+use crate::shipments::types::UsualPacking;
 use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;

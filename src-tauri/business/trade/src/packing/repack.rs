@@ -5,10 +5,10 @@
 use super::changes::{self, Planned};
 use super::checks::Packing;
 use super::matching::{Matched, match_cartons};
-use super::query::details::{InheritedMarks, read_packing};
 use super::target::{Former, Target};
 use super::types::PackingInput;
 use crate::billing::query::invoices_of_shipment;
+use crate::shipments::details::{InheritedMarks, read_packing};
 use base::error::{ErrorCode, Result};
 use goods::serials::shipped_query::ShippedSerials;
 use workspace::open_ledger::Workspace;

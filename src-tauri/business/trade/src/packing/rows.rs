@@ -1,9 +1,10 @@
 //! Turns the rows of a packing sheet into numbered ranges of cartons.
 
 use super::checks::{check_mass, check_size, trimmed};
-use super::query::catalogue::Catalogue;
-use super::query::details::CartonDetails;
-use super::types::{Container, PackingRow};
+use super::types::PackingRow;
+use crate::shipments::catalogue::Catalogue;
+use crate::shipments::details::CartonDetails;
+use crate::shipments::types::Container;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use formats::carton_marks::CartonMark;
@@ -29,7 +30,7 @@ pub(super) struct NamedLot {
 
 /// A range of equal cartons.
 #[derive(Clone, Debug)]
-pub(super) struct Cartons {
+pub(crate) struct Cartons {
     /// The first row that describes them.
     pub(super) row: usize,
     /// The quantity of each product in one carton.

@@ -1,7 +1,7 @@
 //! What the import of a product states for its packing: its carton and the gross mass of one unit.
 
 use super::rows::Cartons;
-use super::types::{Dimensions, UsualPacking};
+use crate::shipments::types::{Dimensions, UsualPacking};
 use base::error::Result;
 use formats::decimal::Decimal;
 use ledger::Subject;

@@ -6,9 +6,9 @@ mod items;
 mod recalled;
 
 use super::checks::package;
-use super::query::catalogue::{Catalogue, plus};
 use super::rows::Cartons;
 use super::types::LotToMake;
+use crate::shipments::catalogue::{Catalogue, plus};
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use goods::supply_chain::inventory::counts;

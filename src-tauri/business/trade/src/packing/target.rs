@@ -1,9 +1,10 @@
 //! What a packing is for: an order that gets a new shipment, or a shipment that exists.
 
-use super::query::catalogue::{Catalogue, plus};
-use super::query::orders_of;
-use super::query::shipped::shipped_of;
-use super::types::{GoodsToShip, PackingList, ShippedLine};
+use super::types::GoodsToShip;
+use crate::shipments::catalogue::{Catalogue, plus};
+use crate::shipments::orders_of;
+use crate::shipments::shipped::shipped_of;
+use crate::shipments::types::{PackingList, ShippedLine};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use goods::conformity::query::own_products;

@@ -3,7 +3,7 @@
 use super::checks::{Packing, check_mass, check_size};
 use super::rows::amount;
 use super::stated;
-use super::types::{PackingList, UsualPacking};
+use crate::shipments::types::{PackingList, UsualPacking};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;

@@ -1,13 +1,15 @@
 //! Checks that the invoices, contracts and packing list of a shipment state the same, as they are printed.
 
 use super::render::consignment::{Consignment, TradeLine, is_same_quantity, sum_by_product};
-use super::render::wording::{Languages, in_each_language};
 use super::render::{TradeDocument, TradeKind};
 use super::types::{PaperWarning, PaperWarningCode};
+use crate::wording::{Languages, in_each_language};
+use base::convert::in_language;
 use base::i18n::{Language, translate};
+use formats::spelling::is_han;
 use print::format::LocaleFormat;
 use std::collections::BTreeSet;
-use systems::shared::goods::Quantity;
+use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
 
 /// The products whose quantities differ.
@@ -190,4 +192,18 @@ pub(super) fn price_disagreement(documents: &[TradeDocument]) -> Option<PaperWar
         text: in_each_language(|language| translate(language, "papers.disagree.prices", &[])),
         details: Some(details),
     })
+}
+
+/// Whether an English or German document would print a name in Chinese.
+pub(super) fn is_only_chinese(name: &LocalText) -> bool {
+    let printed = in_language(name, Language::En);
+    let is_translated = name.en.is_some() || name.de.is_some();
+    printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
+}
+
+/// How many of the firms and products that a document prints have only a Chinese name.
+pub(super) fn count_chinese_names(trade: &Consignment) -> usize {
+    let products = trade.lines.iter().map(|line| &line.name);
+    let names = products.chain([&trade.seller.name, &trade.buyer.name]);
+    names.filter(|name| is_only_chinese(name)).count()
 }

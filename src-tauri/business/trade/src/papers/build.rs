@@ -1,11 +1,10 @@
 //! Gives each type of document its consignment, number and date, and says when it can be made.
 
 use super::consignment::order::OrderHistory;
-use super::letterhead_copy;
 use super::render::consignment::Consignment;
 use super::render::{ContractTerms, Marks, Printer, Stationery, TradeDocument, TradeKind, stored_days};
 use super::types::{PaperChoice, PdfKind};
-use super::{consignment, letterhead};
+use super::{consignment, letterhead, letterhead_copy};
 use crate::billing;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};

@@ -15,7 +15,7 @@ calls!(
         /// The subject.
         subject: String,
     ) -> Result<PaperOptions> {
-        super::options(workspace, &subject)
+        super::options::options(workspace, &subject)
     }
 
     /// The language that a statement for a party or partner is proposed in.
@@ -24,7 +24,7 @@ calls!(
         /// Its subject.
         partner: String,
     ) -> Result<String> {
-        let partner = crate::billing::query::customer::firm_of(&base::convert::parse_subject(&partner)?)?;
+        let partner = crate::billing::query::firm::firm_of(&base::convert::parse_subject(&partner)?)?;
         super::language::for_partner(workspace, &partner)
     }
 
@@ -44,7 +44,7 @@ calls!(
         ask_first: Option<bool>,
     ) -> Result<PaperSet> {
         let wanted = Wanted::parse(revision.as_deref());
-        super::whole_set(
+        super::set::whole_set(
             workspace,
             &shipment,
             language.as_deref(),

@@ -1,8 +1,8 @@
 //! Remembers the language in which each customer's documents were last made.
 
 use super::render::consignment::Consignment;
-use super::render::wording::Languages;
-use crate::sales::query::customer_terms;
+use crate::orders::query::customer_terms;
+use crate::wording::Languages;
 use base::error::Result;
 use base::logging::warn_on_error;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Makes trade documents as PDF or XLSX, one at a time or as the whole set of a shipment.
 
 mod agreement;
-mod build;
+pub mod build;
 pub mod calls;
 pub mod consignment;
 pub mod issued;
@@ -16,8 +16,6 @@ pub mod types;
 
 pub use build::build;
 
-use options::options;
-use set::whole_set;
 use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.

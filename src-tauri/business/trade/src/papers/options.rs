@@ -1,17 +1,17 @@
 //! Lists the documents of an order, invoice or shipment, and what ours still lack.
 
+use super::agreement::is_only_chinese;
 use super::build::{is_ours, order_kinds, require_known, shipment_kinds};
 use super::consignment::order::OrderHistory;
 use super::render::consignment::{Consignment, TradeLine};
-use super::types::{PaperChoice, PaperGap, PaperGapCode as Gap, PaperOptions, PdfKind};
+use super::types::{PaperChoice, PaperOptions, PdfKind};
 use super::{consignment, issued, language, letterhead};
 use crate::billing::types::InvoiceSheet;
-use crate::billing::vat;
-use crate::{billing, packing};
-use base::convert::{in_language, parse_subject};
+use crate::billing::{self, vat};
+use crate::paper_gaps::{PaperGap, PaperGapCode as Gap};
+use crate::shipments;
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use base::i18n::Language;
-use formats::spelling::is_han;
 use ledger::{Hash, Subject};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::{HasSubjectType, SubjectType};
@@ -38,20 +38,6 @@ fn gaps_at(subject: &Subject, checks: impl IntoIterator<Item = (Gap, bool)>) -> 
     found.map(gap).collect()
 }
 
-/// Whether an English or German document would print a name in Chinese.
-fn is_only_chinese(name: &LocalText) -> bool {
-    let printed = in_language(name, Language::En);
-    let is_translated = name.en.is_some() || name.de.is_some();
-    printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
-}
-
-/// How many of the firms and products that a document prints have only a Chinese name.
-pub(super) fn count_chinese_names(trade: &Consignment) -> usize {
-    let products = trade.lines.iter().map(|line| &line.name);
-    let names = products.chain([&trade.seller.name, &trade.buyer.name]);
-    names.filter(|name| is_only_chinese(name)).count()
-}
-
 /// The present name counts, since the next revision prints it.
 fn lacks_latin_name(line: &TradeLine) -> bool {
     is_only_chinese(line.present_name.as_ref().unwrap_or(&line.name))
@@ -76,8 +62,8 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
             names::survivor(pending.workspace, &sheet.buyer)?,
         ];
         let [seller, buyer] = &sides;
-        let seller = consignment::letterhead(pending.workspace, seller, None)?;
-        let buyer = consignment::letterhead(pending.workspace, buyer, None)?;
+        let seller = crate::orders::letterhead::letterhead(pending.workspace, seller, None)?;
+        let buyer = crate::orders::letterhead::letterhead(pending.workspace, buyer, None)?;
         let days = consignment::supply_days(pending, &sheet)?;
         let record = sheet.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
         let note = printed_note(pending.workspace, &record)?;
@@ -202,7 +188,7 @@ fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
     let invoices = invoices.map(|(number, _)| choice(PdfKind::Invoice, Some(number)));
     let others = shipment_kinds(workspace, &trade).into_iter();
     let papers = invoices.chain(others.map(|kind| choice(kind, None))).collect();
-    let lacks_bank = match packing::query::orders_of(workspace, subject)?.first() {
+    let lacks_bank = match shipments::orders_of(workspace, subject)?.first() {
         Some(order) => billing::query::bank_of_order(workspace, order)?.is_none(),
         None => false,
     };

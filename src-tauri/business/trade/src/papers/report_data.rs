@@ -1,8 +1,7 @@
 //! The content that a system builds for a PDF, and the parts that all PDFs share.
 
-use super::consignment;
 use super::render::consignment::ShownFields;
-use base::convert::parse_subject;
+use crate::orders::letterhead;
 use base::error::Result;
 use ledger::Hash;
 use print::letterhead::Letterhead;
@@ -32,10 +31,5 @@ impl<Content> PdfData<Content> {
 
 /// A firm's current letterhead.
 pub fn letterhead(workspace: &Workspace, who: &PartyRef) -> Result<Letterhead> {
-    consignment::letterhead(workspace, who, None)
-}
-
-/// The owner-assigned number of a subject.
-pub fn subject_number(subject: &str) -> Result<String> {
-    Ok(systems::view::Row::from_subject(&parse_subject(subject)?).number)
+    letterhead::letterhead(workspace, who, None)
 }

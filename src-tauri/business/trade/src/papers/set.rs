@@ -3,10 +3,10 @@
 use super::build::{order_kinds, require_known, shipment_kinds};
 use super::consignment::order::OrderHistory;
 use super::issued::{self, Wanted};
-use super::render::wording::Languages;
 use super::types::{PaperChoice, PaperSet, PaperWarning, PdfKind};
 use super::{consignment, language, render};
-use crate::{billing, packing};
+use crate::wording::Languages;
+use crate::{billing, shipments};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::platform::{file_name, plain_name, portable_name};
@@ -51,7 +51,7 @@ pub(crate) fn whole_set(
             .into_iter()
             .map(|kind| (choice(kind), shipment.clone())),
     );
-    for order in packing::query::orders_of(workspace, &shipment)? {
+    for order in shipments::orders_of(workspace, &shipment)? {
         // A carrier does not read the order, and a cancelled one has no contract.
         let Some(found) = OrderHistory::find(&pending, &order)? else {
             continue;

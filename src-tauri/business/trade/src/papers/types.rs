@@ -1,5 +1,6 @@
-//! Types of trade documents: what can be printed, what is missing for it, and the firm's letterhead.
+//! Types of trade documents: what can be printed, and the firm's letterhead.
 
+use crate::paper_gaps::PaperGap;
 use base::replies::GeneratedFile;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -134,63 +135,6 @@ pub struct PaperChoice {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub number: Option<String>,
-}
-
-/// Something that documents lack.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
-pub struct PaperGap {
-    /// What it is.
-    pub code: PaperGapCode,
-    /// The subject at which it is put right.
-    pub subject: String,
-}
-
-/// What documents can lack.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum PaperGapCode {
-    /// We have no bank account for the currency.
-    Bank,
-    /// Our firm has no address.
-    OwnAddress,
-    /// Our firm is in the EU, but has no VAT number.
-    OwnVatNumber,
-    /// The buyer has no address.
-    BuyerAddress,
-    /// Our firm has only a Chinese name.
-    OwnName,
-    /// The buyer has only a Chinese name.
-    BuyerName,
-    /// A product has only a Chinese name; the subject is the first such product.
-    ProductName,
-    /// Our letterhead has not reached this device.
-    Letterhead,
-    /// The shipment is not invoiced.
-    Invoice,
-    /// Its invoices bill other quantities than are packed.
-    InvoiceDiffers,
-    /// It has no bill of lading or waybill.
-    TransportDocument,
-    /// A net or gross mass is unknown.
-    Weights,
-    /// No shipping marks are entered, so documents state that there are none.
-    Marks,
-    /// A product has no HS code; the subject is the first such product.
-    Tariff,
-    /// A lot has no country of origin, so there are no documents on origin.
-    Origin,
-    /// An EU seller's invoice states no VAT treatment.
-    VatTreatment,
-    /// It is taxed, but charges no VAT on some or all of its orders.
-    VatRate,
-    /// It is exempt, but gives no reason.
-    VatExemption,
-    /// It charges VAT in a foreign currency, and its note does not state that in the seller's own.
-    VatCurrency,
-    /// Its exemption or reverse charge needs the buyer's VAT number.
-    BuyerVatNumber,
-    /// Its date of supply is only expected, since the shipment has no recorded departure.
-    Departure,
 }
 
 /// What our firm puts on its documents: sealed details about its party. Empty texts are left out.

@@ -8,7 +8,7 @@ use super::reader::Reader;
 use super::reconcile;
 use super::tally::{self, Tally, is_near};
 use super::types::{Payable, PayableShare, PayableSource, StatedInvoice, SupplierLine};
-use crate::billing::query::pro_rata;
+use crate::pricing::arithmetic::pro_rata;
 use base::error::Result;
 use chrono::DateTime;
 use ledger::Subject;

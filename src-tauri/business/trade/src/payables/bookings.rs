@@ -3,8 +3,9 @@
 use super::types::StatedInvoice;
 use crate::billing::query::book::{OrderBook, signed_parts};
 use crate::billing::query::order::order_balance;
-use crate::billing::query::{pro_rata, read_invoice};
+use crate::billing::query::read_invoice;
 use crate::billing::types::{InvoiceSheet, OrderBalance, PaymentLine};
+use crate::pricing::arithmetic::pro_rata;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;

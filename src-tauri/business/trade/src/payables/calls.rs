@@ -1,8 +1,8 @@
 //! The calls of `payables`.
 
 use super::history::{PayableEvent, history};
+use super::settlement::settlement;
 use super::types::{PayableBook, PayableFilter, PayablePage, Posting, SupplierInvoiceInput, SupplierInvoicePage};
-use crate::purchases::settlement::settlement;
 use base::convert::check_limit;
 use base::error::Result;
 use workspace::calls;

@@ -22,6 +22,7 @@ mod reader;
 mod reassigning;
 mod reconcile;
 mod released;
+pub(crate) mod settlement;
 mod statement;
 mod tally;
 pub mod types;

@@ -14,8 +14,7 @@ use super::types::{
 };
 use crate::billing::check_text;
 use crate::billing::query::book::sides_of;
-use crate::billing::query::invoice::MAX_BILLED;
-use crate::billing::types::BankTransfer;
+use crate::billing::types::{BankTransfer, MAX_BILLED};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use formats::spelling::spelling_key;

@@ -9,7 +9,7 @@ use super::derive::{
 use super::reader::{Reader, supplier_of};
 use super::reconcile::current;
 use super::types::{Payable, PayableBook, PayableFilter, PayablePage, PlacedLine, SupplierAdvance, SupplierEntry};
-use crate::billing::query::customer::firm_of;
+use crate::billing::query::firm::firm_of;
 use crate::billing::types::PayableItem;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};

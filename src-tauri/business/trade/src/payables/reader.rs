@@ -7,7 +7,7 @@ use super::journal::{self, Fact, JournalEntry};
 use super::numbers::{is_same, stem_key};
 use super::types::PayableSource;
 use super::{grouping, reconcile, released};
-use crate::billing::query::customer::firm_of;
+use crate::billing::query::firm::firm_of;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};

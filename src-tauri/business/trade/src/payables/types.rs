@@ -3,8 +3,7 @@
 //! An *item* holds money. It is named by the `id` of an invoice, by the subject of a purchase for its deposit, or by
 //! that of a supplier for money on account.
 
-use crate::billing::query::settlement::OrderSettlement;
-use crate::billing::types::BankTransfer;
+use crate::billing::types::{BankTransfer, OrderSettlement};
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use systems::shared::money::Money;

@@ -37,3 +37,10 @@ pub fn apportion(amount: i64, weights: &[i64]) -> Vec<i64> {
     }
     shares
 }
+
+/// `amount × part ÷ whole`, rounded half up; 0 if there is no whole.
+pub fn pro_rata(amount: i64, part: i64, whole: i64) -> i64 {
+    let doubled = 2 * i128::from(amount) * i128::from(part) + i128::from(whole);
+    let share = doubled.checked_div(2 * i128::from(whole)).unwrap_or_default();
+    i64::try_from(share).unwrap_or(i64::MAX)
+}

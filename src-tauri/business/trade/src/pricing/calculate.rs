@@ -2,11 +2,11 @@
 
 use super::arithmetic::{apportion, fraction, percentage, sum};
 use super::types::{
-    Calculation, CommercialLine, Discount, Fee, FeeKind, PricedFee, PricedLine, Pricing, SellingUnit, TaxGroup, Vat,
+    Calculation, CommercialLine, Discount, Fee, FeeKind, MAX_AMOUNT, MAX_LINES, PricedFee, PricedLine, Pricing,
+    SellingUnit, TaxGroup, Vat,
 };
-use crate::sales::query::MAX_LINES;
-use crate::sales::terms::{check_currency, check_text, out_of_bounds};
-use crate::sales::types::{MAX_AMOUNT, UnitPrice};
+use super::unit_price::UnitPrice;
+use crate::checks::{check_currency, check_text, out_of_bounds};
 use base::error::{ErrorCode, Result};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::money::Bps;

@@ -1,7 +1,7 @@
 //! Stores the selling units and customers' article numbers of lines apart from them, as signed orders have them.
 
 use super::types::{CommercialLine, LineDetails, Pricing, SellingUnit};
-use crate::sales::terms::check_text;
+use crate::checks::check_text;
 use base::error::{ErrorCode, Result};
 
 /// Characters of a customer's article number.

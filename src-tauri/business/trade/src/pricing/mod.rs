@@ -4,7 +4,7 @@
 //! up in this order: each line, its discount, the discount on the total, and the tax of each rate. The last two are then
 //! apportioned over the lines, so every breakdown adds up to the total.
 
-mod arithmetic;
+pub mod arithmetic;
 mod calculate;
 mod details;
 mod part;
@@ -12,6 +12,7 @@ mod products;
 mod reprice;
 mod selling_unit;
 pub mod types;
+pub mod unit_price;
 
 pub use arithmetic::apportion;
 pub use part::{Earlier, Part};

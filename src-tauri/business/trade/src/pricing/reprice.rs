@@ -2,7 +2,7 @@
 
 use super::arithmetic::{fraction, percentage, sum};
 use super::types::{Calculation, PricedLine};
-use crate::sales::types::UnitPrice;
+use super::unit_price::UnitPrice;
 use base::error::{ErrorCode, Result};
 use systems::shared::money::Bps;
 

@@ -6,7 +6,7 @@
 use super::arithmetic::fraction;
 use super::calculate::is_amount;
 use super::types::{CommercialLine, PricedLine, SellingUnit, SellingUnitKind};
-use crate::sales::types::{ListPrice, UnitPrice};
+use super::unit_price::{ListPrice, UnitPrice};
 use formats::units::{Dimension, Measure};
 use systems::shared::goods::Quantity;
 

@@ -1,6 +1,6 @@
 //! Commercial lines, discounts, fees and VAT as they are agreed, and the amounts that follow from them.
 
-use crate::sales::types::UnitPrice;
+use super::unit_price::UnitPrice;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::Quantity;
@@ -317,3 +317,9 @@ pub struct Calculation {
     /// What the buyer pays.
     pub total: i64,
 }
+
+/// Lines of one quotation or order.
+pub const MAX_LINES: usize = 500;
+
+/// The largest amount that JSON holds exactly: 2^53 − 1.
+pub const MAX_AMOUNT: i64 = 9_007_199_254_740_991;

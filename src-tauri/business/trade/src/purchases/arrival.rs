@@ -2,47 +2,20 @@
 
 use super::entry::Entry;
 use super::purchase::Purchase;
-use crate::consumers::country_place;
-use crate::dispatches::goods_issue::plain_plan;
-use base::error::{ErrorCode, Result};
-use formats::gazetteer::is_same_place;
-use formats::incoterms::{is_by_sea, names_origin};
+use crate::shipments::steps::{delivery_steps, explain, may_sign, plain_plan, route, shipment_state};
+use base::error::Result;
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Subject, Time};
-use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned, ShipmentReceived};
+use systems::logistics::records::{Arrived, Cargo, Delivered, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;
-use systems::marketplace::records::Delivery;
-use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
+use systems::shared::goods::PartyRef;
 use systems::view::Stage;
 use systems::{KindId, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
-use workspace::keys;
 use workspace::open_ledger::Workspace;
-use workspace::query::names::{self, number_of};
-use workspace::query::shipments::shipment_view;
+use workspace::query::names::number_of;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::Plan;
-use workspace::signing::versions;
-
-pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
-    match workspace.pending().state(shipment)?.as_deref() {
-        Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
-        _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
-    }
-}
-
-/// A warehouse's key may be limited to shipments, and an accountant's to orders.
-pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
-    let identity = workspace.identity();
-    if let Some(key) = workspace.public_key(&identity.key)
-        && let Some(state) = keys::party_state(workspace, &identity.party)?
-        && let Ok(kind) = kind.text().parse()
-    {
-        let height = workspace.height().saturating_add(1);
-        return Ok(state.may_sign(&identity.party, &key, &kind, height, workspace.clock.now()));
-    }
-    Ok(false)
-}
 
 /// Whether the rules let us count a shipment on its order.
 pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<bool> {
@@ -55,41 +28,9 @@ pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Su
     })
 }
 
-/// Adds a sentence about a shipment to the review.
-pub(crate) fn explain(plan: &mut Plan, code: &str, shipment: &Subject) {
-    plan.explain(effect_message(code, []).with_value("number", number_of(shipment)));
-}
-
 fn add(plan: &mut Plan, steps: Vec<Payload>) -> Result<()> {
     let changes = steps.into_iter().map(|step| (step, PrivateValues::new()));
     plan.add(changes.collect()).map(drop)
-}
-
-fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
-    Ok(names::row(workspace, &names::subject_of(firm))?.country)
-}
-
-/// An order's `delivery` names one end of the way. Of any other only the country is stated, since addresses are sealed.
-pub(crate) fn route(
-    workspace: &Workspace,
-    [seller, buyer]: [&PartyRef; 2],
-    delivery: Option<&Delivery>,
-) -> Result<Leg> {
-    let end_at = |firm: &PartyRef, is_start: bool| -> Result<Place> {
-        let is_named = delivery.is_some_and(|delivery| names_origin(delivery.incoterm) == is_start);
-        let country = country_of(workspace, firm)?.filter(|_| !is_named);
-        let place = country.as_deref().map(country_place);
-        let place = place.or_else(|| Some(delivery?.place.clone()));
-        place.ok_or_else(|| ErrorCode::SalesMissing.at("delivery"))
-    };
-    let is_by_sea = delivery.is_some_and(|delivery| is_by_sea(delivery.incoterm));
-    Ok(Leg {
-        from: end_at(seller, true)?,
-        to: end_at(buyer, false)?,
-        mode: if is_by_sea { Mode::Vessel } else { Mode::Truck },
-        departs: None,
-        arrives: None,
-    })
 }
 
 fn cargo(order: &Subject, packages: u32) -> Cargo {
@@ -125,45 +66,6 @@ pub(super) fn add_shipment(plan: &mut Plan, purchase: &Purchase, packages: u32) 
     };
     add(plan, vec![Payload::ShipmentPlanned(planned)])?;
     Ok(shipment)
-}
-
-/// Only a shipment with packages can be delivered, and only after its arrival.
-pub(crate) fn delivery_steps(
-    workspace: &Workspace,
-    shipment: &Subject,
-    at: &EventTime,
-    cargo: Option<Cargo>,
-) -> Result<Vec<Payload>> {
-    let view = shipment_view(&workspace.pending(), shipment)?;
-    let leg = view.legs.last().ok_or(ErrorCode::BadRecord)?;
-    let mut packages = shipment_state(workspace, shipment)?.packages;
-    let mut steps = Vec::new();
-    if let Some(cargo) = cargo.filter(|_| view.stage == Stage::Planned)
-        && let Payload::ShipmentAmended(mut amendment) =
-            versions::next_amendment(&versions::load(workspace, shipment)?)?
-    {
-        packages = cargo.packages;
-        amendment.details.cargo = Some(cargo);
-        steps.push(Payload::ShipmentAmended(amendment));
-    }
-    let last_stop = view.movements.last().map(|movement| &movement.place);
-    let rests_at = last_stop.filter(|place| view.stage == Stage::AtPlace && is_same_place(place, &leg.to));
-    if rests_at.is_none() {
-        steps.push(Payload::Arrived(Arrived {
-            shipment: shipment.clone(),
-            place: leg.to.clone(),
-            at: at.clone(),
-            mode: leg.mode,
-            reported: (view.stage != Stage::UnderWay).then_some(true),
-        }));
-    }
-    steps.push(Payload::Delivered(Delivered {
-        shipment: shipment.clone(),
-        place: rests_at.unwrap_or(&leg.to).clone(),
-        at: at.clone(),
-        packages,
-    }));
-    Ok(steps)
 }
 
 /// Delivers a shipment to us whose movements we record, and notes that in the entry.

@@ -2,9 +2,9 @@
 
 use super::expected::{SentGoods, goods_of};
 use super::purchase::{Article, Purchase};
+use super::sent_back::accepted_and_returned;
+use crate::orders::query::{calculation_of, prices_and_terms};
 use crate::pricing::{Calculation, Part};
-use crate::returns::accepted_and_returned;
-use crate::sales::query::{calculation_of, prices_and_terms};
 use base::error::Result;
 use goods::supply_chain::corrections::quantity_text;
 use ledger::{Hash, Subject};

@@ -1,12 +1,12 @@
 //! Books counts that name only products: those of the scanner, bare records, and what a void leaves of a count.
 
-use super::arrival::{self, shipment_state};
 use super::delivery::Delivery;
 use super::entry::{Entry, total};
 use super::expected::purchases_of;
 use super::purchase::{Amounts, Purchase, is_purchase};
 use super::types::LotSource;
-use super::{ahead, draft, receipt, warnings};
+use super::{ahead, arrival, draft, receipt, warnings};
+use crate::shipments::steps::{self, shipment_state};
 use base::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,7 +74,7 @@ pub(super) fn follow_counts(plan: &mut Plan) -> Result<()> {
         }
         let purchase = Purchase::load(plan.after(), &order)?;
         if !receipt::may_book(plan.after())? {
-            arrival::explain(plan, "consequence.purchase-not-booked", &shipment);
+            steps::explain(plan, "consequence.purchase-not-booked", &shipment);
             continue;
         }
         let delivery = Delivery::load(plan.after(), &purchase, &shipment)?;
@@ -127,7 +127,7 @@ pub fn complete_counts(
     delivers: bool,
 ) -> Result<Vec<Received>> {
     let mut counts = Vec::new();
-    if !arrival::may_sign(workspace, KindId::GoodsReceived)? {
+    if !steps::may_sign(workspace, KindId::GoodsReceived)? {
         return Ok(counts);
     }
     let purchases = purchases_of(workspace, shipment)?;

@@ -1,11 +1,11 @@
 //! Reads one delivery of a purchase: its lots from every channel, and what its receipt says of each.
 
-use super::arrival::shipment_state;
 use super::entry::{Entry, FormerEntry, Line, line_of, total};
 use super::expected::{divide, purchases_of, stated_goods};
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::LotSource;
-use crate::packing::query::orders_of;
+use crate::shipments::orders_of;
+use crate::shipments::steps::shipment_state;
 use base::error::Result;
 use goods::supply_chain::inventory::counts::Stock;
 use goods::supply_chain::lot_identity::carton_number;

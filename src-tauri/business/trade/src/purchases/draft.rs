@@ -1,18 +1,17 @@
 //! Shows the receipts of a purchase by lot, and proposes the next one.
 
-use super::arrival::{self, shipment_state};
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line, total};
 use super::expected::declared_goods;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
-use super::{ahead, warnings};
+use super::{ahead, arrival, warnings};
+use crate::shipments::steps::shipment_state;
 use base::convert::{parse_subject, short_hash};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::inventory::booking::booking_day;
-use goods::supply_chain::lots::expiry;
-use goods::supply_chain::lots::origin;
+use goods::supply_chain::lots::{expiry, origin};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;

@@ -1,10 +1,10 @@
 //! Checks the input of a receipt by lot, and turns it into an entry.
 
-use super::arrival::shipment_state;
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line, total};
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptInput, GoodsReceiptLine, LotSource};
+use crate::shipments::steps::shipment_state;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use goods::supply_chain::inventory::booking::booking_day;

@@ -4,14 +4,13 @@
 
 use super::billable::{Billable, Cost, Quantities, agreed_prices};
 use super::purchase::{Purchase, is_purchase};
-use super::settlement::InvoicedBefore;
 use super::types::InvoiceMatch;
 use crate::billing::query::book::{OrderBook, signed_parts};
 use crate::billing::query::read_invoice;
+use crate::orders::opening::OpeningQuantities;
 use crate::payables;
-use crate::payables::types::{Payable, PayableShare, PayableSource};
-use crate::pricing::apportion;
-use crate::sales::opening::OpeningQuantities;
+use crate::payables::settlement::{InvoicedBefore, share_of};
+use crate::payables::types::{Payable, PayableSource};
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::products::articles::our_product;
@@ -55,20 +54,6 @@ fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTree
         }
     }
     Ok((orders, invoices))
-}
-
-/// The part of an invoice's `amount` that falls on these purchases.
-pub(super) fn share_of(invoice: &Payable, orders: &BTreeSet<Subject>, amount: i64) -> i64 {
-    let weights: Option<Vec<i64>> = invoice.shares.iter().map(|share| share.amount).collect();
-    let Some(mut weights) = weights.filter(|weights| !weights.is_empty()) else {
-        return amount;
-    };
-    // It may also bill a purchase whose file has not come.
-    let known: i64 = weights.iter().sum();
-    weights.push((invoice.total - known).max(0));
-    let is_meant = |share: &PayableShare| orders.iter().any(|order| order.as_str() == share.order);
-    let parts = invoice.shares.iter().zip(apportion(amount, &weights));
-    parts.filter(|(share, _)| is_meant(share)).map(|(_, part)| part).sum()
 }
 
 /// What an invoice bills of these purchases after its credit notes. A member's say which purchase they are for.

@@ -1,9 +1,8 @@
-//! Buying: suppliers' articles, and the goods receipt, which sets our stock whichever way a supplier reports.
+//! The goods receipt, which sets our stock whichever way a supplier reports.
 
 pub mod advised_packing;
 pub mod ahead;
 pub(crate) mod arrival;
-pub mod articles;
 mod billable;
 mod by_product;
 pub mod calls;
@@ -17,17 +16,16 @@ pub mod invoice_match;
 mod lots;
 mod purchase;
 mod receipt;
-pub(crate) mod settlement;
+pub(crate) mod sent_back;
 pub mod types;
 mod warnings;
 
-pub use arrival::may_sign;
 pub use by_product::{changed_receipts, complete_counts};
 pub(crate) use draft::fill_advised_quantities;
 pub use receipt::drop_made_shipment;
 
 use crate::consumers::derive::is_consumer_order;
-use crate::sales::outstanding::Outstanding;
+use crate::orders::rest::Outstanding;
 use base::error::Result;
 use ledger::Subject;
 use systems::{Payload, SubjectType};

@@ -1,9 +1,9 @@
 //! A purchase with what the ledger has counted of each of its shipments, by product.
 
 use super::entry::{Entry, Line, total};
-use crate::sales::opening::OpeningQuantities;
-use crate::sales::order::load_order;
-use crate::sales::outstanding::Outstanding;
+use crate::orders::opening::OpeningQuantities;
+use crate::orders::query::load_order;
+use crate::orders::rest::Outstanding;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::articles::our_product;

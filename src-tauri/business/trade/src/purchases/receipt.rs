@@ -1,11 +1,12 @@
 //! Plans a goods receipt, its correction and its void, in every channel.
 
-use super::arrival::{self, explain, is_arrival_at, shipment_state};
+use super::arrival::{self, is_arrival_at};
 use super::delivery::Delivery;
 use super::entry::{Entry, Line};
 use super::purchase::{Article, Purchase};
 use super::types::{GoodsReceiptInput, LotSource};
 use super::{ahead, draft, expected, input, lots, warnings};
+use crate::shipments::steps::{self, explain, shipment_state};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::inventory::counts::lot_state;
 use goods::supply_chain::receiving::receipts::{self, Receipt};
@@ -22,7 +23,7 @@ use workspace::signing::types::Review;
 
 /// Whether this key may sign the details by which stock follows a receipt.
 pub(super) fn may_book(workspace: &Workspace) -> Result<bool> {
-    arrival::may_sign(workspace, KindId::SupplyChainAnnotated)
+    steps::may_sign(workspace, KindId::SupplyChainAnnotated)
 }
 
 /// The refusal of lines that accept less of a lot than has been taken from it.

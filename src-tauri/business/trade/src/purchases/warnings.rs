@@ -1,12 +1,12 @@
 //! Says in the review and on Home where a receipt may be wrong, or the stock does not follow it.
 
-use super::arrival::explain;
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, total};
 use super::expected::purchases_of;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
 use super::{ahead, draft};
+use crate::shipments::steps::explain;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::table::join_names;

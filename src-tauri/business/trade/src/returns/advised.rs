@@ -2,11 +2,11 @@
 
 use super::from_customer::{add_delivery, add_goods, deliver, returned_in, returns_of, total};
 use super::shipment::set_goods;
-use crate::packing::query::{orders_of, shipped_of};
-use crate::purchases::arrival::{explain, shipment_state};
-use crate::sales::change::add_step;
-use crate::sales::order::load_order;
-use crate::sales::types::OrderStep;
+use crate::orders::query::load_order;
+use crate::orders::steps::add_step;
+use crate::orders::types::OrderStep;
+use crate::shipments::steps::{explain, shipment_state};
+use crate::shipments::{orders_of, shipped_of};
 use base::error::{ErrorCode, Result};
 use goods::serials::query::product_of;
 use goods::supply_chain::inventory::counts::lot_state;

@@ -1,7 +1,7 @@
 //! Finds what a customer without a key can send back of a lot, and what it has.
 
-use crate::packing::query::orders_of;
-use crate::purchases::arrival::{delivery_steps, shipment_state};
+use crate::shipments::orders_of;
+use crate::shipments::steps::{delivery_steps, shipment_state};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::inventory::counts::lot_state;

@@ -7,5 +7,3 @@ mod returnable;
 pub mod shipment;
 mod to_supplier;
 pub mod types;
-
-pub(crate) use returnable::accepted_and_returned;

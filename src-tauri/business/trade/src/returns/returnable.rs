@@ -1,23 +1,22 @@
-//! Finds what we still hold of a purchase, and the shipments that have taken goods back to its supplier.
+//! Finds what we still hold of a purchase, and so can send back.
 
-use super::shipment::numbered_after;
-use super::types::{PurchasedStock, SupplierReturn, SupplierReturnable};
+use super::types::{PurchasedStock, SupplierReturnable};
+use crate::orders::query::load_order;
 use crate::purchases::expected::goods_of;
+use crate::purchases::sent_back::sent_back;
 use crate::purchases::types::LotSource;
-use crate::sales::order::load_order;
+use crate::shipments::return_numbers::numbered_after;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::serials::query::product_of;
 use goods::supply_chain::inventory::counts::{Stock, stock_model};
 use goods::supply_chain::inventory::stock::on_hand;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::receiving::rejected::{self, Disposal};
-use goods::supply_chain::receiving::{inbound, receipts};
+use goods::supply_chain::receiving::receipts;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
-use systems::{HasSubjectType, Payload, State, SubjectType};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
@@ -130,48 +129,6 @@ pub(super) fn held_goods(pending: &PendingView<'_>, order: &OrderView) -> Result
         }
     }
     Ok(found)
-}
-
-/// None if the shipment is void, or belongs to another firm's order with the same number.
-fn sent_back(pending: &PendingView<'_>, order: &OrderView, shipment: &Subject) -> Result<Option<SupplierReturn>> {
-    let records = pending.find(shipment)?.map(|found| found.records).unwrap_or_default();
-    let plan = records
-        .iter()
-        .find(|decoded| matches!(&decoded.payload, Payload::ShipmentPlanned(plan) if plan.consignee == order.seller));
-    let mut goods = Vec::new();
-    for (lot, (millionths, unit)) in inbound::packed_lots(shipment, &records) {
-        goods.push((
-            carton_number(pending, &lot)?,
-            Quantity::from_millionths(millionths, unit),
-        ));
-    }
-    Ok(plan.filter(|_| !goods.is_empty()).map(|plan| SupplierReturn {
-        subject: shipment.to_string(),
-        number: number_of(shipment),
-        record: plan.stored.record.id().to_string(),
-        goods,
-    }))
-}
-
-/// The goods that we had accepted and have sent back, each with the product of its lot.
-pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) -> Result<Vec<(Subject, Quantity)>> {
-    let pending = workspace.pending();
-    let mut returned = Vec::new();
-    for shipment in numbered_after(workspace, &parse_subject(&order.subject)?)?.0 {
-        if sent_back(&pending, order, &shipment)?.is_none() {
-            continue;
-        }
-        let records = pending.find(&shipment)?.map(|found| found.records).unwrap_or_default();
-        for (lot, (mut millionths, unit)) in inbound::packed_lots(&shipment, &records) {
-            for delivery in &order.shipments {
-                let noted = rejected::noted(&pending, &parse_subject(&delivery.subject)?, &Stock::new(&lot, None))?;
-                millionths -= noted.get(&Disposal::Return(shipment.clone())).copied().unwrap_or(0);
-            }
-            let quantity = Quantity::from_millionths(millionths.max(0), unit);
-            returned.extend(product_of(workspace, &lot)?.map(|product| (product, quantity)));
-        }
-    }
-    Ok(returned)
 }
 
 pub(super) fn read(workspace: &Workspace, order: &Subject) -> Result<SupplierReturnable> {

@@ -1,6 +1,7 @@
 //! Books a return in either direction. It is an ordinary shipment, so the goods keep their lots, and stock and recalls
 //! follow them.
 
+use crate::shipments::steps::delivery;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -18,8 +19,6 @@ use systems::view::{OrderView, ShipmentView};
 use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
-use workspace::query::days::{start_of, today};
-use workspace::query::names::number_of;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
@@ -29,8 +28,6 @@ use workspace::signing::versions;
 
 /// Contents of one package on the ledger.
 const LOTS_PER_PACKAGE: usize = 30;
-/// Code points of an order's number that its return shipments repeat.
-const STEM_CHARS: usize = 54;
 /// Puts a write-off after the arrival in the list of movements.
 const WRITE_OFF_DELAY_MILLIS: i64 = 1_000;
 
@@ -46,34 +43,6 @@ pub struct Return {
     pub notes: Vec<Change>,
     /// What is scrapped of each lot once it is back with us.
     pub write_offs: Vec<(Subject, Quantity)>,
-}
-
-/// The shipments that are numbered as returns of an order, and the next one. Two computers choose the same, so only one
-/// of them books a return that both have entered.
-pub fn numbered_after(workspace: &Workspace, order: &Subject) -> Result<(Vec<Subject>, Subject)> {
-    let stem: String = number_of(order).chars().take(STEM_CHARS).collect();
-    let mut used = Vec::new();
-    loop {
-        let shipment = own_subject(workspace, SubjectType::Shipment, &format!("{stem}-R{}", used.len() + 1))?;
-        if workspace.pending().state(&shipment)?.is_none() {
-            return Ok((used, shipment));
-        }
-        used.push(shipment);
-    }
-}
-
-/// Whether [`numbered_after`] gives such a number.
-pub fn is_return_number(number: &str) -> bool {
-    number
-        .rsplit_once("-R")
-        .is_some_and(|(_, count)| count.parse::<u8>().is_ok())
-}
-
-pub(crate) fn now(workspace: &Workspace) -> Result<EventTime> {
-    Ok(EventTime {
-        time: workspace.clock.now(),
-        zone: start_of(today(workspace))?.zone,
-    })
 }
 
 /// From the end of a route to its start.
@@ -113,24 +82,6 @@ pub(crate) fn plan_to_seller(order: &OrderView, delivery: &ShipmentView, number:
         cargo: None,
         forwarder: None,
     })
-}
-
-/// The arrival and delivery of a shipment at the end of a leg.
-pub fn delivery(shipment: &Subject, leg: &Leg, at: &EventTime, packages: u32) -> [Payload; 2] {
-    let arrived = Arrived {
-        shipment: shipment.clone(),
-        place: leg.to.clone(),
-        at: at.clone(),
-        mode: leg.mode,
-        reported: Some(true),
-    };
-    let delivered = Delivered {
-        shipment: shipment.clone(),
-        place: leg.to.clone(),
-        at: at.clone(),
-        packages,
-    };
-    [Payload::Arrived(arrived), Payload::Delivered(delivered)]
 }
 
 /// The record that scraps a part of a stock.

@@ -3,6 +3,8 @@
 use super::returnable::{held_goods, load_purchase};
 use super::shipment::{self, Return};
 use super::types::{PurchasedStock, SupplierReturnLine};
+use crate::shipments::return_numbers::numbered_after;
+use crate::shipments::steps;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
@@ -132,7 +134,7 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Leaving]) -> Resul
     let today = today(workspace);
     let day = day.map_or(Ok(today), |day| parse_day(day, "day"))?;
     if day == today {
-        return shipment::now(workspace);
+        return steps::now(workspace);
     }
     let pending = workspace.pending();
     let mut at = start_of(day)?;
@@ -166,7 +168,7 @@ pub(super) fn review_return(
     let goods = leaving(workspace, &view, lines, day)?;
     let first = goods.first().ok_or(ErrorCode::BadRecord)?;
     let delivery = shipment_view(&workspace.pending(), &first.delivery)?;
-    let (_, subject) = shipment::numbered_after(workspace, order)?;
+    let (_, subject) = numbered_after(workspace, order)?;
     let mut back = Return {
         plan: shipment::plan_to_seller(&view, &delivery, number_of(&subject))?,
         at: time_on(workspace, day, &goods)?,

@@ -1,5 +1,6 @@
-//! What can go back to a supplier, and what has.
+//! What can go back to a supplier.
 
+use crate::purchases::sent_back::SupplierReturn;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::Quantity;
@@ -39,17 +40,6 @@ pub struct PurchasedStock {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub counted_short: Option<bool>,
-}
-
-/// A shipment back to the supplier.
-#[derive(Debug, Serialize, TS)]
-pub struct SupplierReturn {
-    pub subject: String,
-    pub number: String,
-    /// The record whose void takes it back.
-    pub record: String,
-    /// Lot numbers with their quantities.
-    pub goods: Vec<(String, Quantity)>,
 }
 
 /// How much of one stock leaves.

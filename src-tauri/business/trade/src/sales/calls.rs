@@ -1,12 +1,12 @@
 //! The calls of `sales`.
 
-use super::query::{customer_terms, order_sheet};
-use super::types::{
+use super::supplier_articles::{self, ChosenArticles, SupplierArticle};
+use crate::dispatches::goods_issue::types::GoodsIssue;
+use crate::orders::query::{customer_terms, order_sheet};
+use crate::orders::types::{
     CustomerTerms, OrderDraft, OrderInput, OrderPurpose, OrderSheet, OrderStep, PriceList, PriceLists, ReturnableLot,
 };
-use crate::dispatches::goods_issue::types::GoodsIssue;
 use crate::pricing::{Calculation, Pricing};
-use crate::purchases::articles::{self, ChosenArticles, SupplierArticle};
 use base::error::Result;
 use goods::supply_chain::products::articles::our_number;
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ calls!(
         #[ts(optional)]
         party: Option<systems::shared::goods::PartyRef>,
     ) -> Result<OrderDraft> {
-        super::order_draft(workspace, purpose, party.as_ref())
+        super::customers::order_draft(workspace, purpose, party.as_ref())
     }
 
     /// Review an enquiry, quotation, order or change, with its new products.
@@ -36,7 +36,7 @@ calls!(
         #[ts(optional, type = "Record<string, string>")]
         articles: Option<ChosenArticles>,
     ) -> Result<Review> {
-        super::review_order(workspace, *input, &articles.unwrap_or_default())
+        super::customers::review_order(workspace, *input, &articles.unwrap_or_default())
     }
 
     /// Review the changes that turn `input.order` into the input. For a partner without a key they hold at once.
@@ -60,7 +60,7 @@ calls!(
         /// Our article numbers.
         numbers: Vec<String>,
     ) -> Result<Vec<SupplierArticle>> {
-        articles::propose(workspace, &seller, numbers)
+        supplier_articles::propose(workspace, &seller, numbers)
     }
 
     /// Our article number for a member's product, if it has one.
@@ -83,7 +83,7 @@ calls!(
         #[ts(optional)]
         ours: Option<String>,
     ) -> Result<SignResult> {
-        articles::save(workspace, &product, ours.as_deref())
+        supplier_articles::save(workspace, &product, ours.as_deref())
     }
 
     /// Review cancelling, closing or reopening orders. A firm with a key is asked to agree.
@@ -183,12 +183,12 @@ calls!(
         /// All its terms.
         terms: Box<CustomerTerms>,
     ) -> Result<SignResult> {
-        super::save_terms(workspace, &customer, &terms)
+        super::customers::save_terms(workspace, &customer, &terms)
     }
 
     /// Our price lists.
     fn price_lists(workspace: &Workspace) -> Result<PriceLists> {
-        super::price_lists(workspace)
+        super::customers::price_lists(workspace)
     }
 
     /// Add, replace or delete a price list; signs at once.
@@ -201,6 +201,6 @@ calls!(
         #[ts(optional)]
         list: Option<PriceList>,
     ) -> Result<SignResult> {
-        super::save_price_list(workspace, replaces.as_deref(), list)
+        super::customers::save_price_list(workspace, replaces.as_deref(), list)
     }
 );

@@ -2,21 +2,23 @@
 //!
 //! An order keeps its number, shipments, deposits and invoices, so it is corrected by changes, not by a replacement.
 
-use super::order::{load_order, missing, order_changes, other_side, periods_of, with_domestic_vat};
-use super::query::{TERMS_FIELD, order_sheet};
-use super::terms::out_of_bounds;
-use super::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
+use super::order::{missing, order_changes, other_side, periods_of, with_domestic_vat};
+use super::supplier_articles::{self, ChosenArticles};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::order::order_balance;
+use crate::checks::out_of_bounds;
 use crate::consumers;
-use crate::dispatches::goods_issue::{self, types::GoodsIssue};
-use crate::purchases::articles::{self, ChosenArticles};
+use crate::dispatches::goods_issue;
+use crate::dispatches::goods_issue::types::GoodsIssue;
+use crate::orders::query::{TERMS_FIELD, load_order, order_sheet};
+use crate::orders::steps::{add_step, has_keyless_side, propose};
+use crate::orders::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::Payload;
-use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Declined, Line, Periods};
+use systems::marketplace::records::{Change, Line, Periods};
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
@@ -29,55 +31,6 @@ use workspace::signing::types::Review;
 
 /// Orders that one review cancels, closes or reopens.
 const MAX_ORDERS: usize = 100;
-
-pub(super) const fn has_keyless_side(order: &OrderView) -> bool {
-    matches!(order.buyer, PartyRef::Partner(_)) || matches!(order.seller, PartyRef::Partner(_))
-}
-
-fn reason_note(correction: &Plan) -> PrivateValues {
-    PrivateValues::from_iter(correction.reason().map(|reason| ("note".to_owned(), reason.into())))
-}
-
-/// Agrees to a proposal, or ends it.
-pub(super) fn answer(correction: &mut Plan, order: Subject, offer: Hash, agreed: Option<Change>) -> Result<()> {
-    let answer = Payload::ChangeAnswered(ChangeAnswered {
-        order,
-        offer,
-        agreed,
-        parts: None,
-    });
-    correction.add(vec![(answer, PrivateValues::new())]).map(drop)
-}
-
-/// Proposes a change, and agrees to it for a partner without a key.
-pub(crate) fn propose(correction: &mut Plan, view: &OrderView, change: Change, private: PrivateValues) -> Result<()> {
-    let order = parse_subject(&view.subject)?;
-    let offer = Payload::ChangeOffered(ChangeOffered {
-        order: order.clone(),
-        change: change.clone(),
-        parts: None,
-    });
-    match correction.add(vec![(offer, private)])?.first() {
-        Some(offer) if has_keyless_side(view) => answer(correction, order, *offer, Some(change)),
-        _ => Ok(()),
-    }
-}
-
-pub fn add_step(correction: &mut Plan, view: &OrderView, step: OrderStep) -> Result<()> {
-    let note = reason_note(correction);
-    let change = match step {
-        OrderStep::Cancel if view.stage != OrderStage::Agreed => {
-            let declined = Payload::OrderDeclined(Declined {
-                order: parse_subject(&view.subject)?,
-            });
-            return correction.add(vec![(declined, note)]).map(drop);
-        }
-        OrderStep::Cancel => Change::Cancel {},
-        OrderStep::Close => Change::Close {},
-        OrderStep::Reopen => Change::Reopen {},
-    };
-    propose(correction, view, change, note)
-}
 
 /// A consumer's order follows its sale, which a change here would leave as it is.
 fn refuse_consumer_order(workspace: &Workspace, view: &OrderView) -> Result<()> {
@@ -176,10 +129,10 @@ pub(super) fn review_correction(
     let known = other_side(workspace, view);
     let other = input.party.clone().filter(|party| *party != known);
     if other.is_none() && input.purpose != OrderPurpose::Change {
-        return super::review_order(workspace, input, chosen);
+        return super::customers::review_order(workspace, input, chosen);
     }
     let usual = super::customers::corrected_terms(workspace, &sheet, &input)?.filter(|_| other.is_none());
-    let translation = articles::translate(workspace, &mut input, chosen)?;
+    let translation = supplier_articles::translate(workspace, &mut input, chosen)?;
     let mut steps = Plan::new(workspace);
     steps.add(translation.changes)?;
     for effect in translation.effects {

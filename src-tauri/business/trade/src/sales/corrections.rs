@@ -1,14 +1,15 @@
 //! Takes back the records of orders, and says what a correction means for each order that it changes.
 
-use super::change::{add_step, answer, has_keyless_side, require_no_money, require_no_shipment};
-use super::order::{load_order, other_side};
-use super::query::order_calculation;
+use super::change::{require_no_money, require_no_shipment};
+use super::order::other_side;
 use super::return_voids;
-use super::types::OrderStep;
 use crate::billing::fee_name;
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::order::{final_rest, order_balance};
-use crate::packing::query::shipped_of;
+use crate::orders::query::{load_order, order_calculation};
+use crate::orders::steps::{add_step, answer, has_keyless_side};
+use crate::orders::types::OrderStep;
+use crate::shipments::shipped_of;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};

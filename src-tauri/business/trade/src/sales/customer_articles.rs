@@ -1,7 +1,7 @@
 //! Remembers customers' article numbers. They are derived from the orders, so correcting one corrects them too.
 
-use super::query::{agreed_pricing, prices_and_terms, terms_record};
-use super::types::CustomerArticle;
+use crate::orders::query::{agreed_pricing, prices_and_terms, terms_record};
+use crate::orders::types::CustomerArticle;
 use base::error::Result;
 use base::sort::IndirectSort;
 use std::collections::BTreeSet;

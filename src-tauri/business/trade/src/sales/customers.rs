@@ -1,15 +1,17 @@
 //! Prefills documents from a customer's terms, remembers those of its first order, and keeps the price lists.
 
 use super::derive::OWN_SALE;
-use super::order::{load_order, order_changes, other_side, series_of, with_domestic_vat};
-use super::overland::is_overland;
-use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
-use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
-use super::types::{
-    CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, OrderSheet, PriceList, PriceLists,
-};
+use super::order::{order_changes, other_side, series_of, with_domestic_vat};
+use super::supplier_articles::{self, ChosenArticles};
 use super::{customer_articles, met, warnings};
-use crate::purchases::articles::{self, ChosenArticles};
+use crate::checks::{check_currency, check_text, out_of_bounds};
+use crate::orders::overland::is_overland;
+use crate::orders::query::{MAX_LIST_PRICES, customer_terms, load_order, prices_and_terms};
+use crate::orders::terms::{MAX_ADDRESSES, terms_change};
+use crate::orders::types::{
+    CustomerTerms, NamedAddress, OrderDraft, OrderInput, OrderPurpose, OrderSheet, PriceList, PriceLists,
+};
+use crate::pricing::types::MAX_AMOUNT;
 use crate::series;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -126,7 +128,7 @@ fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
 /// Reviews a document with its new products and with the terms that the customer did not have yet.
 pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput, chosen: &ChosenArticles) -> Result<Review> {
     met::address_purchase(workspace, &mut input)?;
-    let translation = articles::translate(workspace, &mut input, chosen)?;
+    let translation = supplier_articles::translate(workspace, &mut input, chosen)?;
     // An order that cannot be read is refused below, with its field.
     let customer = customer_of(workspace, &input).ok().flatten();
     let mut changes = translation.changes;

@@ -3,12 +3,12 @@
 //! The ledger knows quantities only from goods receipts. Until these, it takes any arrival for the whole delivery, so
 //! the contents and containers of the shipments decide here.
 
-use super::opening::OpeningQuantities;
 use crate::billing::billed::millionths;
 use crate::consumers::is_shop_subject;
-use crate::consumers::roles::ORDER_KIND;
-use crate::packing::query::shipped_of;
+use crate::orders::opening::OpeningQuantities;
+use crate::orders::roles::ORDER_KIND;
 use crate::purchases::expected::goods_of;
+use crate::shipments::shipped_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;

@@ -1,10 +1,10 @@
 //! Lists an order in the read model by its sides and products, with the facts of its list.
 
-use super::outstanding::{PURCHASES, SALES, remind_of_cancelled_goods};
+use super::outstanding::remind_of_cancelled_goods;
 use super::warnings::{CUSTOMER_REFERENCE, reference_key};
 use super::{customer_articles, deadline, facts};
 use crate::billing::query::book::sides_of;
-use crate::consumers::roles::ORDER_KIND;
+use crate::orders::roles::{ORDER_KIND, PURCHASES, SALES};
 use base::convert::parse_subject;
 use base::error::Result;
 use systems::SubjectType;

@@ -1,8 +1,8 @@
 //! Reads what the list of orders shows beside a row: date, amount, delay and the customer's reference.
 
 use super::deadline::due_day;
-use super::query::{prices_and_terms, terms_record};
 use crate::consumers;
+use crate::orders::query::{prices_and_terms, terms_record};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use systems::shared::money::Money;

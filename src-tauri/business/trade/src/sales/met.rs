@@ -1,6 +1,6 @@
 //! New business with a partner that is a member now.
 
-use super::types::{OrderInput, OrderPurpose};
+use crate::orders::types::{OrderInput, OrderPurpose};
 use base::error::Result;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;

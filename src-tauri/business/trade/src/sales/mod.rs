@@ -1,4 +1,4 @@
-//! Sales up to the order: customers' terms, price lists, quotations and orders.
+//! Enters, changes and corrects quotations and orders, with customers' terms and price lists.
 
 pub mod calls;
 pub mod change;
@@ -9,19 +9,14 @@ pub mod deadline;
 pub(crate) mod derive;
 pub mod facts;
 mod met;
-pub mod opening;
 pub mod order;
 pub mod outstanding;
-pub(crate) mod overland;
-pub mod payment_terms;
-pub mod query;
 mod return_voids;
 mod returned_goods;
-pub mod terms;
-pub mod types;
+pub mod supplier_articles;
 mod warnings;
 
-use customers::{order_draft, price_lists, review_order, save_price_list, save_terms};
+use crate::orders::{opening, types};
 use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.

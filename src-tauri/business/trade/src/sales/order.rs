@@ -1,15 +1,17 @@
 //! Builds the records of an enquiry, quotation, order or change, with the products that it introduces.
 
-use super::query::{MAX_LINES, TERMS_FIELD};
-use super::terms::{check_order_terms, out_of_bounds};
-use super::types::{Instalment, LineProduct, MAX_AMOUNT, OrderInput, OrderPurpose, OrderTerms};
 use crate::billing::vat::facts::domestic_vat;
+use crate::checks::out_of_bounds;
+use crate::orders::query::{TERMS_FIELD, load_order};
+use crate::orders::terms::check_order_terms;
+use crate::orders::types::{Instalment, LineProduct, OrderInput, OrderPurpose, OrderTerms};
+use crate::pricing::types::{MAX_AMOUNT, MAX_LINES};
 use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing};
-use crate::series::{self, types::SeriesKind};
+use crate::series;
+use crate::series::types::SeriesKind;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
-use ledger::Subject;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::contracts::records::ClauseAmount;
@@ -48,13 +50,6 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
     let payload = document(workspace, &input, order.as_ref(), lines)?;
     changes.push((payload, private_fields(input, priced.as_ref(), commercial)?));
     Ok(changes)
-}
-
-pub(crate) fn load_order(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
-    match workspace.pending().view(order)? {
-        Some(View::Order(view)) => Ok(view),
-        _ => Err(ErrorCode::UnknownSubject.at("order").with("value", order)),
-    }
 }
 
 /// The side of an order that is not ours.

@@ -1,7 +1,7 @@
 //! Takes back a step of a return, with the steps that followed it.
 
-use super::change::has_keyless_side;
-use super::order::load_order;
+use crate::orders::query::load_order;
+use crate::orders::steps::has_keyless_side;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use systems::Payload;

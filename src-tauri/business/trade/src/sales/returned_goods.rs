@@ -1,21 +1,22 @@
 //! Finds and checks what a customer without a key sends back.
 
-use super::change::add_step;
-use super::order::{load_order, missing};
-use super::types::{OrderStep, ReturnableLot};
+use super::order::missing;
 use crate::billing::billed::Goods;
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::read_invoice;
 use crate::billing::query::return_shipments::kept_goods;
-use crate::dispatches::goods_issue::{plain_plan, stored::shipments_of};
+use crate::dispatches::issued::shipments_of;
+use crate::orders::query::load_order;
+use crate::orders::steps::add_step;
+use crate::orders::types::{OrderStep, ReturnableLot};
 use crate::packing::next_number;
-use crate::packing::query::catalogue::Catalogue;
-use crate::packing::query::shipped_of;
-use crate::packing::types::ShippedPart;
-use crate::purchases::arrival::explain;
 use crate::returns::advised::{AdvisedReturn, delivered_orders};
 use crate::returns::from_customer::add_delivery;
 use crate::returns::shipment::{self, Return};
+use crate::shipments::catalogue::Catalogue;
+use crate::shipments::shipped_of;
+use crate::shipments::steps::{self, explain, plain_plan};
+use crate::shipments::types::ShippedPart;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
@@ -126,7 +127,7 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Content]) -> Resul
     let today = today(workspace);
     let day = day.map_or(Ok(today), |day| parse_day(day, "day"))?;
     if day == today {
-        return shipment::now(workspace);
+        return steps::now(workspace);
     }
     let mut at = start_of(day)?;
     for source in goods.iter().filter_map(|content| content.received_in.as_ref()) {

@@ -1,7 +1,7 @@
 //! Warns of the likely mistakes in a sale that no rule refuses.
 
 use super::customers::{country_of, home_country};
-use super::types::{OrderInput, OrderPurpose};
+use crate::orders::types::{OrderInput, OrderPurpose};
 use base::error::Result;
 use formats::gazetteer::known_country;
 use formats::incoterms::names_origin;

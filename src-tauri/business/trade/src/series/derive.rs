@@ -2,15 +2,15 @@
 
 use super::infer::is_countable;
 use super::learnt::letter_span;
+use super::revision::{is_revision, without_revision};
 use super::types::SeriesKind;
 use super::{settings, unique};
-use crate::billing::numbers::{is_revision, without_revision};
 use crate::billing::query::invoice::{BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::Billed;
-use crate::dispatches::goods_issue::is_issue_number;
+use crate::orders::query::TERMS_FIELD;
+use crate::orders::types::OrderTerms;
 use crate::repeated;
-use crate::sales::query::TERMS_FIELD;
-use crate::sales::types::OrderTerms;
+use crate::shipments::goods_issue::is_issue_number;
 use base::error::{Result, UserError};
 use chrono::NaiveDate;
 use ledger::{Party, Record};

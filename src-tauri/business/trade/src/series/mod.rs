@@ -7,6 +7,7 @@ mod derive;
 pub mod infer;
 mod learnt;
 pub mod pattern;
+pub(crate) mod revision;
 mod settings;
 #[cfg(test)]
 mod tests;

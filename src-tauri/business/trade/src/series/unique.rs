@@ -1,8 +1,8 @@
 //! Checks a credit note's number again on signing: no rule knows these numbers, and two reviews may be open at once.
 
 use super::UsedNumbers;
+use super::revision::is_revision;
 use super::types::SeriesKind;
-use crate::billing::numbers::is_revision;
 use base::error::{ErrorCode, Result, UserError};
 use systems::Payload;
 use systems::marketplace::records::Credited;

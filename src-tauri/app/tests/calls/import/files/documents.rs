@@ -9,7 +9,6 @@ use base64::engine::general_purpose::STANDARD;
 use formats::fields::SheetKind;
 use ledger::Subject;
 use serde_json::{Value, json};
-use trade::{packing, sales};
 
 const PRODUCTS: &str = "货号,品名,单位,净重(kg)\n007,台灯,件,1.2\nL-2,吊灯,件,2\nC-1,电线,米,\n";
 
@@ -174,7 +173,7 @@ fn partners_are_created_completed_and_keep_their_terms() {
     assert_eq!(note_values(&report, "import.documents-kept"), ["Weber Leuchten GmbH"]);
     let terms = || {
         let who = serde_json::from_value(json!({ "partner": weber()["subject"] })).unwrap();
-        let terms = json!(sales::query::customer_terms(&app.workspace().unwrap(), &who).unwrap());
+        let terms = json!(trade::orders::query::customer_terms(&app.workspace().unwrap(), &who).unwrap());
         json!([
             terms["currency"],
             terms["incoterm"],
@@ -264,7 +263,7 @@ fn an_order_is_taken_whole_with_sealed_prices_or_refused_whole() {
         "Weber once, and not Lux"
     );
     let workspace = app.workspace().unwrap();
-    let sheet = sales::query::order_sheet(&workspace, &own(&app, "order", "SO-1")).unwrap();
+    let sheet = trade::orders::query::order_sheet(&workspace, &own(&app, "order", "SO-1")).unwrap();
     // 150 × 12.3456 + 3 × 7
     assert_eq!(json!(sheet.total), json!({ "amount": 187_284, "currency": "USD" }));
     assert_eq!((sheet.lines.len(), sheet.schedule.len()), (2, 2));
@@ -330,7 +329,7 @@ fn a_mailed_order_gets_questions_and_its_packing_list_a_shipment() {
     assert_accepted(&run(&app, "packing", list, options.clone()), 3);
     let shipments = list_table(&app, "shipments", "all");
     let shipment: Subject = shipments["rows"][0]["subject"].as_str().unwrap().parse().unwrap();
-    let packed = packing::query::packing_list(&app.workspace().unwrap(), &shipment).unwrap();
+    let packed = trade::shipments::packing_list(&app.workspace().unwrap(), &shipment).unwrap();
     assert_eq!(
         json!(packed.totals),
         json!({ "packages": 121, "net_grams": 1_494_000, "gross_grams": 1_615_500, "volume_mm3": 8_760_000_000_i64 })
@@ -350,7 +349,7 @@ fn a_mailed_order_gets_questions_and_its_packing_list_a_shipment() {
     );
     options["overwrite_all"] = json!(true);
     assert_accepted(&run(&app, "packing", &heavier, options), 3);
-    let packed = packing::query::packing_list(&app.workspace().unwrap(), &shipment).unwrap();
+    let packed = trade::shipments::packing_list(&app.workspace().unwrap(), &shipment).unwrap();
     assert_eq!(packed.totals.gross_grams, Some(1_735_500));
 }
 

@@ -8,8 +8,8 @@ use app::App;
 use rust_xlsxwriter::{Format, Workbook};
 use serde_json::json;
 use trade::billing::query::read_invoice;
-use trade::sales::query::order_sheet;
-use trade::sales::types::OrderSheet;
+use trade::orders::query::order_sheet;
+use trade::orders::types::OrderSheet;
 
 fn firm(folder: &TestFolder) -> App {
     let app = app_with_firm(folder);

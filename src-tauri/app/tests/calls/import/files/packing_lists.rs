@@ -7,7 +7,8 @@ use app::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use trade::packing::{self, types::PackingList};
+use trade::packing;
+use trade::shipments::types::PackingList;
 
 pub(super) fn case(name: &str) -> Vec<u8> {
     std::fs::read(format!(
@@ -57,7 +58,7 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
         packing::unreviewed(&workspace, &input).unwrap().changes.is_empty(),
         "{number}"
     );
-    packing::query::packing_list(&workspace, &shipment).unwrap()
+    trade::shipments::packing_list(&workspace, &shipment).unwrap()
 }
 
 #[test]
@@ -162,14 +163,14 @@ fn a_merged_figure_of_an_order_or_shipment_counts_once() {
     options["answers"] = json!({ buyers.as_str().unwrap(): "businesses" });
     assert_eq!(run(&app, "orders", &order, options)["refused"], json!([]));
     let workspace = app.workspace().unwrap();
-    let sheet = trade::sales::query::order_sheet(&workspace, &own(&app, "order", "SO-2")).unwrap();
+    let sheet = trade::orders::query::order_sheet(&workspace, &own(&app, "order", "SO-2")).unwrap();
     assert_eq!(json!(sheet.total)["amount"], 2_500);
     assert_eq!(sheet.terms.ship_to.unwrap().address, "Tor 9, Kiel");
     let jobs = merged(
         "Shipment No|Consignor|Consignee|From|To|Goods|Packages|Weight|Container\n^J1|^A|^B|^Ningbo|^Hamburg|^Duvets|^40|^900|TSTU1000019\nTBJU3475140",
     );
     assert_eq!(run(&app, "shipments", &jobs, json!({}))["refused"], json!([]));
-    let totals = packing::query::packing_list(&workspace, &own(&app, "shipment", "J1"))
+    let totals = trade::shipments::packing_list(&workspace, &own(&app, "shipment", "J1"))
         .unwrap()
         .totals;
     assert_eq!((totals.packages, totals.gross_grams), (40, Some(900_000)));

@@ -16,8 +16,8 @@ fn assert_stored(app: &App, expected: &str) {
     let firm = all.as_array().unwrap().iter().find(is_named).expect(expected);
     let workspace = app.workspace().unwrap();
     let who = PartyRef::Partner(firm["subject"].as_str().unwrap().parse().unwrap());
-    let printed = trade::papers::consignment::letterhead(&workspace, &who, None).unwrap();
-    let terms = trade::sales::query::customer_terms(&workspace, &who)
+    let printed = trade::orders::letterhead::letterhead(&workspace, &who, None).unwrap();
+    let terms = trade::orders::query::customer_terms(&workspace, &who)
         .unwrap()
         .unwrap_or_default();
     let number = workspace::query::names::row(&workspace, &workspace::query::names::subject_of(&who))

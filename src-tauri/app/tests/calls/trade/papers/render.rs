@@ -6,9 +6,9 @@ use print::columns::Margins;
 use print::fonts::FontSet;
 use print::layout::{Page, paginate};
 use trade::papers::render::consignment::{Charges, Consignment, LineTerms, TradeLine};
-use trade::papers::render::wording::Languages;
 use trade::papers::render::{ContractTerms, Marks, Printer, Stationery, TradeDocument, TradeKind};
-use trade::sales::types::UnitPrice;
+use trade::pricing::unit_price::UnitPrice;
+use trade::wording::Languages;
 use workspace::query::plan_fields::Measures;
 
 fn line(position: usize) -> TradeLine {

@@ -28,7 +28,7 @@ pub(crate) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             met.clause,
             "consequence.guarantee-open",
         ),
-        _ => match signing.private.and_then(set_off::clause_in) {
+        _ => match signing.private.and_then(trade::billing::query::invoice::clause_in) {
             Some(source) => called_warnings(
                 signing.workspace,
                 &source.contract,

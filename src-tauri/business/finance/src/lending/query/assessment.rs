@@ -10,7 +10,7 @@ use chrono::Datelike as _;
 use goods::concerns::Finder;
 use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::goods::PartyRef;
-use trade::billing::query::customer::subjects_of_firm;
+use trade::billing::query::firm::subjects_of_firm;
 use trade::billing::roles::{OVERDUE_FROM, PAID_BY};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;

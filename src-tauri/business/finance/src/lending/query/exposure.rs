@@ -11,7 +11,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::Money;
-use trade::billing::query::customer::firm_of;
+use trade::billing::query::firm::firm_of;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{display_name, resolve};
 use workspace::read_model;

@@ -9,7 +9,6 @@ use systems::credit::records::GuaranteeStep;
 use systems::credit::state::{GuaranteeCall, GuaranteeStage, GuaranteeState};
 use systems::shared::money::{Bps, Money};
 use systems::{Payload, State};
-use trade::sales;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
@@ -66,7 +65,7 @@ fn order_total(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Mone
     let Some(record) = order.prices.as_ref().and_then(|record| record.parse().ok()) else {
         return Ok(None);
     };
-    let (prices, _) = sales::query::prices_and_terms(pending.workspace, &record, order.lines.len())?;
+    let (prices, _) = trade::orders::query::prices_and_terms(pending.workspace, &record, order.lines.len())?;
     Ok(prices.map(|prices| Money {
         amount: prices.total(),
         currency: prices.currency,

@@ -5,9 +5,9 @@ use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, Months, NaiveDate};
 use systems::credit::records::{LoanInstalment, MAX_LOAN_INSTALMENTS};
 use systems::shared::money::{Bps, Money};
-use trade::billing::query::invoice::MAX_BILLED;
-use trade::billing::query::pro_rata;
-use trade::sales::query::is_currency;
+use trade::billing::types::MAX_BILLED;
+use trade::checks::is_currency;
+use trade::pricing::arithmetic::pro_rata;
 use workspace::query::days::parse_day;
 
 const MAX_TERM_YEARS: u32 = 30;

@@ -32,7 +32,7 @@ use systems::KindId;
 use systems::parties::records::Profile;
 use systems::shared::goods::{Place, Unit};
 use systems::supply_chain::records::ProductDefined;
-use trade::packing::types::UsualPacking;
+use trade::shipments::types::UsualPacking;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, views};
 use workspace::signing::sign::may_sign;

@@ -2,8 +2,8 @@
 
 use super::Document;
 use std::collections::BTreeSet;
-use trade::sales::query::MAX_LINES;
-use trade::sales::terms::out_of_bounds;
+use trade::checks::out_of_bounds;
+use trade::pricing::types::MAX_LINES;
 
 /// Rows that differ in their text can still be one line, or a charge. Up to here the rules decide.
 const MAX_DISTINCT_ROWS: usize = 2 * MAX_LINES;

@@ -5,7 +5,8 @@ use formats::decimal::Decimal;
 use formats::table;
 use ledger::Subject;
 use std::collections::BTreeMap;
-use trade::packing::types::{PackingDraft, PackingList};
+use trade::packing::types::PackingDraft;
+use trade::shipments::types::PackingList;
 
 /// The millionths that the lists of a file have packed so far, by their orders and the product.
 #[derive(Default)]

@@ -27,9 +27,8 @@ use systems::shared::goods::PartyRef;
 use trade::billing::opening::OpeningInvoice;
 use trade::billing::query::read_invoice;
 use trade::billing::types::InvoiceSheet;
-use trade::sales;
-use trade::sales::payment_terms::PaymentTerms;
-use trade::sales::types::{CustomerTerms, PaymentTrigger};
+use trade::orders::payment_terms::PaymentTerms;
+use trade::orders::types::{CustomerTerms, PaymentTrigger};
 use workspace::query::names;
 use workspace::records::private::INTERNAL_NOTE;
 
@@ -250,7 +249,7 @@ pub(in crate::files) fn read_figures(
     is_credit: bool,
 ) -> Result<Option<InvoiceRow>> {
     let usual = match firm.new {
-        None => sales::query::customer_terms(context.workspace, &firm.who)?,
+        None => trade::orders::query::customer_terms(context.workspace, &firm.who)?,
         Some(_) => None,
     };
     let usual = usual.unwrap_or_default();

@@ -32,7 +32,7 @@ use systems::parties::records::Role;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::view::LotView;
-use trade::packing::query::catalogue::plus;
+use trade::shipments::catalogue::plus;
 use workspace::notes::note_change;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;

@@ -9,7 +9,7 @@ use base::error::Result;
 use base::i18n;
 use formats::values::Decimal;
 use systems::shared::money::minor_digits;
-use trade::sales::types::{OrderSheet, OrderSheetLine};
+use trade::orders::types::{OrderSheet, OrderSheetLine};
 use workspace::query::names;
 
 impl Context<'_> {

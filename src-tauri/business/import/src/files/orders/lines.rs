@@ -10,8 +10,8 @@ use formats::cell_value::{self, ImportValue};
 use formats::fields::TaxBasis;
 use systems::shared::goods::Quantity;
 use systems::shared::money::{Bps, minor_digits};
+use trade::pricing::unit_price::UnitPrice;
 use trade::pricing::{CommercialLine, Discount, SellingUnit, SellingUnitKind};
-use trade::sales::types::UnitPrice;
 
 const FREE_WORDS: &str = "free freeofcharge foc nocharge gratis kostenlos kostenfrei ohneberechnung 免费 赠送 赠品";
 /// Words in the header of a price from which the discount is taken already. ERPNext calls that price the rate.

@@ -26,12 +26,11 @@ use systems::SubjectType;
 use systems::marketplace::records::{Change, Delivery};
 use systems::shared::goods::{PartyRef, Place};
 use systems::shared::order_terms::Incoterm;
-use trade::pricing::{FeeKind, Pricing};
-use trade::sales;
-use trade::sales::order::order_changes;
-use trade::sales::types::{
+use trade::orders::types::{
     CustomerTerms, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderTerms, PriceLists,
 };
+use trade::pricing::{FeeKind, Pricing};
+use trade::sales::order::order_changes;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names, views};
 use workspace::records::compose::PrivateValues;
@@ -47,7 +46,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
                 .state(&subject)?
                 .is_some_and(|state| !state.is_vacant()) =>
         {
-            Some(sales::query::order_sheet(context.workspace, &subject)?)
+            Some(trade::orders::query::order_sheet(context.workspace, &subject)?)
         }
         _ => None,
     };
@@ -108,7 +107,7 @@ fn read_order(
         .as_ref()
         .filter(|firm| firm.new.is_none() && side == OtherSide::Customer)
     {
-        Some(firm) => sales::query::customer_terms(context.workspace, &firm.who)?.unwrap_or_default(),
+        Some(firm) => trade::orders::query::customer_terms(context.workspace, &firm.who)?.unwrap_or_default(),
         None => CustomerTerms::default(),
     };
     let has_prices = (group.rows.iter()).any(|row| MONEY_FIELDS.iter().any(|field| row.given_text(field).is_some()));

@@ -11,7 +11,7 @@ use formats::cell_value::{ImportValue, quantity_value};
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
-use trade::sales::opening::{OpeningLine, OpeningQuantities};
+use trade::orders::opening::{OpeningLine, OpeningQuantities};
 
 /// The past of an order. Quantities are in millionths.
 #[derive(Default)]

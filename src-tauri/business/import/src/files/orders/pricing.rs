@@ -15,8 +15,8 @@ use formats::decimal::Decimal;
 use formats::fields::TaxBasis;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::money::{Bps, minor_digits};
+use trade::pricing::unit_price::UnitPrice;
 use trade::pricing::{Calculation, CommercialLine, Discount, Fee, FeeKind, Pricing, Vat};
-use trade::sales::types::UnitPrice;
 
 /// The fields that give an order prices.
 pub(in crate::files) const MONEY_FIELDS: [&str; 9] = [

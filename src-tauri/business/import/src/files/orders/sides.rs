@@ -9,7 +9,7 @@ use base::error::Result;
 use membership::parties::new_partner::new_partner;
 use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
-use trade::sales::types::OrderSheet;
+use trade::orders::types::OrderSheet;
 
 /// What the other firm of an order is to us.
 #[derive(Clone, Copy, PartialEq, Eq)]

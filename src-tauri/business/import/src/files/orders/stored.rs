@@ -20,9 +20,8 @@ use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Decli
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, Violation};
+use trade::orders::types::{CustomerTerms, OrderSheet};
 use trade::pricing::SellingUnit;
-use trade::sales;
-use trade::sales::types::{CustomerTerms, OrderSheet};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::records::compose::PrivateValues;
@@ -237,7 +236,7 @@ pub(super) fn agreed_change(order: Subject, change: Change) -> (Payload, Build) 
         parts: None,
     });
     let consent: Build = Box::new(move |workspace: &Workspace| {
-        let open = sales::query::order_sheet(workspace, &order)?.view.change;
+        let open = trade::orders::query::order_sheet(workspace, &order)?.view.change;
         let offer = open.and_then(|open| open.record.parse::<Hash>().ok());
         let gone = || {
             UserError::from(Violation {

@@ -9,8 +9,8 @@ use formats::cell_value::ImportValue;
 use formats::units::Dimension;
 use formats::{countries, currencies, incoterms, places};
 use ledger::DAY_MILLIS;
-use trade::sales::payment_terms::{self, PaymentTerms};
-use trade::sales::types::CustomerTerms;
+use trade::orders::payment_terms::{self, PaymentTerms};
+use trade::orders::types::CustomerTerms;
 
 const AS_WRITTEN: &str = "as-written";
 const DAY_SECONDS: i128 = DAY_MILLIS as i128 / 1000;

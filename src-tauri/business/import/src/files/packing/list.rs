@@ -22,9 +22,10 @@ use systems::logistics::records::Leg;
 use systems::shared::goods::Mode;
 use systems::view::RowFilter;
 use trade::packing;
-use trade::packing::query::packing_list;
-use trade::packing::query::shipped::shipped;
-use trade::packing::types::{Container, PackedLine, PackingDraft, PackingInput, PackingList, PackingRow, Pallets};
+use trade::packing::types::{PackingDraft, PackingInput, PackingRow};
+use trade::shipments::packing_list;
+use trade::shipments::shipped::shipped;
+use trade::shipments::types::{Container, PackedLine, PackingList, Pallets};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 

@@ -7,7 +7,7 @@ use crate::files::rows::merged::Merge;
 use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use formats::vocabulary::GRAM;
-use trade::packing::query::catalogue::Catalogue;
+use trade::shipments::catalogue::Catalogue;
 
 /// For net and gross: the field of one carton, one whose header does not say, and that of the row.
 pub(in crate::files) const WEIGHT_FIELDS: [[&str; 3]; 2] =

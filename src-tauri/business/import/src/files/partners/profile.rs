@@ -24,9 +24,8 @@ use systems::Payload;
 use systems::parties::records::{ContactPerson, IdentifierScheme, MAX_CONTACTS, PartnerNamed, Profile, Role};
 use systems::shared::amendment::Lifecycle;
 use systems::shared::goods::{LocalText, PartyRef};
-use trade::sales;
-use trade::sales::terms::terms_change;
-use trade::sales::types::{CustomerTerms, NamedAddress};
+use trade::orders::terms::terms_change;
+use trade::orders::types::{CustomerTerms, NamedAddress};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment;
 use workspace::records::compose::PrivateValues;
@@ -371,7 +370,7 @@ fn amend(
     let last = LastCells::load(workspace, &found)?;
     let stored = amendment.details.profile.clone();
     let stored_terms =
-        sales::query::customer_terms(workspace, &PartyRef::Partner(subject.clone()))?.unwrap_or_default();
+        trade::orders::query::customer_terms(workspace, &PartyRef::Partner(subject.clone()))?.unwrap_or_default();
     let values = |profile: &Profile, usual: &CustomerTerms| -> FieldValues {
         let mut values = field_values::collect(field_values::profile_entries(profile));
         values.extend(term_values(usual, language));

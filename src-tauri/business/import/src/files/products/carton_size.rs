@@ -5,7 +5,7 @@ use crate::files::report::notes::{CENTIMETRES, VOLUME};
 use crate::files::rows::parser::RowParser;
 use formats::units::{Dimension, Measure};
 use formats::values::{self, Decimal};
-use trade::packing::types::Dimensions;
+use trade::shipments::types::Dimensions;
 
 const SIDES: [&str; 3] = ["length", "width", "height"];
 

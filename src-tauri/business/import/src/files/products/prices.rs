@@ -8,8 +8,9 @@ use formats::answers::Question;
 use formats::currencies::Currency;
 use formats::fields::TaxBasis;
 use systems::shared::goods::Unit;
+use trade::pricing::types::MAX_AMOUNT;
+use trade::pricing::unit_price::UnitPrice;
 use trade::pricing::{SellingUnit, SellingUnitKind};
-use trade::sales::types::{MAX_AMOUNT, UnitPrice};
 
 pub(in crate::files) const FIELD: &str = "price";
 

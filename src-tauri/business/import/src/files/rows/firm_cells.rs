@@ -11,7 +11,7 @@ use formats::table::{Cell, Row, Table};
 use formats::{countries, vocabulary};
 use systems::parties::records::Role;
 use systems::shared::goods::LocalText;
-use trade::sales::types::NamedAddress;
+use trade::orders::types::NamedAddress;
 
 /// The cell with the role that the headers give a row.
 pub(in crate::files) const IMPLIED_ROLE: &str = "implied_role";

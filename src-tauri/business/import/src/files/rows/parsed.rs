@@ -6,7 +6,7 @@ use shipping::journey::types::StatusEvent;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use trade::pricing::SellingUnit;
-use trade::sales::types::UnitPrice;
+use trade::pricing::unit_price::UnitPrice;
 use workspace::records::compose::PrivateValues;
 
 /// A row that parsed without errors.

@@ -20,7 +20,7 @@ use print::{form, xlsx};
 use std::collections::BTreeSet;
 use systems::shared::goods::LocalText;
 use trade::papers::render::Stationery;
-use trade::papers::render::wording::Languages;
+use trade::wording::Languages;
 
 /// Who makes documents, when and in which languages.
 pub(crate) struct Issuer {

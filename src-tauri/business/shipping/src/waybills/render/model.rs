@@ -6,8 +6,8 @@ use print::letterhead::Letterhead;
 use systems::logistics::records::Leg;
 use systems::logistics::view::{MovementView, ShipmentView};
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
-use trade::packing::types::PackingList;
 use trade::purchases::found_goods::FoundGoods;
+use trade::shipments::types::PackingList;
 use workspace::query::plan_fields::{Measures, PackedContainer};
 
 /// The parties, goods, equipment and route of a shipment, as far as we know them. It holds no price.

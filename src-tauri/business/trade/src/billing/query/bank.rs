@@ -5,7 +5,7 @@ use super::book::order_records;
 use super::invoice::AMOUNT_FIELD;
 use super::known_accounts::changed_from;
 use crate::billing::types::{BankAccount, BankNotice, BankStanding, InvoiceSheet, OwnBankAccount};
-use crate::sales::query::TERMS_FIELD;
+use crate::orders::query::TERMS_FIELD;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Commitment, Hash, Opening, Party, Subject, Time};

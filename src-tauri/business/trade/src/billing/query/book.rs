@@ -4,10 +4,11 @@ use super::forgone::forgone_parts;
 use super::invoice::{AnnotatedPayments, annotated_payments, build_sheet};
 use super::return_shipments::GoodsBack;
 use super::view_and_records;
-use crate::billing::types::{BilledPart, InvoiceSheet};
+use crate::billing::entries::{Entry, EntryKind, of_transfer};
+use crate::billing::types::{BilledPart, InvoiceSheet, OrderBalance};
+use crate::orders::opening::OpeningQuantities;
+use crate::orders::query::order_calculation;
 use crate::pricing::{Calculation, Part};
-use crate::sales::opening::OpeningQuantities;
-use crate::sales::query::order_calculation;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -193,4 +194,31 @@ pub(crate) fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Opt
         Some(Payload::Enquired(enquiry)) => (PartyRef::Party(enquiry.seller), author),
         _ => return Err(error),
     }))
+}
+
+/// The deposits of an order and their use by its invoices.
+pub(crate) fn of_deposits(balance: &OrderBalance, book: &OrderBook) -> Vec<Entry> {
+    let mut entries = Vec::from_iter(
+        balance
+            .deposits
+            .iter()
+            .flat_map(|line| of_transfer(EntryKind::Deposit, line)),
+    );
+    let recorded: i64 = entries.iter().filter_map(|entry| entry.amount).sum();
+    // The rest was settled under the order's contract.
+    entries.push(EntryKind::Deposit.summary(Some(-balance.deposit_received - recorded)));
+    for sheet in &book.invoices {
+        let credited = sheet.credit_notes.iter().map(|note| (-1, &note.record, &note.credited));
+        for (sign, record, billed) in sheet
+            .billed
+            .iter()
+            .map(|billed| (1, &sheet.record, billed))
+            .chain(credited)
+        {
+            let used = billed.part_of(book.subject.as_str()).map_or(0, |part| part.deposit);
+            entries.push(EntryKind::DepositUse.entry(record, &billed.day, sign * used));
+        }
+    }
+    entries.extend(balance.is_incomplete.map(|_| EntryKind::Deposit.summary(None)));
+    entries
 }

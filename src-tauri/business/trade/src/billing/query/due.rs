@@ -1,9 +1,9 @@
 //! Finds the departure from which terms against a B/L copy or a letter of credit count.
 
 use crate::billing::types::{DepartureBasis, InvoiceSheet};
-use crate::sales::payment_terms::Milestone;
-use crate::sales::query::prices_and_terms;
-use crate::sales::types::{Instalment, PaymentTrigger};
+use crate::orders::payment_terms::Milestone;
+use crate::orders::query::prices_and_terms;
+use crate::orders::types::{Instalment, PaymentTrigger};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::{Days, NaiveDate};

@@ -2,9 +2,12 @@
 //! malformed ones count as absent.
 
 use super::due::due_by_departure;
-use super::{pro_rata, view_and_records};
+use super::view_and_records;
 use crate::billing::entries::{self, Entry, EntryKind};
-use crate::billing::types::{BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, PaymentLine, SetOffFacts};
+use crate::billing::types::{
+    BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, MAX_BILLED, PaymentLine, SetOffClause, SetOffFacts,
+};
+use crate::pricing::arithmetic::pro_rata;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -32,8 +35,6 @@ pub const BILLED_FIELD: &str = "billed";
 pub(crate) const CREDITED_FIELD: &str = "credited";
 /// The private field with a payment's [`BankTransfer`].
 pub const TRANSFER_FIELD: &str = "transfer";
-/// The largest amount in minor units, so that no sum over a history overflows.
-pub const MAX_BILLED: i64 = 99_999_999_999_999;
 
 const fn is_amount(amount: i64) -> bool {
     -MAX_BILLED <= amount && amount <= MAX_BILLED
@@ -453,4 +454,9 @@ fn close_balance(
     }
     balance.paid_on = paid_on.map(|day| day.to_string());
     Ok(balance)
+}
+
+/// The clause that a payment's private fields set off.
+pub fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
+    base::json::from_value(fields.get(TRANSFER_FIELD)?.get("set_off")?.clone()).ok()
 }

@@ -2,8 +2,8 @@
 
 use super::bank::{BANK_FIELD, Forwarded, Statements, names_account, offer_with_account, order_currency};
 use super::book::deposits_of;
-use super::customer::{firm_of, subjects_of_firm};
-use crate::billing::set_off::clause_in;
+use super::firm::{firm_of, subjects_of_firm};
+use super::invoice::clause_in;
 use crate::billing::types::BankAccount;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};

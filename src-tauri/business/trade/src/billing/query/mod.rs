@@ -2,11 +2,11 @@
 
 pub(crate) mod bank;
 pub mod book;
-pub mod customer;
 pub mod due;
+pub mod firm;
 mod forgone;
 pub mod invoice;
-pub(super) mod known_accounts;
+pub(crate) mod known_accounts;
 pub mod order;
 pub(crate) mod orderless;
 pub mod payable;
@@ -15,12 +15,11 @@ pub(crate) mod return_shipments;
 pub(crate) mod returned;
 pub mod settlement;
 
-pub(super) use bank::bank_accounts;
-pub(crate) use bank::bank_of_order;
+pub(crate) use bank::{bank_accounts, bank_of_order};
 pub use invoice::read_invoice;
 
 use super::types::{CreditNote, InvoiceSheet};
-use crate::packing;
+use crate::shipments;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use book::OrderBook;
@@ -92,7 +91,7 @@ pub(crate) fn credit_note_sheet(
 pub(crate) fn invoices_of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
     let pending = workspace.pending();
     let mut found = Vec::new();
-    for order in packing::query::orders_of(workspace, shipment)? {
+    for order in shipments::orders_of(workspace, shipment)? {
         let Some(book) = OrderBook::find(&pending, &order)? else {
             continue;
         };
@@ -107,13 +106,6 @@ pub(crate) fn invoices_of_shipment(workspace: &Workspace, shipment: &Subject) ->
         found.push(parse_subject(&sheet.subject)?);
     }
     Ok(found)
-}
-
-/// `amount × part ÷ whole`, rounded half up; 0 if there is no whole.
-pub fn pro_rata(amount: i64, part: i64, whole: i64) -> i64 {
-    let doubled = 2 * i128::from(amount) * i128::from(part) + i128::from(whole);
-    let share = doubled.checked_div(2 * i128::from(whole)).unwrap_or_default();
-    i64::try_from(share).unwrap_or(i64::MAX)
 }
 
 /// A subject's view with the records behind it, unconfirmed ones included.

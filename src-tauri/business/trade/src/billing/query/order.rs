@@ -2,19 +2,19 @@
 
 use super::bank::bank_of_order;
 use super::book::{OrderBook, calculations, deposits_of, signed_parts};
-use super::invoice::MAX_BILLED;
 use super::returned::{order_returns, unbilled_returns, value_of};
-use super::settlement::OrderSettlement;
-use super::{invoice_sheet, pro_rata, rejected};
-use crate::billing::billed::{Goods, add_goods, millionths};
-use crate::billing::lines::same_line;
+use super::{invoice_sheet, rejected};
+use crate::billing::billed::{Goods, add_goods, millionths, same_line};
 use crate::billing::roles::{FINANCING_ASKED, REPLACES};
-use crate::billing::types::{BilledPart, BillingPage, InvoiceSheet, InvoiceSplit, OrderBalance};
-use crate::packing::query::{orders_of, shipped_of};
+use crate::billing::types::{
+    BilledPart, BillingPage, InvoiceSheet, InvoiceSplit, MAX_BILLED, OrderBalance, OrderSettlement,
+};
+use crate::orders::query::{calculation_of, prices_and_terms, scheduled_payments};
+use crate::orders::types::PaymentTrigger;
+use crate::pricing::arithmetic::pro_rata;
 use crate::pricing::{Calculation, Part, Pricing, apportion};
-use crate::sales::outstanding::awaiting_departure;
-use crate::sales::query::{calculation_of, prices_and_terms, scheduled_payments};
-use crate::sales::types::PaymentTrigger;
+use crate::shipments::shipped::awaiting_departure;
+use crate::shipments::{orders_of, shipped_of};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
@@ -290,7 +290,7 @@ fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<In
 }
 
 /// Drops the lines, which lists do not show.
-pub(super) fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
+pub(crate) fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
     sheet.billed = None;
     sheet.credit_notes.clear();
     sheet

@@ -2,7 +2,7 @@
 
 use super::read_invoice;
 use crate::billing::types::InvoiceSheet;
-use crate::dispatches::goods_issue::stored::IssuedFor;
+use crate::shipments::goods_issue::IssuedFor;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};

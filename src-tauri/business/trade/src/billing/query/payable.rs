@@ -1,7 +1,7 @@
 //! What money can be allocated to, and what a customer, an order or an invoice holds of it.
 
 use super::book::OrderBook;
-use super::customer::{firm_of, subjects_of_firm};
+use super::firm::{firm_of, subjects_of_firm};
 use super::invoice::{account_payments, read_invoice};
 use super::order::order_balance;
 use crate::billing::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};

@@ -2,9 +2,9 @@
 //! delivery that they take from, so a scanned, corrected or cancelled return needs no entry on the order.
 
 use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};
-use crate::packing::query::catalogue::Catalogue;
-use crate::packing::query::{orders_of, shipped_of};
-use crate::packing::types::Shipped;
+use crate::shipments::catalogue::Catalogue;
+use crate::shipments::types::Shipped;
+use crate::shipments::{orders_of, shipped_of};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;

@@ -2,25 +2,8 @@
 
 use super::book::OrderBook;
 use super::order::share_of;
-use crate::billing::types::OrderBalance;
-use serde::Serialize;
+use crate::billing::types::{OrderBalance, OrderSettlement};
 use systems::shared::money::Money;
-use ts_rs::TS;
-
-/// How far an order is invoiced and paid.
-#[derive(Clone, Debug, Default, Serialize, TS)]
-pub struct OrderSettlement {
-    /// Its share of what is open of its invoices, in each of their currencies.
-    pub open: Vec<Money>,
-    /// The numbers of the invoices of which something is open.
-    pub unpaid: Vec<String>,
-    /// One of those is past its due date.
-    pub is_overdue: bool,
-    /// What is left to invoice, in the order's currency; null if that cannot be told.
-    pub uninvoiced: Option<i64>,
-    /// It is invoiced in full, and nothing is left to pay.
-    pub is_paid: bool,
-}
 
 impl OrderSettlement {
     /// Adds the order's share of what is open of an invoice.

@@ -7,7 +7,7 @@ pub mod types;
 
 use super::amount_field;
 use super::query::book::OrderBook;
-use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
+use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD, clause_in};
 use super::types::{BankTransfer, Billed, InvoiceSheet};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -19,7 +19,7 @@ use systems::contracts::records::ObligationMet;
 use systems::marketplace::records::{Invoiced, Paid, PaymentConfirmed};
 use systems::shared::money::Money;
 use systems::{HasSubjectType, Payload, State, SubjectType};
-use types::{SetOff, SetOffClause};
+use types::SetOff;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -52,7 +52,7 @@ fn as_invoice(subject: &Subject) -> Option<&str> {
     subject.is_a(SubjectType::Invoice).then_some(subject.as_str())
 }
 
-pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOff>> {
+pub(crate) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOff>> {
     let pending = workspace.pending();
     let mut found = Vec::new();
     for book in books_of(&pending, subject)? {
@@ -98,7 +98,7 @@ pub fn left_for_guarantor(pending: &PendingView<'_>, contract: &Subject, clause:
 }
 
 /// Reviews the step that [`list`] names.
-pub(super) fn review(workspace: &Workspace, subject: &Subject, contract: &Subject, clause: u8) -> Result<Review> {
+pub(crate) fn review(workspace: &Workspace, subject: &Subject, contract: &Subject, clause: u8) -> Result<Review> {
     let pending = workspace.pending();
     let nothing = || ErrorCode::BillingNoSetOff.with("value", names::number_of(subject));
     let book = books_of(&pending, contract)?.pop().ok_or_else(nothing)?;
@@ -203,7 +203,7 @@ impl<'a> Payment<'a> {
 }
 
 /// The records that follow a new invoice to set off all that is due under its orders.
-pub(super) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed: &Billed) -> Result<Vec<Change>> {
+pub(crate) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed: &Billed) -> Result<Vec<Change>> {
     let workspace = pending.workspace;
     let mut changes = Vec::new();
     // The rules refuse such a number at its field.
@@ -229,7 +229,7 @@ pub(super) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed:
 }
 
 /// The buyer has given up its penalty for a set-off, so that must not vanish with a void or credited invoice.
-pub(super) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) -> Result<()> {
+pub(crate) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) -> Result<()> {
     for book in books_of(pending, invoice)? {
         for penalty in penalties(pending, &book)? {
             if matches!(penalty.next(Some(invoice.as_str())), Some(Next::Confirm { .. })) {
@@ -240,13 +240,8 @@ pub(super) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) ->
     Ok(())
 }
 
-/// The clause that a payment's private fields set off.
-pub fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
-    base::json::from_value(fields.get(TRANSFER_FIELD)?.get("set_off")?.clone()).ok()
-}
-
 /// A buyer that takes back its set-off is owed the penalty again, unless other set-offs cover it.
-pub(super) fn reopen_penalty(correction: &mut Plan, original: &Step) -> Result<()> {
+pub(crate) fn reopen_penalty(correction: &mut Plan, original: &Step) -> Result<()> {
     let Some(source) = clause_in(&original.private).filter(|_| matches!(original.payload, Payload::InvoicePaid(_)))
     else {
         return Ok(());

@@ -1,9 +1,9 @@
 //! What is due, set off and left of each of the seller's penalties under an order's contract.
 
-use super::types::{SetOff, SetOffClause, SetOffStep};
+use super::types::{SetOff, SetOffStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::invoice::annotated_payments;
-use crate::billing::types::{InvoiceSheet, PaymentLine};
+use crate::billing::types::{InvoiceSheet, PaymentLine, SetOffClause};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;

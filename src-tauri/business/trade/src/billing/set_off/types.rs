@@ -1,22 +1,8 @@
 //! Types of set-offs. Amounts are in minor units.
 
-use ledger::Subject;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use systems::shared::goods::LocalText;
-use systems::shared::money::Bps;
 use ts_rs::TS;
-
-/// The penalty or award that a payment sets off.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct SetOffClause {
-    /// The contract.
-    #[ts(type = "string")]
-    pub contract: Subject,
-    /// Index of the clause, from 0.
-    pub clause: u8,
-    /// The share that the buyer had marked as met before. Once that is higher, the ledger counts this set-off.
-    pub met: Bps,
-}
 
 /// What a side can do about a penalty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]

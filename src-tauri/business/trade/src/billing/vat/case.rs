@@ -1,6 +1,6 @@
 //! Proposes a VAT treatment from countries and VAT numbers.
 
-use super::types::{VatCase, VatTreatment};
+use crate::billing::vat_treatment::{VatCase, VatTreatment};
 use formats::gazetteer::GazetteerEntry;
 use formats::tax_numbers::{is_eu_member, vat_state};
 use print::letterhead::Letterhead;

@@ -3,10 +3,10 @@
 use super::case::{Route, is_in_vat_area};
 use super::memory::last_choice;
 use super::national::standard_rate;
-use super::types::{VatCase, VatTreatment};
-use crate::papers::consignment::letterhead;
+use crate::billing::vat_treatment::{VatCase, VatTreatment};
+use crate::orders::letterhead::letterhead;
+use crate::orders::types::OrderTerms;
 use crate::pricing::Vat;
-use crate::sales::types::OrderTerms;
 use base::error::Result;
 use formats::countries::find_in_text;
 use formats::gazetteer::{is_same_place, known_country, main_code};

@@ -1,8 +1,8 @@
 //! Remembers for each customer, case and route the treatment that was last entered. The invoices themselves are the memory, so
 //! all computers share it, and a corrected invoice corrects it.
 
-use super::types::{VatCase, VatTreatment};
 use crate::billing::types::InvoiceSheet;
+use crate::billing::vat_treatment::{VatCase, VatTreatment};
 use base::error::{Result, UserError};
 use ledger::Time;
 use serde::{Deserialize, Serialize};

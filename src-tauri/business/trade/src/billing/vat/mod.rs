@@ -2,13 +2,13 @@
 
 pub(crate) mod case;
 pub(crate) mod facts;
-pub(super) mod memory;
+pub(crate) mod memory;
 pub(crate) mod national;
-pub mod types;
 
 use super::types::{Billed, BillingInput};
-use crate::papers::render::wording::in_each_language;
-use crate::papers::types::{PaperGap, PaperGapCode as Gap};
+use super::vat_treatment::{VatCase, VatDraft, VatTreatment};
+use crate::paper_gaps::{PaperGap, PaperGapCode as Gap};
+use crate::wording::in_each_language;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
@@ -18,7 +18,6 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
-use types::{VatCase, VatDraft, VatTreatment};
 use workspace::hooks::effects::effect_message;
 use workspace::query::days::{day_of, day_of_event};
 use workspace::query::pending::PendingView;
@@ -43,7 +42,7 @@ impl VatTreatment {
 }
 
 /// Refuses a treatment that contradicts the entered rate, and particulars that the document would not take.
-pub(super) fn check_input(input: &BillingInput, is_eu_invoice: bool) -> Result<()> {
+pub(crate) fn check_input(input: &BillingInput, is_eu_invoice: bool) -> Result<()> {
     let members = [
         ("vat_treatment", input.vat_treatment.is_some()),
         ("vat_note", input.vat_note.is_some()),
@@ -158,7 +157,7 @@ pub(crate) fn gaps(
 }
 
 /// What the review of an invoice says of its gaps and of e-invoices.
-pub(super) fn warnings(draft: &VatDraft) -> Vec<SigningEffect> {
+pub(crate) fn warnings(draft: &VatDraft) -> Vec<SigningEffect> {
     // An invoice usually travels with its goods, and so precedes their departure.
     let gaps = draft.gaps.iter().filter(|gap| gap.code != Gap::Departure);
     let lacks = gaps.map(|gap| {

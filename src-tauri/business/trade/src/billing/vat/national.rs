@@ -1,8 +1,8 @@
 //! The member states' currencies and standard rates, and the days from which their domestic invoices must be e-invoices.
 
-use super::types::VatTreatment;
 use crate::billing::types::Billed;
-use crate::papers::render::wording::{Languages, in_each_language};
+use crate::billing::vat_treatment::VatTreatment;
+use crate::wording::{Languages, in_each_language};
 use base::i18n::translate;
 use formats::tax_numbers::vat_state;
 use print::letterhead::Letterhead;

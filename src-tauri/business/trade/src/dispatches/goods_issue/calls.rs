@@ -1,6 +1,7 @@
 //! The calls of `goods_issue`.
 
-use super::types::{GoodsIssue, IssueLine, UnshippedGoods};
+use super::types::{GoodsIssue, UnshippedGoods};
+use crate::shipments::goods_issue::IssueLine;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;

@@ -2,25 +2,24 @@
 
 pub mod calls;
 mod shipment;
-pub(crate) mod stored;
 pub mod types;
 
-pub(crate) use shipment::plain_plan;
-pub use shipment::{is_issue_number, sale_of};
+pub use shipment::sale_of;
 
+use super::issued::{self, Answered, Issues};
 use super::unknown::possible_sales;
 use super::unpacked::Sale;
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::read_invoice;
-use crate::purchases::arrival::may_sign;
+use crate::shipments::goods_issue::IssueLine;
+use crate::shipments::steps::may_sign;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
 use serde_json::json;
-use stored::{Answered, Issues};
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::{HasSubjectType, KindId, SubjectType};
-use types::{GoodsIssue, IssueLine, UnshippedGoods};
+use types::{GoodsIssue, UnshippedGoods};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
@@ -66,7 +65,7 @@ fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
     }
     let now = workspace.clock.now();
     let shipments = match sale.subject.subject_type() {
-        SubjectType::Invoice => stored::shipments_of(&pending, &read_invoice(&pending, &sale.subject)?)?,
+        SubjectType::Invoice => issued::shipments_of(&pending, &read_invoice(&pending, &sale.subject)?)?,
         _ => Vec::new(),
     };
     Ok(UnshippedGoods {
@@ -167,7 +166,7 @@ pub(crate) fn carry_over(steps: &mut Plan, [void, new]: [&Subject; 2]) -> Result
     if let Some(answered) = details::read::<Answered>(steps.after(), void)?
         && customer(void)? == customer(new)?
     {
-        let mut changes = stored::link(steps.after(), new, Issues::of(&pending, void)?)?;
+        let mut changes = issued::link(steps.after(), new, Issues::of(&pending, void)?)?;
         changes.push(details::change(steps.after(), new, &answered)?);
         steps.add(changes)?;
     }

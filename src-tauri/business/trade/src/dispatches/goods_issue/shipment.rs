@@ -1,16 +1,15 @@
 //! Books a goods issue. It is an ordinary shipment, so stock, returns, recalls and corrections follow it.
 
-use super::stored::{IssuedFor, Issues, link};
-use super::types::{GoodsIssue, IssueLine};
+use super::types::GoodsIssue;
+use crate::dispatches::issued::{Issues, link};
 use crate::dispatches::unpacked::Sale;
+use crate::orders::query::load_order;
 use crate::packing::loose::{self, Loose};
-use crate::packing::query::orders_of;
-use crate::purchases::arrival::route;
-use crate::returns::shipment::{delivery, now};
-use crate::sales::order::load_order;
+use crate::shipments::goods_issue::{IssueLine, IssuedFor, is_issue_number, next_shipment};
+use crate::shipments::orders_of;
+use crate::shipments::steps::{delivery, now, plain_plan, route};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};
-use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Subject, Time};
 use systems::logistics::records::{Departed, Leg, Packed, ShipmentPlanned, count_packages};
 use systems::shared::goods::{EventTime, PartyRef};
@@ -23,32 +22,6 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
 use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
-
-/// Stands between the number of a sale and the count of its goods issues.
-const INFIX: &str = "-GI";
-
-/// Two computers choose the same, so only one of them books a goods issue that both have entered.
-fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Subject> {
-    let mut count = 0;
-    loop {
-        count += 1;
-        let shipment = own_subject(
-            workspace,
-            SubjectType::Shipment,
-            &format!("{:.54}{INFIX}{count}", number_of(sale)),
-        )?;
-        if workspace.pending().state(&shipment)?.is_none() {
-            return Ok(shipment);
-        }
-    }
-}
-
-/// Whether a shipment is numbered as a goods issue.
-pub fn is_issue_number(number: &str) -> bool {
-    number
-        .rsplit_once(INFIX)
-        .is_some_and(|(_, count)| count.parse::<u16>().is_ok())
-}
 
 /// The order or invoice whose goods issue a shipment is, if it is one.
 pub fn sale_of(workspace: &Workspace, shipment: &Subject) -> Result<Option<Subject>> {
@@ -80,28 +53,6 @@ pub(super) fn propose_lots(workspace: &Workspace, lines: &[IssueLine], day: &str
         taken: Vec::new(),
     };
     loose::lots(workspace, goods)
-}
-
-/// The plan of a shipment of which only the two sides and the way are known.
-pub(crate) fn plain_plan(number: String, [consignor, consignee]: [PartyRef; 2], leg: Leg) -> ShipmentPlanned {
-    ShipmentPlanned {
-        number,
-        consignor,
-        consignee,
-        legs: vec![leg],
-        container: None,
-        tracking: None,
-        due: None,
-        orders: None,
-        more_containers: None,
-        bill_of_lading: None,
-        reference: None,
-        carrier: None,
-        conveyance: None,
-        eta: None,
-        cargo: None,
-        forwarder: None,
-    }
 }
 
 /// A member reports the arrival itself.

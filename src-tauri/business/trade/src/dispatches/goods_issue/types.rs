@@ -1,23 +1,9 @@
 //! The question whether sold goods have left, and its answer.
 
+use crate::shipments::goods_issue::IssueLine;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use systems::shared::goods::Quantity;
 use ts_rs::TS;
-
-/// Goods of one product and lot.
-#[derive(Clone, Debug, Serialize, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct IssueLine {
-    /// The product.
-    #[ts(type = "string")]
-    pub product: Subject,
-    /// How much.
-    pub quantity: Quantity,
-    /// The number of the lot; none: those that expire first, then the oldest, then a new one.
-    #[ts(optional = nullable)]
-    pub lot: Option<String>,
-}
 
 /// Says whether the unshipped goods of a sale have left.
 #[derive(Clone, Debug, Deserialize, TS)]

@@ -1,6 +1,7 @@
 //! The stock for parcels. Nobody reviews their lots, so more are left out than for an order.
 
-use super::{Catalogue, Stock, StockLot};
+use super::{Stock, StockLot};
+use crate::shipments::catalogue::Catalogue;
 use base::error::Result;
 use base::sort::IndirectSort;
 use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};

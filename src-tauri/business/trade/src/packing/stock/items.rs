@@ -1,6 +1,8 @@
 //! Lets a packing take single items once the loose pieces run out, or if a row names them.
 
-use super::{Cartons, Catalogue, Stock, StockLot, lot_origin};
+use super::{Stock, StockLot, lot_origin};
+use crate::packing::rows::Cartons;
+use crate::shipments::catalogue::Catalogue;
 use base::error::Result;
 use goods::supply_chain::inventory::items::{self, FreeItem, PIECE};
 use goods::supply_chain::inventory::picking::Priority;
@@ -19,12 +21,12 @@ struct Need<'a> {
 }
 
 impl Stock {
-    pub(in crate::packing) fn has_items(&self, product: &Subject) -> bool {
+    pub(crate) fn has_items(&self, product: &Subject) -> bool {
         let mut free = self.free.get(product).into_iter().flatten();
         free.any(|held| held.lot.is_a(SubjectType::Item))
     }
 
-    pub(in crate::packing) fn add_items(
+    pub(crate) fn add_items(
         &mut self,
         pending: &PendingView<'_>,
         catalogue: &mut Catalogue,

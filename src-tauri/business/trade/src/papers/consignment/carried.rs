@@ -1,8 +1,8 @@
 //! Says what each shipment carries of an order: what is packed in it, or else what a file or a receipt has named.
 
-use crate::packing::query::shipped_of;
 use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use crate::purchases::expected::{arrived_goods, goods_of};
+use crate::shipments::shipped_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;

@@ -1,10 +1,10 @@
 //! Describes the products on a document: name, tariff number, net mass, origin and price.
 
 use super::order::listed;
-use crate::packing::types::PackedLine;
+use crate::orders::types::OrderSheet;
 use crate::papers::render::consignment::{Charges, LineTerms, TradeLine, is_same_quantity, sum_by_product};
 use crate::pricing::{Calculation, CommercialLine, FeeKind, SellingUnit, apportion};
-use crate::sales::types::OrderSheet;
+use crate::shipments::types::PackedLine;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Subject, Time};

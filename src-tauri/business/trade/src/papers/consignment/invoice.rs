@@ -1,16 +1,16 @@
 //! Builds the consignment of an invoice or a credit note.
 
 use super::order::{OrderHistory, of_order, terms_of_all};
-use super::{goods, letterhead, shipment};
+use super::{goods, shipment, subject_number};
 use crate::billing::query::invoice::{AMOUNT_FIELD, BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::{Billed, CreditNote, InvoiceSheet};
-use crate::billing::vat::types::VatTreatment;
 use crate::billing::vat::{self, SupplyDays};
-use crate::packing;
+use crate::billing::vat_treatment::VatTreatment;
+use crate::orders::letterhead::letterhead;
 use crate::papers::render::consignment::{Charges, Consignment, PrintedSupply};
-use crate::papers::render::wording::in_each_language;
-use crate::papers::report_data::subject_number;
 use crate::pricing::TaxGroup;
+use crate::shipments::packing_list;
+use crate::wording::in_each_language;
 use base::convert::{parse_party, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
@@ -339,7 +339,7 @@ fn contract_deductions(
 fn add_origins(workspace: &Workspace, consignment: &mut Consignment, shipments: &BTreeSet<&str>) -> Result<()> {
     let mut origins = BTreeMap::<_, BTreeSet<String>>::new();
     for shipment in shipments {
-        for packed in packing::query::packing_list(workspace, &parse_subject(shipment)?)?.lines {
+        for packed in packing_list(workspace, &parse_subject(shipment)?)?.lines {
             origins.entry(packed.product).or_default().extend(packed.origins);
         }
     }

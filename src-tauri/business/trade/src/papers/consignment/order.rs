@@ -1,11 +1,11 @@
 //! Builds the consignment of a quotation or order, as it is now or as it was at one of its records.
 
-use super::{goods, letterhead};
+use super::goods;
+use crate::orders::letterhead::letterhead;
+use crate::orders::query::{self, prices_and_terms};
+use crate::orders::types::{NamedAddress, OrderSheet};
 use crate::papers::render::consignment::{Consignment, ShownFields};
-use crate::papers::render::wording::in_each_language;
-use crate::sales;
-use crate::sales::query::prices_and_terms;
-use crate::sales::types::{NamedAddress, OrderSheet};
+use crate::wording::in_each_language;
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
@@ -109,7 +109,7 @@ impl OrderHistory {
     }
 
     pub(crate) fn sheet(&self, pending: &PendingView<'_>) -> Result<OrderSheet> {
-        sales::query::sheet_of(pending.workspace, self.view.clone(), &self.records)
+        query::sheet_of(pending.workspace, self.view.clone(), &self.records)
     }
 
     /// When its terms were last set.

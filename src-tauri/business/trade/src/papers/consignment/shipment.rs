@@ -1,15 +1,16 @@
 //! Builds the consignment of a shipment: what is packed, at the prices of its invoices or else of its orders.
 
+use super::goods;
 use super::order::{OrderHistory, listed, terms_of_all};
 use super::values::{self, GoodsValues, invoices_of};
-use super::{goods, letterhead};
 use crate::billing::types::{Billed, InvoiceSheet};
-use crate::packing;
+use crate::orders::letterhead::letterhead;
+use crate::orders::types::OrderSheet;
 use crate::packing::dangerous_goods;
-use crate::packing::query::catalogue::plus;
-use crate::packing::types::PackingList;
 use crate::papers::render::consignment::{Charges, Consignment, Transport, packed_quantities};
-use crate::sales::types::OrderSheet;
+use crate::shipments::catalogue::plus;
+use crate::shipments::packing_list;
+use crate::shipments::types::PackingList;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
@@ -30,14 +31,14 @@ pub fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Consignm
     let view = shipments::shipment_view(&pending, shipment)?;
     let invoices = invoices_of(&pending, shipment)?;
     let mut orders = Vec::new();
-    for order in packing::query::orders_of(workspace, shipment)? {
+    for order in crate::shipments::orders_of(workspace, shipment)? {
         if let Some(order) = OrderHistory::find(&pending, &order)? {
             orders.push(order.sheet(&pending)?);
         }
     }
     let issued = invoices.first().and_then(|invoice| invoice.made.parse().ok());
     let mut consignment = parties_and_terms(&pending, &view, &orders, issued)?;
-    consignment.packing = packing::query::packing_list(workspace, shipment)?;
+    consignment.packing = packing_list(workspace, shipment)?;
     for packed in &consignment.packing.lines {
         let line = goods::line(&pending, &packed.product, &packed.quantity, issued)?;
         consignment.lines.push(line);
@@ -142,7 +143,7 @@ pub(super) fn add_shipments(
         let Some(View::Shipment(view)) = pending.view(&shipment)? else {
             continue;
         };
-        let mut packing = packing::query::packing_list(workspace, &shipment)?;
+        let mut packing = packing_list(workspace, &shipment)?;
         let invoices = invoices_of(pending, &shipment)?;
         trade.differs_from_invoices |= !packing.lines.is_empty()
             && invoices.iter().any(|invoice| invoice.billed.is_some())

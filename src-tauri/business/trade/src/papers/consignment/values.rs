@@ -2,11 +2,11 @@
 
 use super::carried::Carried;
 use crate::billing;
-use crate::billing::query::pro_rata;
 use crate::billing::types::{Billed, InvoiceSheet};
+use crate::orders::query::order_calculation;
 use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
+use crate::pricing::arithmetic::pro_rata;
 use crate::pricing::{Calculation, FeeKind, Part, apportion};
-use crate::sales::query::order_calculation;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;

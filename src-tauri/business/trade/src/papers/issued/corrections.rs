@@ -2,9 +2,9 @@
 
 use super::{documents_of, store};
 use crate::billing::query::invoices_of_shipment;
-use crate::packing::query::orders_of;
 use crate::papers::build::Builder;
-use crate::papers::render::wording::in_each_language;
+use crate::shipments::orders_of;
+use crate::wording::in_each_language;
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};

@@ -2,7 +2,7 @@
 //! show never outdates it, and whatever a layout adds is compared too.
 
 use crate::papers::render::TradeDocument;
-use crate::papers::render::wording::{Languages, in_each_language};
+use crate::wording::{Languages, in_each_language};
 use base::i18n::{Language, translate};
 use print::page::{Cell, Section, SectionKind, Sheet, Style};
 use print::picture::Picture;

@@ -3,10 +3,10 @@
 //! It holds data and no layout, so that any language and format can be made from it. Every later version must read it:
 //! give a new member of [`Content`] or of its parts a default, and rename none.
 
+use crate::orders::types::NamedAddress;
 use crate::papers::build::Content;
 use crate::papers::render::TradeKind;
 use crate::papers::render::consignment::Consignment;
-use crate::sales::types::NamedAddress;
 use base::convert::{decode_base64, encode_base64};
 use base::error::{Result, UserError};
 use formats::gazetteer::days::day_ending_at;
@@ -14,7 +14,8 @@ use ledger::{Subject, Time};
 use print::letterhead::Letterhead;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use std::io::{Cursor, Read as _, Write as _};
+use std::io::Write as _;
+use std::io::{Cursor, Read as _};
 use std::mem::take;
 use systems::{HasSubjectType, SubjectType};
 use workspace::query::{days, names};

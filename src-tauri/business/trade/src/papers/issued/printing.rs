@@ -3,9 +3,8 @@
 use super::document::{Document, Revision, next_number};
 use super::form;
 use super::store::{self, Head, Storage, Stored};
-use crate::papers::agreement::{disagreement, price_disagreement};
+use crate::papers::agreement::{count_chinese_names, disagreement, price_disagreement};
 use crate::papers::build::{Builder, Content, is_ours};
-use crate::papers::options::count_chinese_names;
 use crate::papers::render::{Marks, TradeDocument};
 use crate::papers::types::{PaperChoice, PaperWarning, PaperWarningCode as Code};
 use base::error::{ErrorCode, Result};

@@ -2,7 +2,7 @@
 
 use super::TradeKind;
 use super::boxes::Form;
-use crate::billing::vat::types::VatTreatment;
+use crate::billing::vat_treatment::VatTreatment;
 use chrono::NaiveDate;
 use ledger::Time;
 use print::page::{Align, Cell, Style};

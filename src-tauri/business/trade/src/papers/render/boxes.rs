@@ -2,9 +2,9 @@
 
 use super::consignment::{Consignment, Transport};
 use super::table::text;
-use super::wording::Languages;
 use super::{Printer, Stationery, TradeDocument, TradeKind};
-use crate::sales::types::NamedAddress;
+use crate::orders::types::NamedAddress;
+use crate::wording::Languages;
 use print::letterhead::Letterhead;
 use print::page::{Align, Cell, Paper, SectionKind, Sheet, Style};
 use systems::marketplace::records::Delivery;

@@ -3,11 +3,12 @@
 
 use super::stored_days;
 use crate::billing::types::BankNotice;
-use crate::billing::vat::types::VatTreatment;
-use crate::packing::query::catalogue::plus;
-use crate::packing::types::PackingList;
+use crate::billing::vat_treatment::VatTreatment;
+use crate::orders::types::{NamedAddress, ScheduledPayment};
+use crate::pricing::unit_price::UnitPrice;
 use crate::pricing::{PricedFee, SellingUnit, TaxGroup};
-use crate::sales::types::{NamedAddress, ScheduledPayment, UnitPrice};
+use crate::shipments::catalogue::plus;
+use crate::shipments::types::PackingList;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use print::letterhead::Letterhead;

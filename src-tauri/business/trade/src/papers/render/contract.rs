@@ -3,8 +3,8 @@
 use super::billing::add_order_terms;
 use super::boxes::Form;
 use super::table::{NUMBER, WIDE, text};
-use super::wording::Languages;
 use super::{ContractTerms, Printer};
+use crate::wording::Languages;
 use print::format::LocaleFormat;
 use print::page::{Cell, Section, Style};
 use systems::contracts::records::ThirdPartyRole;

@@ -12,8 +12,8 @@ mod selling_unit;
 mod shipping;
 pub(super) mod stored_days;
 pub mod table;
-pub mod wording;
 
+use crate::wording::Languages;
 use base::error::{ErrorCode, Result};
 use boxes::Form;
 use chrono::NaiveDate;
@@ -25,7 +25,6 @@ use print::{form, xlsx};
 use serde::{Deserialize, Serialize};
 use systems::contracts::records::{AmendmentOffered, ThirdParty};
 use systems::shared::goods::LocalText;
-use wording::Languages;
 
 /// A document with all the data needed to write it.
 #[derive(Clone, Debug)]

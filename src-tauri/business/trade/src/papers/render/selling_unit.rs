@@ -1,8 +1,8 @@
 //! Words quantities in the unit in which they were sold.
 
 use super::consignment::TradeLine;
-use super::wording::Languages;
 use crate::pricing::SellingUnit;
+use crate::wording::Languages;
 use base::i18n::{Language, translate};
 use serde_json::json;
 use systems::shared::goods::Quantity;
@@ -20,7 +20,7 @@ impl SellingUnit {
     }
 
     /// What one is called.
-    pub(in crate::papers) fn name(&self, language: Language) -> String {
+    pub(crate) fn name(&self, language: Language) -> String {
         self.translated_name("selling-unit", language)
     }
 }

@@ -3,9 +3,9 @@
 use super::boxes::Form;
 use super::consignment::TradeLine;
 use super::table::{NUMBER, TEXT, Table, WIDE, text};
-use super::wording::Languages;
-use crate::packing::types::{Dimensions, PackedRange, PackingList, RangeContent};
 use crate::pricing::{SellingUnit, SellingUnitKind};
+use crate::shipments::types::{Dimensions, PackedRange, PackingList, RangeContent};
+use crate::wording::Languages;
 use goods::supply_chain::lots::lot_numbers::plain_number;
 use ledger::Subject;
 use print::format::LocaleFormat;

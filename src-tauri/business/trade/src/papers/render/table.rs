@@ -1,7 +1,7 @@
 //! Builds a ruled table column by column, leaving out the columns that no row fills.
 
 use super::selling_unit::PrintedQuantity;
-use super::wording::Languages;
+use crate::wording::Languages;
 use print::page::{Cell, Column, Section, Style, fitted_column, left_column};
 use workspace::query::plan_fields::Measures;
 

@@ -1,0 +1,88 @@
+//! Notices an invoice that two computers have both issued. Its lines are private, so no rule can refuse the second.
+
+use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};
+use crate::billing::query::book::OrderBook;
+use crate::billing::types::{BilledPart, InvoiceSheet};
+use crate::shipments::shipped_of;
+use base::error::Result;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
+use workspace::read_model::Derivation;
+
+/// Whether more is invoiced than the part's first shipment carries or, if that is not known, than was ordered.
+fn is_too_much(derivation: &Derivation<'_>, book: &OrderBook, part: &BilledPart) -> Result<bool> {
+    let shipment = part.shipments.first().map_or("", |first| first.shipment.as_str());
+    let mut left: Goods = packed_goods(&shipped_of(derivation.workspace, &book.view)?, shipment);
+    let is_packed = !left.is_empty();
+    if !is_packed {
+        left.extend(
+            book.view
+                .lines
+                .iter()
+                .map(|line| (line.product.clone(), millionths(&line.ordered))),
+        );
+    }
+    for (sign, billed) in book.parts() {
+        add_goods(
+            &mut left,
+            -sign,
+            if is_packed {
+                billed.goods_in(shipment)
+            } else {
+                billed.goods()
+            },
+        );
+    }
+    Ok(left.values().any(|quantity| *quantity < 0))
+}
+
+/// The computer that has issued an invoice, where there can be several.
+fn signer(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<Option<ledger::PublicKey>> {
+    let id = sheet.record.parse::<ledger::Hash>().ok();
+    let Some(id) = id.filter(|_| derivation.workspace.is_alliance()) else {
+        return Ok(None);
+    };
+    Ok(derivation.workspace.node.known_record(&id)?.map(|record| *record.key()))
+}
+
+/// Asks on Home about an invoice that bills the same goods as an earlier one of the order.
+pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
+    let mut earlier: Vec<(&InvoiceSheet, BilledPart)> = Vec::new();
+    for sheet in book
+        .invoices
+        .iter()
+        .filter(|sheet| book.invoices.len() > 1 && !sheet.cancelled)
+    {
+        let Some(part) = sheet
+            .billed
+            .as_ref()
+            .and_then(|billed| billed.part_of(book.subject.as_str()))
+        else {
+            continue;
+        };
+        let goods = part.goods();
+        let mut same = None;
+        for (first, other) in &earlier {
+            let is_equal = other.shipments == part.shipments && other.goods() == goods;
+            let overlaps = other.goods().keys().any(|product| goods.contains_key(product));
+            // On one computer, the form has pointed out any other excess.
+            if is_equal || (overlaps && signer(derivation, first)? != signer(derivation, sheet)?) {
+                same = Some(*first);
+                break;
+            }
+        }
+        // It may be meant, so the reminder ends.
+        if let Some(first) = same
+            && is_too_much(derivation, book, &part)?
+            && !derivation.is_dormant()
+        {
+            let values = [("invoice", sheet.number.clone()), ("first", first.number.clone())];
+            let mut entry = home_entry("invoice-repeated", None, None, &values);
+            entry.subject = Some(sheet.subject.clone());
+            derivation.add_task(HomeColumn::Now, entry);
+            break;
+        }
+        earlier.push((sheet, part));
+    }
+    Ok(())
+}

@@ -1,0 +1,257 @@
+//! Divides the words of payment terms into instalments, and finds when each is due.
+
+use super::Milestone;
+use super::words::Word::{
+    self, Advance, After, And, Arrival, At, Balance, Before, Bl, Condition, Credit, Currency, Date, DayCount, Delivery,
+    Deposit, Discount, Dispatch, Documents, Duplicate, Goods, Invoice, Method, MonthCount, MonthEnd, Net, Now, Number,
+    Or, Order, Percent, PercentOf, Port, Production, Receipt, Separator, Settle, Share, Shipment, Shorthand, Sight,
+    Slash, Tenths, Within,
+};
+use crate::orders::types::PaymentTrigger;
+
+/// The highest rate that is taken for a cash discount without that word, in basis points.
+const MAX_CASH_DISCOUNT: u32 = 500;
+
+/// When an instalment is due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Due {
+    Scheduled(PaymentTrigger, u32),
+    MonthsAfterInvoice(u32),
+    DaysAfterMonthEnd(u32),
+    DaysAfter(Milestone, u32),
+    /// Its words are clear, but the day is the bank's, or is counted in more than one way.
+    Entered,
+    /// It names at most a means of payment.
+    Unstated,
+    /// It depends on something that an invoice does not know.
+    Other,
+}
+
+/// The words about one instalment.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Clause(pub(super) Vec<Word>);
+
+const fn is_period(word: &Word) -> bool {
+    matches!(word, DayCount(_) | MonthCount(_) | Number(_))
+}
+
+/// Whether a word names a part of the price.
+const fn is_part(word: &Word) -> bool {
+    matches!(word, Share(_) | Balance)
+}
+
+/// Splits words without a comma. Shares lead their instalments, unless one ends the text: `定金30%发货前70%`.
+fn split_run(words: &[Word]) -> Vec<Clause> {
+    let shares_trail = words
+        .iter()
+        .rfind(|word| !matches!(word, Method | Settle))
+        .is_some_and(is_part);
+    let mut clauses = Vec::new();
+    let mut open = Clause::default();
+    for (at, word) in words.iter().enumerate() {
+        let begins = match word {
+            Share(_) => open.share().is_some(),
+            Balance => {
+                open.share().is_some()
+                    && !matches!(open.0[..], [.., Share(_)] | [.., Share(_), Method] if !open.has_any(&[Deposit, Advance]))
+            }
+            Deposit | Method => false,
+            _ => shares_trail && open.share().is_some() && words[at..].iter().any(is_part),
+        };
+        if begins {
+            clauses.push(std::mem::take(&mut open));
+        }
+        open.0.push(*word);
+    }
+    clauses.push(open);
+    clauses
+}
+
+/// The instalments. Words between commas that name no part of the price belong to their neighbour.
+pub(super) fn split(words: &[Word]) -> Vec<Clause> {
+    let runs = words
+        .split(|word| matches!(word, Separator | And))
+        .filter(|run| !run.is_empty());
+    let mut runs = runs.flat_map(split_run).peekable();
+    let mut clauses: Vec<Clause> = Vec::new();
+    while let Some(mut run) = runs.next() {
+        // `30%定金，发货前付清`
+        if runs.peek().is_none()
+            && run.has(Settle)
+            && !run.has(Order)
+            && matches!(&clauses[..], [first] if first.share().is_some_and(|share| share < 10_000))
+        {
+            run.0.push(Balance);
+        }
+        match clauses.last_mut() {
+            Some(last) if !run.0.iter().any(is_part) || last.0.iter().all(|word| *word == Method) => {
+                last.0.append(&mut run.0)
+            }
+            _ => clauses.push(run),
+        }
+    }
+    clauses
+}
+
+impl Clause {
+    pub(super) fn has(&self, word: Word) -> bool {
+        self.0.contains(&word)
+    }
+
+    fn has_any(&self, words: &[Word]) -> bool {
+        self.0.iter().any(|word| words.contains(word))
+    }
+
+    /// Whether it has no other words than these, besides its share, its period and the means of payment.
+    fn has_only(&self, words: &[Word]) -> bool {
+        let is_neutral = |word: &Word| is_part(word) || is_period(word) || matches!(word, Method | Settle | Currency);
+        self.0.iter().all(|word| is_neutral(word) || words.contains(word))
+    }
+
+    fn shares(&self) -> impl Iterator<Item = u32> {
+        self.0
+            .iter()
+            .filter_map(|word| if let Share(share) = word { Some(*share) } else { None })
+    }
+
+    pub(super) fn share(&self) -> Option<u32> {
+        self.shares().next()
+    }
+
+    /// Its periods. `None` if a number counts nothing: only some words make it days, as in `Net 30`.
+    fn periods(&self) -> Option<Vec<Word>> {
+        let counts_days = self.has_any(&[Net, Credit, MonthEnd, Discount, Condition, Documents]);
+        let period = |word: &Word| match word {
+            Number(count) => (counts_days && count % 100 == 0).then_some(DayCount(count / 100)),
+            _ => Some(*word),
+        };
+        let periods: Option<Vec<Word>> = self.0.iter().filter(|word| is_period(word)).map(period).collect();
+        periods.filter(|_| !self.has_any(&[Percent, PercentOf, Tenths, Slash]))
+    }
+
+    pub(super) fn offers_discount(&self) -> bool {
+        let are_small = self.shares().max().is_some_and(|share| share <= MAX_CASH_DISCOUNT);
+        self.has(Discount) || (are_small && self.has(Net) && !self.has_any(&[Deposit, Advance, Balance]))
+    }
+
+    /// The net period of terms with a cash discount: the longest, if one is left without a rate.
+    pub(super) fn due_without_discount(&self) -> Option<Due> {
+        let periods = self.periods()?;
+        let days = periods
+            .iter()
+            .map(|period| if let DayCount(days) = period { Some(*days) } else { None });
+        let longest = days
+            .collect::<Option<Vec<u32>>>()
+            .and_then(|days| days.into_iter().max());
+        let is_plain = self.has_only(&[
+            Discount, Shorthand, Net, Within, After, At, Invoice, Date, Now, Or, And, Separator,
+        ]) && periods.len() + usize::from(self.has(Now)) > self.shares().count().max(1);
+        Some(
+            longest
+                .filter(|_| is_plain)
+                .map_or(Due::Other, |days| Due::Scheduled(PaymentTrigger::Net, days)),
+        )
+    }
+
+    /// When it is due; `None` if its words make no sense. `opens` is set for the first of several.
+    pub(super) fn due(&self, opens: bool) -> Option<Due> {
+        let from_invoice = [Net, Within, After, At, Invoice, Date];
+        let days = match self.periods()?[..] {
+            [] => None,
+            [DayCount(days)] => Some(days),
+            [MonthCount(months)] if self.has_only(&from_invoice) => return Some(Due::MonthsAfterInvoice(months)),
+            _ => return Some(Due::Other),
+        };
+        if self.has(MonthEnd) {
+            // `30 days end of month` is counted in either order.
+            let mut before = self.0.iter().take_while(|word| **word != MonthEnd);
+            let counts_from_end = before.clone().last() == Some(&After) || !before.any(is_period);
+            let is_exact = counts_from_end && self.has_only(&[MonthEnd, Net, Within, After, At]);
+            return Some(if is_exact {
+                Due::DaysAfterMonthEnd(days.unwrap_or(0))
+            } else if self.has_only(&[MonthEnd, Net, Within, After, At, Invoice, Date]) {
+                Due::Entered
+            } else {
+                Due::Other
+            });
+        }
+        let trigger = match days {
+            Some(_) if self.has_only(&from_invoice) => Some(PaymentTrigger::Net),
+            Some(_) => self.trigger_of_period(opens),
+            None if !opens && self.has_only(&[]) => return Some(Due::Unstated),
+            None => self.trigger_without_period(opens),
+        };
+        Some(trigger.map_or_else(
+            || self.due_without_trigger(days.unwrap_or(0)),
+            |trigger| Due::Scheduled(trigger, days.unwrap_or(0)),
+        ))
+    }
+
+    fn due_without_trigger(&self, days: u32) -> Due {
+        let follows =
+            |event: &[Word], more: &[Word]| self.is(event, &[&[Net, Within, After, At, Date, Now], more].concat());
+        let of_bank = [Sight, Receipt, Bl, Shipment];
+        if follows(&[Arrival], &[Goods, Port]) {
+            Due::DaysAfter(Milestone::Arrival, days)
+        } else if follows(&[Delivery], &[Goods, Receipt]) || follows(&[Receipt, Goods], &[]) {
+            Due::DaysAfter(Milestone::Delivery, days)
+        } else if follows(&[Documents], &of_bank)
+            || follows(&[Credit], &of_bank)
+            || follows(&[Invoice, Receipt], &[])
+            || follows(&[Dispatch, After], &[Goods])
+        {
+            Due::Entered
+        } else {
+            Due::Other
+        }
+    }
+
+    /// Whether it has all `required` words, and besides them only `optional` ones.
+    fn is(&self, required: &[Word], optional: &[Word]) -> bool {
+        required.iter().all(|word| self.has(*word)) && self.has_only(&[required, optional].concat())
+    }
+
+    /// The date of shipment is that of the B/L.
+    pub(super) fn follows_shipment(&self) -> bool {
+        self.is(&[Shipment], &[Net, Within, After, Date]) && self.has(After)
+    }
+
+    fn trigger_of_period(&self, opens: bool) -> Option<PaymentTrigger> {
+        let is_deposit = opens || self.has_any(&[Deposit, Advance]);
+        if self.is(&[Credit], &[At, After, Sight]) {
+            Some(PaymentTrigger::LetterOfCredit)
+        } else if self.is(&[Bl], &[Net, Within, After, At, Duplicate, Date, Receipt]) || self.follows_shipment() {
+            Some(PaymentTrigger::BlCopy)
+        } else if self.is(&[Before, Shipment], &[Advance, Date]) || self.is(&[Before, Dispatch], &[Advance, Date]) {
+            Some(PaymentTrigger::BeforeShipment)
+        } else {
+            let follows_order =
+                self.is(&[Order], &[Deposit, Advance, Within, After, At, Date]) && self.has_any(&[Within, After]);
+            (is_deposit && (follows_order || self.is(&[Within], &[Deposit, Advance])))
+                .then_some(PaymentTrigger::Deposit)
+        }
+    }
+
+    fn trigger_without_period(&self, opens: bool) -> Option<PaymentTrigger> {
+        let precedes = |event: Word| self.is(&[Before, event], &[Deposit, Advance, Within, Net]);
+        let is_deposit = self.is(&[Order], &[Deposit, Advance, At, After, Now, Within, Net])
+            || (self.has_any(&[Deposit, Advance]) && self.has_only(&[Deposit, Advance, At, Now, Within, Net]))
+            || (opens && (self.has_only(&[Now]) || precedes(Production)));
+        // A balance `on receipt` may wait for the goods.
+        let is_at_once = self.has(Now)
+            || (self.has(Receipt) && !self.0.iter().any(is_part))
+            || (self.has(Invoice) && self.has_any(&[At, After, Receipt]));
+        if self.is(&[Credit, Sight], &[At]) {
+            Some(PaymentTrigger::LetterOfCredit)
+        } else if self.is(&[Bl], &[At, After, Duplicate, Receipt, Sight, Now]) {
+            Some(PaymentTrigger::BlCopy)
+        } else if precedes(Shipment) || precedes(Dispatch) || precedes(Delivery) {
+            Some(PaymentTrigger::BeforeShipment)
+        } else if is_deposit {
+            (!self.has(Balance)).then_some(PaymentTrigger::Deposit)
+        } else {
+            (is_at_once && self.has_only(&[Now, Receipt, Invoice, At, After, Net, And, Date]))
+                .then_some(PaymentTrigger::Net)
+        }
+    }
+}

@@ -1,0 +1,21 @@
+//! What orders are found and sorted by in the read model.
+
+use systems::SubjectType;
+use workspace::read_model::Role;
+
+/// Every order, under [`CONSUMER`] or [`BUSINESS`]; the latter also under its step, `late`, and its
+/// [chips](CHIPS).
+pub const ORDER_KIND: Role = Role::new("order-kind", &[SubjectType::Order]);
+pub const CONSUMER: &str = "consumer";
+pub const BUSINESS: &str = "business";
+
+pub const SALES: &str = "sales";
+pub const PURCHASES: &str = "purchases";
+pub const UNSHIPPED: &str = "unshipped";
+/// Unshipped, and late or due within a week.
+pub const DUE_TO_SHIP: &str = "due-to-ship";
+pub const UNRECEIVED: &str = "unreceived";
+pub const UNINVOICED: &str = "uninvoiced";
+/// The chips of business orders that only the read model can tell. They are targets of [`ORDER_KIND`].
+pub const CHIPS: [&str; 6] = [SALES, PURCHASES, UNSHIPPED, DUE_TO_SHIP, UNRECEIVED, UNINVOICED];
+pub const SORT_KEYS: &[&str] = &["outstanding", "uninvoiced", "delivery_by"];

@@ -1,0 +1,62 @@
+//! Builds the records that answer, change, cancel, close or reopen an order.
+
+use super::types::OrderStep;
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::{Hash, Subject};
+use systems::Payload;
+use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Declined};
+use systems::marketplace::state::OrderStage;
+use systems::shared::goods::PartyRef;
+use systems::view::OrderView;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::plan::Plan;
+
+pub(crate) const fn has_keyless_side(order: &OrderView) -> bool {
+    matches!(order.buyer, PartyRef::Partner(_)) || matches!(order.seller, PartyRef::Partner(_))
+}
+
+fn reason_note(correction: &Plan) -> PrivateValues {
+    PrivateValues::from_iter(correction.reason().map(|reason| ("note".to_owned(), reason.into())))
+}
+
+/// Agrees to a proposal, or ends it.
+pub(crate) fn answer(correction: &mut Plan, order: Subject, offer: Hash, agreed: Option<Change>) -> Result<()> {
+    let answer = Payload::ChangeAnswered(ChangeAnswered {
+        order,
+        offer,
+        agreed,
+        parts: None,
+    });
+    correction.add(vec![(answer, PrivateValues::new())]).map(drop)
+}
+
+/// Proposes a change, and agrees to it for a partner without a key.
+pub(crate) fn propose(correction: &mut Plan, view: &OrderView, change: Change, private: PrivateValues) -> Result<()> {
+    let order = parse_subject(&view.subject)?;
+    let offer = Payload::ChangeOffered(ChangeOffered {
+        order: order.clone(),
+        change: change.clone(),
+        parts: None,
+    });
+    match correction.add(vec![(offer, private)])?.first() {
+        Some(offer) if has_keyless_side(view) => answer(correction, order, *offer, Some(change)),
+        _ => Ok(()),
+    }
+}
+
+pub fn add_step(correction: &mut Plan, view: &OrderView, step: OrderStep) -> Result<()> {
+    let note = reason_note(correction);
+    let change = match step {
+        OrderStep::Cancel if view.stage != OrderStage::Agreed => {
+            let declined = Payload::OrderDeclined(Declined {
+                order: parse_subject(&view.subject)?,
+            });
+            return correction.add(vec![(declined, note)]).map(drop);
+        }
+        OrderStep::Cancel => Change::Cancel {},
+        OrderStep::Close => Change::Close {},
+        OrderStep::Reopen => Change::Reopen {},
+    };
+    propose(correction, view, change, note)
+}

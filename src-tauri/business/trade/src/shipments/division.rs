@@ -1,0 +1,133 @@
+//! Divides the packed cartons of a shipment, with their measures, pallets and containers.
+
+use super::current_containers;
+use super::details::{CartonDetails, PackingDetails, read_packing};
+use super::ranges::{first_numbers, runs};
+use super::types::{Container, Pallets};
+use base::error::{ErrorCode, Result};
+use formats::carton_marks::CartonMark;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::logistics::records::Package;
+use systems::view::ShipmentView;
+use workspace::open_ledger::Workspace;
+
+/// The packing of one side of a split.
+#[derive(Default)]
+pub struct Part {
+    pub packages: Vec<Package>,
+    pub details: PackingDetails,
+    /// The numbers that its pallets had.
+    pub pallets: BTreeSet<u32>,
+    /// For each package, its position in the range of measures that it comes from.
+    starts: Vec<u32>,
+}
+
+/// What stays and what goes: the cartons in these ranges of numbers, or else those in these containers.
+pub fn divide(
+    workspace: &Workspace,
+    shipment: &Subject,
+    view: &ShipmentView,
+    containers: &[String],
+    cartons: &[(u32, u32)],
+) -> Result<[Part; 2]> {
+    let mut parts = [Part::default(), Part::default()];
+    if view.packages.is_empty() {
+        return Ok(parts);
+    }
+    let mut all = read_packing(workspace, shipment, view)?;
+    all.containers = current_containers(view, all.containers);
+    let is_chosen = |container: &Container| {
+        container
+            .number
+            .as_ref()
+            .is_some_and(|number| containers.contains(number))
+    };
+    for run in runs(&view.packages, &all) {
+        let container = run
+            .details
+            .and_then(|carton| all.containers.get((carton.container? as usize).checked_sub(1)?));
+        let range = Package {
+            mark: run.first.clone(),
+            count: Some(run.count),
+            ..run.package.clone()
+        };
+        let mut previous = None;
+        for (number, mark) in (run.number..=u32::MAX).zip(range.marks()) {
+            let goes = match cartons {
+                [] => is_chosen(container.ok_or_else(|| ErrorCode::SplitCartons.at("cartons"))?),
+                _ => cartons.iter().any(|(from, to)| (*from..=*to).contains(&number)),
+            };
+            let part = &mut parts[usize::from(goes)];
+            match part.packages.last_mut().filter(|_| previous == Some(goes)) {
+                Some(package) => package.count = Some(package.count() + 1),
+                None => {
+                    part.packages.push(Package {
+                        mark,
+                        count: None,
+                        ..range.clone()
+                    });
+                    let carton = run.details.cloned().unwrap_or_default();
+                    part.starts.push(number.saturating_sub(carton.from));
+                    part.details.cartons.push(CartonDetails {
+                        pallet: run.pallet,
+                        ..carton
+                    });
+                    part.pallets.extend(run.pallet);
+                }
+            }
+            previous = Some(goes);
+        }
+    }
+    if parts.iter().any(|part| part.packages.is_empty()) || !parts[0].pallets.is_disjoint(&parts[1].pallets) {
+        return Err(ErrorCode::SplitCartons.at("cartons"));
+    }
+    for (part, goes) in parts.iter_mut().zip([false, true]) {
+        let own = (1..)
+            .zip(&all.containers)
+            .filter(|(_, container)| containers.is_empty() || is_chosen(container) == goes);
+        part.renumber(&all, &Vec::from_iter(own));
+    }
+    Ok(parts)
+}
+
+impl Part {
+    /// `containers` are its own, each with its former position.
+    fn renumber(&mut self, all: &PackingDetails, containers: &[(u32, &Container)]) {
+        let numbered = first_numbers(&self.packages).into_iter().zip(&self.packages);
+        for ((carton, (first, package)), start) in self.details.cartons.iter_mut().zip(numbered).zip(&self.starts) {
+            let own = *start..start.saturating_add(package.count());
+            let net = |(product, total): &(Subject, i64)| {
+                let each = carton
+                    .net_grams
+                    .iter()
+                    .find(|(of, _)| of == product)
+                    .map(|(_, grams)| *grams);
+                Some((product.clone(), carton.part_of(Some(*total), each, &own)?))
+            };
+            carton.net_total_grams = carton.net_total_grams.iter().filter_map(net).collect();
+            carton.gross_total_grams = carton.part_of(carton.gross_total_grams, carton.gross_grams, &own);
+            carton.mark = carton
+                .mark
+                .as_deref()
+                .and_then(CartonMark::parse)
+                .map(|mark| mark.after(*start));
+            (carton.from, carton.to) = (first, first.saturating_add(package.count() - 1));
+            carton.pallet = (1..)
+                .zip(&self.pallets)
+                .find(|(_, old)| Some(**old) == carton.pallet)
+                .map(|(new, _)| new);
+            carton.container = (1..)
+                .zip(containers)
+                .find(|(_, (old, _))| Some(*old) == carton.container)
+                .map(|(new, _)| new);
+        }
+        let count = base::convert::saturating_u32(self.pallets.len() as u64);
+        self.details.pallets = all
+            .pallets
+            .filter(|_| count > 0)
+            .map(|pallets| Pallets { count, ..pallets });
+        self.details.containers = containers.iter().map(|(_, container)| (*container).clone()).collect();
+        self.details.marks.clone_from(&all.marks);
+    }
+}

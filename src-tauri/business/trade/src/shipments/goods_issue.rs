@@ -1,0 +1,63 @@
+//! Numbers the shipment of a goods issue, and ties it to its invoice.
+
+use base::error::Result;
+use goods::supply_chain::receiving::suppliers::own_subject;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::Quantity;
+use systems::{Payload, SubjectType};
+use ts_rs::TS;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::records::details::{Details, Merge};
+
+/// Stands between the number of a sale and the count of its goods issues.
+const INFIX: &str = "-GI";
+
+/// Two computers choose the same, so only one of them books a goods issue that both have entered.
+pub(crate) fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Subject> {
+    let mut count = 0;
+    loop {
+        count += 1;
+        let shipment = own_subject(
+            workspace,
+            SubjectType::Shipment,
+            &format!("{:.54}{INFIX}{count}", number_of(sale)),
+        )?;
+        if workspace.pending().state(&shipment)?.is_none() {
+            return Ok(shipment);
+        }
+    }
+}
+
+/// Whether a shipment is numbered as a goods issue.
+pub fn is_issue_number(number: &str) -> bool {
+    number
+        .rsplit_once(INFIX)
+        .is_some_and(|(_, count)| count.parse::<u16>().is_ok())
+}
+
+/// About a goods issue: its invoice.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct IssuedFor(pub(crate) Subject);
+
+impl Details for IssuedFor {
+    const NAME: &'static str = "issued_for";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+/// Goods of one product and lot.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct IssueLine {
+    /// The product.
+    #[ts(type = "string")]
+    pub product: Subject,
+    /// How much.
+    pub quantity: Quantity,
+    /// The number of the lot; none: those that expire first, then the oldest, then a new one.
+    #[ts(optional = nullable)]
+    pub lot: Option<String>,
+}

@@ -1,0 +1,92 @@
+//! Keeps the seals and container types of a shipment's plan and of its packing alike: the later entry counts.
+
+use super::types::Container;
+use base::error::Result;
+use ledger::{Subject, Time};
+use systems::logistics::plan::plan_of;
+use systems::logistics::records::ShipmentPlanned;
+use workspace::open_ledger::Workspace;
+use workspace::query::plan_fields::{NO_VALUE, PlanFields};
+use workspace::records::compose::PrivateValues;
+
+/// The value that a plan states for each of its containers, if it states one for each. One type holds for all.
+fn values_of(fields: &PlanFields, name: &str, count: usize) -> Vec<String> {
+    let values = fields.list(name);
+    if name == "container_type" && values.len() == 1 {
+        return vec![values[0].clone(); count];
+    }
+    if values.len() == count { values } else { Vec::new() }
+}
+
+pub(super) fn apply(
+    workspace: &Workspace,
+    shipment: &Subject,
+    packed: Time,
+    containers: &mut [Container],
+) -> Result<()> {
+    let records = workspace.pending().history(shipment)?;
+    let first_edit = records
+        .iter()
+        .position(|record| plan_of(&record.payload).is_some() && record.stored.record.claimed() > packed);
+    let plan = records.iter().rev().find_map(|record| plan_of(&record.payload));
+    let Some((first_edit, plan)) = first_edit.zip(plan) else {
+        return Ok(());
+    };
+    let before = PlanFields::read(workspace, &records[..first_edit])?;
+    let after = PlanFields::read(workspace, &records)?;
+    let count = plan.containers().count().max(containers.len());
+    for (index, container) in containers.iter_mut().enumerate() {
+        let listed = plan
+            .containers()
+            .position(|number| container.number.as_ref() == Some(number));
+        let position = listed.unwrap_or(index);
+        for (name, value) in [("seal", &mut container.seal), ("container_type", &mut container.kind)] {
+            let [old, new] = [&before, &after].map(|fields| values_of(fields, name, count).into_iter().nth(position));
+            if value.is_some() && new != old && new.as_deref().is_some_and(|new| new != NO_VALUE) {
+                *value = new;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The fields of the plan that these containers of a packing contradict, with their new values.
+pub(crate) fn replaced_by(
+    workspace: &Workspace,
+    shipment: &Subject,
+    containers: &[Container],
+) -> Result<PrivateValues> {
+    let records = workspace.pending().history(shipment)?;
+    let fields = PlanFields::read(workspace, &records)?;
+    let plan = records.iter().rev().find_map(|record| plan_of(&record.payload));
+    let numbers = Vec::from_iter(plan.into_iter().flat_map(ShipmentPlanned::containers));
+    let count = if numbers.is_empty() {
+        containers.len()
+    } else {
+        numbers.len()
+    };
+    let mut replaced = PrivateValues::new();
+    for name in ["seal", "container_type"] {
+        let planned = values_of(&fields, name, count);
+        let mut merged = Vec::new();
+        for (index, container) in containers.iter().enumerate() {
+            // The plan takes the packing's order of containers.
+            let listed = numbers
+                .iter()
+                .position(|number| container.number.as_ref() == Some(*number));
+            let old = listed
+                .or((count == containers.len()).then_some(index))
+                .and_then(|position| planned.get(position));
+            let packed = if name == "seal" {
+                &container.seal
+            } else {
+                &container.kind
+            };
+            merged.push(packed.as_ref().or(old).map_or(NO_VALUE, String::as_str));
+        }
+        if !planned.is_empty() && planned != merged {
+            replaced.insert(name.to_owned(), merged.join(", ").into());
+        }
+    }
+    Ok(replaced)
+}

@@ -1,0 +1,176 @@
+//! Plans and delivers the shipments that only book stock: those of goods receipts, goods issues and returns.
+
+use base::error::{ErrorCode, Result};
+use formats::gazetteer::is_same_place;
+use formats::incoterms::{is_by_sea, names_origin};
+use ledger::Subject;
+use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned};
+use systems::logistics::state::ShipmentState;
+use systems::marketplace::records::Delivery;
+use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
+use systems::shared::places::country_name;
+use systems::view::Stage;
+use systems::{KindId, Payload, State};
+use workspace::hooks::effects::effect_message;
+use workspace::keys;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{start_of, today};
+use workspace::query::names::{self, number_of};
+use workspace::query::shipments::shipment_view;
+use workspace::signing::plan::Plan;
+use workspace::signing::versions;
+
+/// All that a record's body says of where a consumer lives.
+pub fn country_place(country: &str) -> Place {
+    // Our own is unknown until the firm has stated it.
+    if country.is_empty() {
+        return formats::places::unlisted_place("—", None);
+    }
+    Place {
+        name: country_name(country)
+            .and_then(|name| name.en)
+            .unwrap_or_else(|| country.to_owned()),
+        country: Some(country.to_owned()),
+        locode: None,
+        gln: None,
+        point: None,
+    }
+}
+
+/// The plan of a shipment of which only the two sides and the way are known.
+pub(crate) fn plain_plan(number: String, [consignor, consignee]: [PartyRef; 2], leg: Leg) -> ShipmentPlanned {
+    ShipmentPlanned {
+        number,
+        consignor,
+        consignee,
+        legs: vec![leg],
+        container: None,
+        tracking: None,
+        due: None,
+        orders: None,
+        more_containers: None,
+        bill_of_lading: None,
+        reference: None,
+        carrier: None,
+        conveyance: None,
+        eta: None,
+        cargo: None,
+        forwarder: None,
+    }
+}
+
+pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
+    match workspace.pending().state(shipment)?.as_deref() {
+        Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
+        _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
+    }
+}
+
+/// A warehouse's key may be limited to shipments, and an accountant's to orders.
+pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
+    let identity = workspace.identity();
+    if let Some(key) = workspace.public_key(&identity.key)
+        && let Some(state) = keys::party_state(workspace, &identity.party)?
+        && let Ok(kind) = kind.text().parse()
+    {
+        let height = workspace.height().saturating_add(1);
+        return Ok(state.may_sign(&identity.party, &key, &kind, height, workspace.clock.now()));
+    }
+    Ok(false)
+}
+
+/// Adds a sentence about a shipment to the review.
+pub(crate) fn explain(plan: &mut Plan, code: &str, shipment: &Subject) {
+    plan.explain(effect_message(code, []).with_value("number", number_of(shipment)));
+}
+
+fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
+    Ok(names::row(workspace, &names::subject_of(firm))?.country)
+}
+
+/// An order's `delivery` names one end of the way. Of any other only the country is stated, since addresses are sealed.
+pub(crate) fn route(
+    workspace: &Workspace,
+    [seller, buyer]: [&PartyRef; 2],
+    delivery: Option<&Delivery>,
+) -> Result<Leg> {
+    let end_at = |firm: &PartyRef, is_start: bool| -> Result<Place> {
+        let is_named = delivery.is_some_and(|delivery| names_origin(delivery.incoterm) == is_start);
+        let country = country_of(workspace, firm)?.filter(|_| !is_named);
+        let place = country.as_deref().map(country_place);
+        let place = place.or_else(|| Some(delivery?.place.clone()));
+        place.ok_or_else(|| ErrorCode::SalesMissing.at("delivery"))
+    };
+    let is_by_sea = delivery.is_some_and(|delivery| is_by_sea(delivery.incoterm));
+    Ok(Leg {
+        from: end_at(seller, true)?,
+        to: end_at(buyer, false)?,
+        mode: if is_by_sea { Mode::Vessel } else { Mode::Truck },
+        departs: None,
+        arrives: None,
+    })
+}
+
+/// Only a shipment with packages can be delivered, and only after its arrival.
+pub(crate) fn delivery_steps(
+    workspace: &Workspace,
+    shipment: &Subject,
+    at: &EventTime,
+    cargo: Option<Cargo>,
+) -> Result<Vec<Payload>> {
+    let view = shipment_view(&workspace.pending(), shipment)?;
+    let leg = view.legs.last().ok_or(ErrorCode::BadRecord)?;
+    let mut packages = shipment_state(workspace, shipment)?.packages;
+    let mut steps = Vec::new();
+    if let Some(cargo) = cargo.filter(|_| view.stage == Stage::Planned)
+        && let Payload::ShipmentAmended(mut amendment) =
+            versions::next_amendment(&versions::load(workspace, shipment)?)?
+    {
+        packages = cargo.packages;
+        amendment.details.cargo = Some(cargo);
+        steps.push(Payload::ShipmentAmended(amendment));
+    }
+    let last_stop = view.movements.last().map(|movement| &movement.place);
+    let rests_at = last_stop.filter(|place| view.stage == Stage::AtPlace && is_same_place(place, &leg.to));
+    if rests_at.is_none() {
+        steps.push(Payload::Arrived(Arrived {
+            shipment: shipment.clone(),
+            place: leg.to.clone(),
+            at: at.clone(),
+            mode: leg.mode,
+            reported: (view.stage != Stage::UnderWay).then_some(true),
+        }));
+    }
+    steps.push(Payload::Delivered(Delivered {
+        shipment: shipment.clone(),
+        place: rests_at.unwrap_or(&leg.to).clone(),
+        at: at.clone(),
+        packages,
+    }));
+    Ok(steps)
+}
+
+pub(crate) fn now(workspace: &Workspace) -> Result<EventTime> {
+    Ok(EventTime {
+        time: workspace.clock.now(),
+        zone: start_of(today(workspace))?.zone,
+    })
+}
+
+/// The arrival and delivery of a shipment at the end of a leg.
+pub fn delivery(shipment: &Subject, leg: &Leg, at: &EventTime, packages: u32) -> [Payload; 2] {
+    let arrived = Arrived {
+        shipment: shipment.clone(),
+        place: leg.to.clone(),
+        at: at.clone(),
+        mode: leg.mode,
+        reported: Some(true),
+    };
+    let delivered = Delivered {
+        shipment: shipment.clone(),
+        place: leg.to.clone(),
+        at: at.clone(),
+        packages,
+    };
+    [Payload::Arrived(arrived), Payload::Delivered(delivered)]
+}
