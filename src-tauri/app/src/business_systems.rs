@@ -14,7 +14,7 @@ use workspace::records::details::Declaration;
 pub(crate) static SYSTEMS: Systems = Systems {
     derivation: &[
         &parties::Parties,
-        &supply_chain::SupplyChain,
+        &goods::hooks::SupplyChain,
         &goods::concerns::GoodsConcerns,
         &trade::purchases::GoodsReceipts,
         &trade::dispatches::derive::Packings,
@@ -42,7 +42,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
     ],
     pages: &[
         &parties::Parties,
-        &supply_chain::SupplyChain,
+        &goods::hooks::SupplyChain,
         &logistics::Logistics,
         &marketplace::Marketplace,
         &contracts::Contracts,
@@ -53,7 +53,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
     ],
     signing: &[
         &parties::Parties,
-        &supply_chain::SupplyChain,
+        &goods::hooks::SupplyChain,
         &shipping::corrections::ShipmentCorrections,
         &logistics::Logistics,
         &marketplace::Marketplace,
@@ -71,7 +71,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
     ],
     review: &[
         &parties::Parties,
-        &supply_chain::SupplyChain,
+        &goods::hooks::SupplyChain,
         &goods::concerns::GoodsConcerns,
         &trade::purchases::GoodsReceipts,
         &supply_chain::late_entries::LateEntries,
@@ -96,7 +96,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
     ],
     corrections: &[
         &trade::purchases::GoodsReceipts,
-        &supply_chain::corrections::GoodsCorrections,
+        &goods::corrections::GoodsCorrections,
         &supply_chain::late_entries::LateEntries,
         &shipping::corrections::ShipmentCorrections,
         &trade::sales::corrections::OrderCorrections,

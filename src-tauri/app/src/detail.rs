@@ -3,8 +3,8 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
+use goods::supply_chain::expiry;
 use goods::supply_chain::inventory::lot_rows::{ReceivedStock, first_received, show_own_stock};
-use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::stocktaking::{Stocktaking, hide_unstated_place};
 use ledger::{Hash, Subject};
 use membership::grants;

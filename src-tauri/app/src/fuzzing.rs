@@ -10,7 +10,7 @@ use goods::conformity::query::rules;
 use goods::conformity::types::ConformityPack;
 use goods::passport::witnesses::statement::SignedStatement;
 use goods::sightings::ParsedRequest;
-use goods::sightings::verdict::PassportFile;
+use goods::verify::label_verdict::PassportFile;
 use import::epcis_api;
 use import::files::standalone::ParsedImport;
 use ledger::{Hash, Party};

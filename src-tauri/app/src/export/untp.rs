@@ -8,11 +8,12 @@ use base::error::{ErrorCode, Result, UserError};
 use base::i18n::Language;
 use formats::tariff;
 use goods::badges::stated_day;
-use goods::conformity::types::CertificateTerms;
+use goods::badges::types::CertificateTerms;
 use goods::labels::address::{Address, LabelData};
 use goods::passport::did_web::{did_web, jose_key_id};
-use goods::serials::query::Made;
-use goods::serials::{self, find_goods};
+use goods::serials::find_goods;
+use goods::supply_chain::links;
+use goods::supply_chain::serial_numbers::{self, Made};
 use goods::{labels, publications};
 use ledger::Subject;
 use ledger::disclosure::{Audience, Disclosure};
@@ -92,13 +93,11 @@ fn find_target(workspace: &Workspace, named: &str) -> Result<Option<Target>> {
         match subject.subject_type() {
             SubjectType::Lot => return Ok(Some(of_lot(subject, None))),
             SubjectType::Item => {
-                return Ok(
-                    serials::query::unit_of(workspace, &subject)?.map(|(lot, serial)| Target {
-                        about: subject,
-                        lot,
-                        serial: Some(serial),
-                    }),
-                );
+                return Ok(links::unit_of(workspace, &subject)?.map(|(lot, serial)| Target {
+                    about: subject,
+                    lot,
+                    serial: Some(serial),
+                }));
             }
             _ => return Ok(None),
         }
@@ -112,7 +111,7 @@ fn find_target(workspace: &Workspace, named: &str) -> Result<Option<Target>> {
     let Some(serial) = label.serial else {
         return Ok(Some(of_lot(lot, None)));
     };
-    Ok(match serials::query::made(workspace, &lot, &serial)? {
+    Ok(match serial_numbers::made(workspace, &lot, &serial)? {
         Made::AsItem(item) => find_target(workspace, item.as_str())?,
         made => made.is_made().then(|| of_lot(lot, Some(serial))),
     })

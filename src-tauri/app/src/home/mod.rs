@@ -14,6 +14,7 @@ use base::convert::check_limit;
 use base::error::Result;
 use customs::sanctions;
 use finance::lending;
+use goods::corrections::origin_conflicts;
 use goods::passport::{moved, published};
 use goods::sightings::warnings;
 use goods::{conformity, supply_chain};
@@ -87,8 +88,8 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         lending::add_home_entries(workspace, home),
         supply_chain::home::add_entries(workspace, home),
         supply_chain::late_entries::overturned::add_home_entries(workspace, home),
-        supply_chain::lots::expiry::add_home_entries(workspace, home),
-        supply_chain::lots::origin_conflicts::add_home_entry(workspace, home),
+        supply_chain::expiry::add_home_entries(workspace, home),
+        origin_conflicts::add_home_entry(workspace, home),
         published::add_home_entries(workspace, home),
         parcels::page::derive::add_home_entry(workspace, home),
         parcels::page::reminders::add_home_entries(workspace, home),

@@ -7,17 +7,18 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::runs_of;
 use goods::data_sheets::travel;
-use goods::labels::former::{FormerLabels, FormerNames, FormerRecall};
+use goods::labels;
 use goods::passport::content::{Picture, PublishedContent};
 use goods::passport::former_pages::{self, Pages};
 use goods::passport::translations::Translations;
-use goods::passport::{did_web, left_behind, published};
+use goods::passport::{left_behind, published, website};
 use goods::publications::{self, Publication};
-use goods::serials::query::Labelled;
 use goods::serials::series::{series_of, sign_with_list};
 use goods::serials::warnings::SerialWarnings;
+use goods::supply_chain::former_labels::{self, FormerLabels, FormerNames, FormerRecall};
+use goods::supply_chain::links;
 use goods::supply_chain::lot_identity::LotNumber;
-use goods::{labels, serials};
+use goods::supply_chain::serial_numbers::{self, Labelled};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::projection::AttestedSeries;
@@ -29,7 +30,7 @@ use workspace::records::details::{self, Change};
 use workspace::signing::review::sign_changes;
 
 fn is_labelled(ledger: &Workspace, goods: &Subject) -> Result<bool> {
-    Ok(serials::query::is_labelled(ledger, goods)? || published::is_published(ledger, goods)?)
+    Ok(serial_numbers::is_labelled(ledger, goods)? || published::is_published(ledger, goods)?)
 }
 
 /// What a migrated product or lot still lacks of its labels.
@@ -53,9 +54,9 @@ impl<'a> Missing<'a> {
             return Ok(None);
         }
         // A lot that was entered here by hand may only share its number.
-        let product = serials::query::product_of(&source.ledger, old)?;
+        let product = links::product_of(&source.ledger, old)?;
         let product = product.map(|product| rewrite::map_subject(workspace, source, &product));
-        if product.transpose()? != serials::query::product_of(workspace, &new)? {
+        if product.transpose()? != links::product_of(workspace, &new)? {
             return Ok(None);
         }
         let mut missing = Self {
@@ -75,12 +76,12 @@ impl<'a> Missing<'a> {
 
     fn add_past(&mut self) -> Result<()> {
         let ledger = &self.source.ledger;
-        let known = labels::former::read(self.workspace, &self.new)?;
+        let known = former_labels::read(self.workspace, &self.new)?;
         let mut past = known.clone();
         // A recall does not migrate, so its page must stay where it is.
         if is_labelled(ledger, self.old)? && self.source.skip_reason(self.old) != Some("recalled") {
             past.owners.insert(self.source.party);
-            if !serials::query::is_labelled(self.workspace, &self.new)? {
+            if !serial_numbers::is_labelled(self.workspace, &self.new)? {
                 self.changes
                     .push(details::change(self.workspace, &self.new, &Labelled {})?);
             }
@@ -106,10 +107,10 @@ impl<'a> Missing<'a> {
 
     fn add_product_past(&self, past: &mut FormerLabels) -> Result<()> {
         let ledger = &self.source.ledger;
-        for lot in serials::query::lots_of(ledger, self.old)? {
+        for lot in links::lots_of(ledger, self.old)? {
             let number = Row::from_subject(&lot).number;
-            let mut runs = runs_of(serials::query::item_numbers(ledger, &lot)?);
-            for AttestedSeries { series, .. } in serials::query::series(ledger, &lot)? {
+            let mut runs = runs_of(serial_numbers::item_numbers(ledger, &lot)?);
+            for AttestedSeries { series, .. } in serial_numbers::series(ledger, &lot)? {
                 runs.extend(series.range.map(|range| (range.serial(0), series.count)));
             }
             if !runs.is_empty() {
@@ -130,12 +131,12 @@ impl<'a> Missing<'a> {
         let Some(lot) = source.lots.get(self.old).filter(|lot| lot.serials() > 0) else {
             return Ok(());
         };
-        let known = labels::former::series(self.workspace, &self.new)?;
-        for old in serials::query::series(&source.ledger, self.old)? {
+        let known = former_labels::series(self.workspace, &self.new)?;
+        for old in serial_numbers::series(&source.ledger, self.old)? {
             let here = known.iter().find(|series| series.record == old.record);
             // Under its old root a list proves nothing here, but keeps its numbers from being called false.
             if old.series.root.is_some() && here.is_none_or(|here| *here == old) {
-                match serials::query::numbers(&source.ledger, self.old, &old.series) {
+                match serial_numbers::numbers(&source.ledger, self.old, &old.series) {
                     Err(error) if error.code == ErrorCode::Locked => self.is_locked = true,
                     // The lot's other labels must not wait for a file that is lost.
                     Err(error) if error.code == ErrorCode::DocumentsNotHere => {}
@@ -151,7 +152,7 @@ impl<'a> Missing<'a> {
             }
         }
         // Items become one series, after their recalls, so that none is ever answered as free of recalls.
-        let numbers = serials::query::item_numbers(&source.ledger, self.old)?;
+        let numbers = serial_numbers::item_numbers(&source.ledger, self.old)?;
         self.add_item_recalls(&numbers)?;
         if known.iter().any(|series| series.record == lot.founded) {
             return Ok(());
@@ -162,12 +163,12 @@ impl<'a> Missing<'a> {
     /// Copies the open recalls of these items, and withdraws those that have ended in the old ledger.
     fn add_item_recalls(&mut self, numbers: &[String]) -> Result<()> {
         let ledger = &self.source.ledger;
-        let product = serials::query::product_of(ledger, self.old)?;
+        let product = links::product_of(ledger, self.old)?;
         let mut open = BTreeMap::new();
         for serial in numbers {
             let Some(item) = product
                 .as_ref()
-                .and_then(|product| serials::query::item_subject(self.old, product, serial))
+                .and_then(|product| links::item_subject(self.old, product, serial))
             else {
                 continue;
             };
@@ -215,8 +216,8 @@ impl<'a> Missing<'a> {
 
     fn add_codes_and_passport(&mut self) -> Result<()> {
         let source = self.source;
-        let known = serials::query::code_secrets(self.workspace, &self.new)?;
-        let secrets = match serials::query::code_secrets(&source.ledger, self.old) {
+        let known = serial_numbers::code_secrets(self.workspace, &self.new)?;
+        let secrets = match serial_numbers::code_secrets(&source.ledger, self.old) {
             Err(error) if error.code == ErrorCode::Locked => {
                 self.is_locked = true;
                 Vec::new()
@@ -282,7 +283,7 @@ pub(super) fn state(
         },
         Some(_) => is_labelled(&source.ledger, old)?.then_some("stay"),
         None => {
-            let has_list = serials::query::series(&source.ledger, old)?
+            let has_list = serial_numbers::series(&source.ledger, old)?
                 .iter()
                 .any(|made| made.series.root.is_some());
             (has_list && source.ledger.is_locked()).then_some("locked")
@@ -340,7 +341,7 @@ fn carry_site(workspace: &Workspace, old_ledger: &Workspace) -> Result<usize> {
     };
     let us = Subject::party(&workspace.party());
     let mut names: FormerNames = details::read(workspace, &us)?.unwrap_or_default();
-    if !names.0.insert(did_web::firm_name(old_ledger)) {
+    if !names.0.insert(website::firm_name(old_ledger)) {
         return Ok(0);
     }
     let mut changes = vec![details::change(workspace, &us, &names)?];

@@ -3,8 +3,8 @@
 use crate::business_systems::SYSTEMS;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
-use goods::supply_chain::inventory::counts::Stock;
 use goods::supply_chain::receiving::receipts;
+use goods::supply_chain::stocks::Stock;
 use ledger::validators::Clock as GenesisClock;
 use ledger::{Hash, Party, Subject};
 use membership::alliance::connect::{self, NodeOptions};

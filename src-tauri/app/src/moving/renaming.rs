@@ -3,8 +3,9 @@
 use super::copies::Copies;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
-use goods::serials::{query, series};
-use goods::supply_chain::receiving::suppliers::SupplierNotice;
+use goods::serials::series;
+use goods::supply_chain::recalls::supplier_notices::SupplierNotice;
+use goods::supply_chain::serial_numbers;
 use ledger::{Hash, Party, Record};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -122,7 +123,7 @@ impl Copies {
         let lot = parse_subject(&self.rewrite(made.lot.as_str()))?;
         let renamed = match copy.and_then(parse_payload) {
             Some(Payload::SeriesMade(copied)) => copied.series,
-            _ => match query::numbers(old, &made.lot, &made.series) {
+            _ => match serial_numbers::numbers(old, &made.lot, &made.series) {
                 // A lost list must not stop the move. Its numbers stay undecided.
                 Err(error) if error.code == ErrorCode::DocumentsNotHere => return Ok(()),
                 numbers => series::series_of(&lot, &numbers?)?.0,

@@ -6,8 +6,8 @@ use super::plan::{self, Plan};
 use super::request::{self, FORMER_KEY, NAMESPACE};
 use super::root_key::new_party;
 use base::error::{ErrorCode, Result};
-use goods::labels::former::FormerNames;
-use goods::passport::{did_web, published};
+use goods::passport::{published, website};
+use goods::supply_chain::former_labels::FormerNames;
 use ledger::{Hash, Record, Subject};
 use membership::alliance::local_state;
 use node::{Keystore, LocalStore, PrivateFields, RecordSpool};
@@ -77,7 +77,7 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
             store.put(local_state::NAMESPACE, node::FRESH_VOTE_MARKER, &json!(vote?))?;
         }
         if !follows {
-            store.put(NAMESPACE, FORMER_KEY, &json!(did_web::firm_name(old)))?;
+            store.put(NAMESPACE, FORMER_KEY, &json!(website::firm_name(old)))?;
         }
         published::mark_all_outdated(&store)?;
         store.use_storage_key(old.local_store.storage_key())?;

@@ -2,11 +2,10 @@
 //! ledger that the website is newer.
 
 use base::error::{ErrorCode, Result, UserError};
-use goods::labels::former::FormerNames;
-use goods::passport::did_web::firm_name;
 use goods::passport::online::search;
-use goods::passport::online::website::Website;
 use goods::passport::storage::client::Storage;
+use goods::passport::website::{Website, firm_name};
+use goods::supply_chain::former_labels::FormerNames;
 use ledger::{Hash, Subject};
 use membership::alliance::validators::current_validators;
 use serde::{Deserialize, Serialize};

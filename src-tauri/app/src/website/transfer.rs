@@ -1,9 +1,9 @@
 //! Sends files to the storage on several connections, reads them back, and remembers those that rarely change.
 
 use base::error::{ErrorCode, Result};
-use goods::passport::online::website::Website;
-use goods::passport::site_files::{FileRole, SiteFile};
 use goods::passport::storage::client::Storage;
+use goods::passport::website::Website;
+use goods::site_files::{FileRole, SiteFile};
 use ledger::Hash;
 use serde_json::{Value, json};
 use std::sync::atomic::{AtomicBool, Ordering};

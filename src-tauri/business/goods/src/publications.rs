@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::projection::AttestedPublication;
 use systems::supply_chain::records::Published;
 use systems::{KindId, Payload};
+use unicode_normalization::UnicodeNormalization as _;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{Change, Declaration, Merge};
@@ -111,4 +112,9 @@ pub(crate) fn of_lot<T: Publication>(pending: &PendingView<'_>, lot: &Subject) -
         _ => None,
     });
     Ok(newest.and_then(|value| T::deserialize(value).ok()))
+}
+
+/// A text as a record can hold it.
+pub(crate) fn single_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ").nfc().collect()
 }

@@ -6,7 +6,7 @@ use base::error::Result;
 use chrono::NaiveDate;
 use goods::data_sheets::travel::DeliveredSheet;
 use goods::passport::witnesses::statement::SignedStatement;
-use goods::supply_chain::receiving::suppliers::StatedRecall;
+use goods::supply_chain::recalls::supplier_notices::StatedRecall;
 use ledger::{Hash, PublicKey, Subject};
 use recall::cases::buyer_recalls::BuyerRecall;
 use serde::{Deserialize, Serialize};

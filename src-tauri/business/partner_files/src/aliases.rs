@@ -4,7 +4,7 @@ use super::file::{PartnerFile, unreadable};
 use super::links::Link;
 use super::senders::Pin;
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::first_party;
+use goods::supply_chain::foreign_keys::first_party;
 use ledger::{Hash, Subject};
 use serde_json::{Map, Value, json};
 use workspace::alias::{as_before, as_now};

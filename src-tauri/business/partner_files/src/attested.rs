@@ -7,7 +7,7 @@ use base::i18n::{Language, translate};
 use formats::status_words::StatusKind;
 use goods::supply_chain::lot_identity::attested_number;
 use goods::supply_chain::recalls::recall_types::{RecallStatus, RecallTerms};
-use goods::supply_chain::receiving::suppliers::StatedRecall;
+use goods::supply_chain::recalls::supplier_notices::StatedRecall;
 use ledger::disclosure::Disclosure;
 use ledger::{Hash, Party, Subject};
 use serde::Deserialize;

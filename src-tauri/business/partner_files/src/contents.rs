@@ -4,7 +4,7 @@ use super::links::{Link, Links};
 use super::types::BoughtInLot;
 use base::error::Result;
 use formats::serial_ranges::run_text;
-use goods::serials::query::product_of;
+use goods::supply_chain::links::product_of;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeSet;

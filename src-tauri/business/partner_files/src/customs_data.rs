@@ -4,7 +4,7 @@ use super::advice::Product;
 use super::intake::Intake;
 use super::links::{CustomsData, Links};
 use base::error::{ErrorCode, Result, UserError};
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{DAY_MILLIS, Subject};
 use systems::{State, SubjectType};
 use workspace::hooks::home_entries::home_entry;

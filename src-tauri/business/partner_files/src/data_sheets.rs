@@ -7,7 +7,7 @@ use formats::serial_ranges::expand;
 use goods::data_sheets::travel::{self, Delivery};
 use goods::passport::partners::Permissions;
 use goods::passport::witnesses::lots_in;
-use goods::supply_chain::receiving::suppliers::delivered_lot;
+use goods::supply_chain::suppliers::delivered_lot;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;

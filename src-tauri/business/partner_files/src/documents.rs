@@ -6,7 +6,7 @@ use super::invoices::newest_statement;
 use super::links::{Link, Links};
 use super::types::PartnerFileOutcome as Outcome;
 use base::error::{ErrorCode, Result, UserError};
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
 use systems::{SubjectType, brought};
 use workspace::backup::restores;

@@ -3,7 +3,7 @@
 use super::advice::{Advice, HEAD_FIELD};
 use super::attested;
 use base::error::{ErrorCode, Result, UserError};
-use goods::verify::attested::verified_disclosure;
+use goods::verified::verified_disclosure;
 use goods::verify::evidence_file::EvidenceFile;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Party, Time, Trust};

@@ -8,8 +8,8 @@ use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, Par
 use super::{answers, documents, lots, notices, orders, products, senders, shipments};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::foreign_keys::foreign_key;
 use goods::supply_chain::products::catalog;
-use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::{Hash, Subject, Time};
 use shipping::journey::types::StatusEvent;
 use std::collections::BTreeMap;

@@ -6,7 +6,7 @@ use super::intake::Intake;
 use super::links::Target;
 use super::{numbers, plans};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::receiving::suppliers::foreign_key;
+use goods::supply_chain::foreign_keys::foreign_key;
 use ledger::Subject;
 use systems::view::Stage;
 use systems::{Payload, State, SubjectType};

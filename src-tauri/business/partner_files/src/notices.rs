@@ -5,8 +5,8 @@ use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
+use goods::supply_chain::recalls::supplier_notices::{StatedRecall, SupplierNotice};
 use goods::supply_chain::recalls::supplier_recalls::deliveries_of;
-use goods::supply_chain::receiving::suppliers::{StatedRecall, SupplierNotice};
 use workspace::query::names::number_of;
 
 /// Whether two statements are of one recall. Plain evidence does not have the id that an advice gives it.

@@ -4,7 +4,7 @@ use super::advice::Firm;
 use super::file::PartnerFile;
 use base::convert::any_language;
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{Hash, Subject};
 use membership::parties::new_partner::new_partner;
 use serde_json::json;

@@ -5,7 +5,7 @@ use super::aliases;
 use super::intake::Intake;
 use super::links::{Link, Links, Target};
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::foreign_key;
+use goods::supply_chain::foreign_keys::foreign_key;
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::State;

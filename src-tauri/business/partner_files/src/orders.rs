@@ -7,7 +7,7 @@ use super::links::{Link, Links};
 use super::types::{OrderVersion, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use super::{invoices, numbers, order_threads};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 
 use base::convert::any_language;
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::foreign_key;
+use goods::supply_chain::foreign_keys::foreign_key;
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};

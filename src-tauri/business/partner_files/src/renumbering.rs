@@ -3,8 +3,9 @@
 use super::links::{Links, Target};
 use base::convert::parse_subject;
 use base::error::Result;
+use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use goods::supply_chain::receiving::inbound::ArrivesIn;
-use goods::supply_chain::receiving::suppliers::{Deliveries, foreign_key, own_subject};
+use goods::supply_chain::suppliers::Deliveries;
 use ledger::{Hash, Subject};
 use systems::{Payload, SubjectType};
 use trade::purchases::expected::advised_lots;

@@ -10,10 +10,10 @@ use super::types::{
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::DateTime;
-use goods::serials::query::product_of;
-use goods::supply_chain::inventory::counts::lot_state;
+use goods::supply_chain::links::product_of;
 use goods::supply_chain::lot_identity::{LotIndex, carton_number, is_supplied_by};
 use goods::supply_chain::products::articles::units_fit;
+use goods::supply_chain::stocks::lot_state;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;

@@ -6,7 +6,7 @@ use super::numbers::add_partner;
 use super::types::{PartnerFileChoices, PartnerFileReport};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::receiving::suppliers::{first_party_change, foreign_key};
+use goods::supply_chain::foreign_keys::{first_party_change, foreign_key};
 use ledger::{Hash, Party, Subject};
 use membership::parties::duplicates::{self, KNOWN_AS};
 use serde::{Deserialize, Serialize};

@@ -14,7 +14,7 @@ use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
-use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
+use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use ledger::Subject;
 use serde_json::{Map, Value, json};
 use shipping::journey::types::StatusEvent;

@@ -9,7 +9,7 @@ use crate::witnesses::{MAX_STATEMENTS, sign};
 use base::error::Result;
 use goods::passport::partners::Permissions;
 use goods::passport::witnesses::{self, Received, lots_in};
-use goods::supply_chain::receiving::suppliers::delivered_lot;
+use goods::supply_chain::suppliers::delivered_lot;
 use ledger::Subject;
 use systems::State;
 use systems::shared::goods::PartyRef;

@@ -6,9 +6,10 @@ use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use app::internals::SourceLedger;
 use base::convert::{decode_base64, encode_base64};
 use goods::labels::address::LabelData;
-use goods::serials;
+use goods::sightings;
 use goods::sightings::served::{PassportRequest, PassportVisit};
-use goods::sightings::{self, verdict};
+use goods::supply_chain::serial_numbers;
+use goods::verify::label_verdict;
 use serde_json::{Value, json};
 
 const BASE: &str = "https://lamps.example";
@@ -149,8 +150,8 @@ fn assert_genuine(firm: &Machine, label: &Label) {
         LabelData::parse(&label.url).unwrap().find(&workspace).unwrap().as_ref(),
         Some(&lot)
     );
-    assert!(serials::query::made(&workspace, &lot, &label.serial).unwrap().is_made());
-    assert!(serials::query::is_hidden_code(&workspace, &lot, &label.serial, &label.code).unwrap());
+    assert!(serial_numbers::made(&workspace, &lot, &label.serial).unwrap().is_made());
+    assert!(serial_numbers::is_hidden_code(&workspace, &lot, &label.serial, &label.code).unwrap());
 }
 
 #[test]
@@ -346,7 +347,7 @@ fn recalled_item_is_still_answered_as_recalled() {
     let firm = migrate(&mut old);
     let workspace = firm.app().workspace().unwrap();
     let answers = ["X1", label.serial.as_str()].map(|serial| {
-        let verdict = verdict::of_code(&workspace, &label.url.replace(&label.serial, serial));
+        let verdict = label_verdict::of_code(&workspace, &label.url.replace(&label.serial, serial));
         json!(verdict.unwrap().label).to_string().contains(":\"recalled\"")
     });
     assert_eq!(answers, [true, false]);

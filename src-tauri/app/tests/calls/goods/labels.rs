@@ -7,7 +7,7 @@ use crate::testing::{self, TestFolder, app_with_firm, call_error_code, call_ok, 
 use app::App;
 use base::convert::{decode_base64, encode_base64};
 use goods::labels::address::{Address, LabelData, parse_base_url};
-use goods::serials;
+use goods::supply_chain::serial_numbers;
 use ledger::Subject;
 use serde_json::{Value, json};
 use std::process::Command;
@@ -260,7 +260,7 @@ fn decoders_read_every_symbol_and_the_scan_finds_its_unit() {
     let code = words.last().unwrap();
     let workspace = firm.app.workspace().unwrap();
     let is_code =
-        |serial: &str| serials::query::is_hidden_code(&workspace, &lot, serial, &code.to_lowercase()).unwrap();
+        |serial: &str| serial_numbers::is_hidden_code(&workspace, &lot, serial, &code.to_lowercase()).unwrap();
     assert!(
         is_code("灯 1/a") && !is_code("灯 2") && !url.contains(code.as_str()),
         "{words:?}"
@@ -272,7 +272,7 @@ fn decoders_read_every_symbol_and_the_scan_finds_its_unit() {
             .unwrap()
             .contains(&format!("灯 1/a,{url},{code}\r\n"))
     );
-    assert!(serials::query::is_labelled(&workspace, &lot).unwrap());
+    assert!(serial_numbers::is_labelled(&workspace, &lot).unwrap());
 
     let product = firm.scan(
         &firm.file(json!({ "subject": "台灯/2", "stock": "40x60" })),

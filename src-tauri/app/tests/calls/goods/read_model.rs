@@ -3,7 +3,7 @@
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
 use crate::testing::trade::{pieces, place};
 use crate::testing::volumes::{Factory, sign_all};
-use goods::supply_chain::inventory::stock::on_hand;
+use goods::supply_chain::stock_books::stock::on_hand;
 use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use systems::shared::reservation::Release;

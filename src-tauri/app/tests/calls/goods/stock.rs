@@ -5,7 +5,8 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::volumes::{Factory, sign_all};
 use crate::testing::{call_error_code, product_payload};
 use base::convert::decode_base64;
-use goods::verify::{attested, corrections, verified_evidence};
+use goods::verified::{self, verified_evidence};
+use goods::verify::corrections;
 use serde_json::{Value, json};
 use systems::State;
 
@@ -425,7 +426,7 @@ fn the_shared_samples_have_their_corrections() {
 
 fn corrections_in(bytes: &[u8]) -> Value {
     let report = ledger::verify(bytes, &ledger::Trust::Nothing, None);
-    json!(match attested::verified_disclosure(&report, bytes) {
+    json!(match verified::verified_disclosure(&report, bytes) {
         Some(file) => corrections::of_disclosure(&file),
         None => corrections::of_evidence(&verified_evidence(&report, bytes).unwrap()),
     })

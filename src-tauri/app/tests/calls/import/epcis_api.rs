@@ -6,7 +6,7 @@ use crate::testing::{TestFolder, app_with_firm, call_ok};
 use app::App;
 use base::convert;
 use formats::epcis::{self, STANDARD_CONTEXT};
-use goods::events::captured;
+use goods::supply_chain::events::captured;
 use import::epcis_api::{Request, Response, encode, respond};
 use serde_json::{Value, json};
 

@@ -113,7 +113,8 @@ fn blocked_lots_are_neither_packed_nor_replaced_by_a_new_one() {
             .unwrap()
             .contains("EXPIRED, FAILED, RECALLED")
     );
-    let cables = goods::supply_chain::inventory::stock::on_hand(&firm.workspace(), [&firm.subject("product", "CABLE")]);
+    let cables =
+        goods::supply_chain::stock_books::stock::on_hand(&firm.workspace(), [&firm.subject("product", "CABLE")]);
     assert_eq!(cables.unwrap().len(), 1);
 }
 

@@ -11,7 +11,7 @@ use crate::messages;
 use crate::packs::{Buyer, Packs};
 use crate::trade_documents::{Certificate, NamedParty, Persons};
 use crate::valuation::Basis;
-use ::goods::supply_chain::receiving::suppliers::Articles;
+use ::goods::supply_chain::products::articles::Articles;
 use base::convert::{in_language, parse_subject};
 use base::error::{Result, UserError};
 use formats::day::Day;

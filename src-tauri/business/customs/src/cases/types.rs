@@ -12,7 +12,7 @@ use base::error::UserError;
 use base::replies::GeneratedFile;
 use formats::day::Day;
 use goods::badges::types::Badge;
-use goods::sightings::types::LotWarnings;
+use goods::serials::types::LotWarnings;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -8,8 +8,7 @@ pub mod types;
 
 pub use standing::issuer;
 
-use crate::conformity::query::day_of;
-use crate::conformity::query::goods::Goods;
+use crate::supply_chain::goods::Goods;
 use base::error::Result;
 use formats::day::Day;
 use ledger::{DAY_MILLIS, Party, Subject, Time};
@@ -59,7 +58,7 @@ pub fn stated_day(time: Time) -> Day {
     if since_midnight == 0 || since_midnight == DAY_MILLIS - MINUTE_MILLIS {
         Day::from_time(time)
     } else {
-        day_of(time)
+        Day::local(time)
     }
 }
 
@@ -83,7 +82,7 @@ pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Badge>> {
                 goods.is_current = false;
             }
             let item = (*subject != goods.subject).then_some(subject);
-            recorded::read(workspace, &goods, item, day_of(workspace.clock.now()))?
+            recorded::read(workspace, &goods, item, Day::local(workspace.clock.now()))?
         }
         _ => Vec::new(),
     };

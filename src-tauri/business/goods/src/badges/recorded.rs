@@ -2,15 +2,15 @@
 
 use super::standing::{issuer, unknown_issuer};
 use super::stated_day;
-use super::types::{Badge, BadgeGoods, BadgeKind, BadgeStatus, Issuer};
-use crate::conformity::query::goods::Goods;
-use crate::conformity::types::CertificateTerms;
-use crate::publications;
+use super::types::{Badge, BadgeGoods, BadgeKind, BadgeStatus, CertificateTerms, Issuer};
+use crate::publications::{self, Publication};
+use crate::supply_chain::goods::Goods;
 use base::convert::any_language;
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::day::Day;
 use ledger::{Party, Subject, Time};
+use serde_json::json;
 use std::collections::BTreeMap;
 use systems::projection::{AttestedCertificate, AttestedInspection};
 use systems::shared::corrections::Corrections;
@@ -20,6 +20,8 @@ use systems::{KindId, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::{days, names, timeline};
+use workspace::records::details::{Merge, MergeRules};
+use workspace::records::shape::Shape;
 
 const KINDS: [KindId; 5] = [
     KindId::Certified,
@@ -281,4 +283,14 @@ impl Reader<'_> {
         }
         Ok(found)
     }
+}
+
+impl Publication for CertificateTerms {
+    const TOPIC: &'static str = "certificate";
+    // It is one value, since a mixture would state what nobody certified.
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields: |value| json!({ "certificate": value }),
+        to_value: |fields| fields["certificate"].clone(),
+        ..MergeRules::of(Shape::FLAT)
+    });
 }

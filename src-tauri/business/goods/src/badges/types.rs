@@ -129,3 +129,18 @@ pub struct BadgeReport {
     /// What each claim of a listing cites, in page order.
     pub claims: Vec<Vec<Badge>>,
 }
+
+/// What a certificate says. As the publication `certificate` it is the owner's copy of a paper.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct CertificateTerms {
+    /// The standards, directives or scheme.
+    pub standard: String,
+    /// Its number.
+    pub number: String,
+    /// Who issued it.
+    pub issuer: String,
+    /// First day of validity, if it states one.
+    pub valid_from: Option<Day>,
+    /// Last day of validity; null if it does not expire.
+    pub valid_until: Option<Day>,
+}

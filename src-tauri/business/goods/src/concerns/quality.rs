@@ -6,7 +6,7 @@ use super::revision;
 use super::scope::current_state;
 use super::types::Concern;
 use super::types::ConcernKind::{self, Counterfeit, Expiry, FailedInspection, MaterialRecall, Recall};
-use crate::supply_chain::lots::expiry;
+use crate::supply_chain::expiry;
 use crate::{history, serials};
 use base::error::Result;
 use base::sort::IndirectSort;

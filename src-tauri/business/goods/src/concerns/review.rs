@@ -3,7 +3,7 @@
 use super::scope::{Scope, country_of, stated_arrival};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
 use super::{Finder, holds};
-use crate::supply_chain::inventory::booking::booking_day;
+use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -11,8 +11,7 @@ use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::records::{Change, Delivery};
-use systems::shared::goods::EventTime;
-use systems::shared::goods::PartyRef;
+use systems::shared::goods::{EventTime, PartyRef};
 use systems::shared::order_terms::Line;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Hazard;

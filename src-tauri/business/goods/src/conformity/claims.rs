@@ -4,10 +4,8 @@ use super::claim_types::{
     ClaimRecipient, ClaimedGoods, EmissionsClaim, PackagingClaim, PlotsClaim, SupplierClaimInput, SupplierClaimKind,
     SupplierClaimSet, SupplierClaims,
 };
-use super::query::claims::{self, ClaimDigest, ClaimsMail, MAIL_TOPIC};
-use super::query::goods;
+use super::query::claims::{self, ClaimsMail, MAIL_TOPIC, changes};
 use super::{optional, own_goods, plots, required};
-use crate::publications;
 use base::error::{ErrorCode, Result};
 use base::replies::Done;
 use formats::decimal::Decimal;
@@ -17,7 +15,7 @@ use systems::shared::places::country_name;
 use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::records::details::{self, Change};
+use workspace::records::details;
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
 
@@ -38,7 +36,7 @@ const MAX_MAILS: usize = 400;
 
 /// The claims of goods for their page, without the coordinates of plots.
 pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaims> {
-    let subject = goods::resolve(workspace, subject)?;
+    let subject = crate::supply_chain::goods::resolve(workspace, subject)?;
     let mut all = claims::collect(workspace, &subject)?;
     let customers = customers(workspace, &subject)?;
     if !customers.is_empty() && all.lines.iter().any(|line| line.details.is_some()) {
@@ -96,7 +94,7 @@ pub(crate) fn send(workspace: &Workspace, lot: &str, to: &str) -> Result<Done> {
         return Err(ErrorCode::Locked.into());
     }
     let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
-    let lot = goods::resolve(workspace, lot)?;
+    let lot = crate::supply_chain::goods::resolve(workspace, lot)?;
     let customer = customers(workspace, &lot)?
         .into_iter()
         .find(|one| one.to_string() == to);
@@ -140,26 +138,6 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, input: SupplierClaimInp
         SupplierClaimInput::Withdraw(SupplierClaimKind::Packaging) => set.packaging = None,
     }
     review::sign_changes(workspace, changes(workspace, &about, set, &[kind])?)
-}
-
-/// The records that seal claims, and publish their digest and the figures of these kinds.
-pub fn changes(
-    workspace: &Workspace,
-    about: &Subject,
-    mut set: SupplierClaimSet,
-    kinds: &[SupplierClaimKind],
-) -> Result<Vec<Change>> {
-    set.salt = hex::encode(node::random::<16>()?);
-    let figures = set.figures();
-    let digest: Option<ClaimDigest> = set.digest().filter(|_| !figures.is_empty());
-    let mut changes = Vec::new();
-    for kind in kinds {
-        let of_kind = figures.iter().find(|claim| claim.kind() == *kind);
-        changes.push(publications::change(about, kind.key(), of_kind));
-    }
-    changes.push(publications::change(about, "", digest.as_ref()));
-    changes.push(details::change(workspace, about, &set)?);
-    Ok(changes)
 }
 
 fn check_figure(figure: Decimal, most: u32, field: &str) -> Result<()> {

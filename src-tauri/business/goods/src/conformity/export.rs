@@ -2,7 +2,7 @@
 
 use super::claim_types::{ClaimedGoods, SupplierClaimLine, SupplierClaims, SupplierClaimsFormat, SupplierFigures};
 use super::plots;
-use super::query::{claims, goods};
+use super::query::claims;
 use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
@@ -19,7 +19,7 @@ pub(crate) fn export_claims(
     format: SupplierClaimsFormat,
     language: &str,
 ) -> Result<GeneratedFile> {
-    let subject = goods::resolve(workspace, subject)?;
+    let subject = crate::supply_chain::goods::resolve(workspace, subject)?;
     let language = parse_language(language)?;
     let all = claims::collect(workspace, &subject)?;
     let number = Row::from_subject(&subject).number;

@@ -1,6 +1,7 @@
 //! Enters paper certificates, changes the firm's rules, and warns on Home of certificates that lapse.
 
 pub mod calls;
+pub mod certificate_file;
 pub mod claim_types;
 pub mod claims;
 mod export;
@@ -14,16 +15,18 @@ pub mod types;
 
 pub use home::add_home_entries;
 
-use crate::passport::certificate_files::CertificateFile;
+use crate::badges::types::CertificateTerms;
 use crate::publications;
+use crate::supply_chain::goods;
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result};
+use certificate_file::CertificateFile;
 use export::export_claims;
 use formats::spelling::spelling_key;
 use ledger::{Hash, Subject};
 use query::rules::{CustomPack, Exemption};
 use systems::{HasSubjectType, SubjectType};
-use types::{CertificateTerms, ConformityChange};
+use types::ConformityChange;
 use unicode_normalization::UnicodeNormalization as _;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
@@ -36,7 +39,7 @@ pub const DETAILS: &[Declaration] = &[
     crate::publications::declaration::<claim_types::SupplierFigures>(),
     crate::publications::declaration::<query::claims::ClaimDigest>(),
     Declaration::of::<claim_types::SupplierClaimSet>(),
-    crate::publications::declaration::<types::CertificateTerms>(),
+    crate::publications::declaration::<crate::badges::types::CertificateTerms>(),
     Declaration::of::<query::rules::CustomPack>(),
     Declaration::of::<query::rules::Choices>(),
     Declaration::of::<ticket_types::ServiceTicket>(),
@@ -70,7 +73,7 @@ fn optional(text: Option<&str>, most: usize, field: &str) -> Result<Option<Strin
 
 /// One of our products or lots.
 fn own_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
-    let subject = query::goods::resolve(workspace, text)?;
+    let subject = goods::resolve(workspace, text)?;
     if subject.owner() == Some(workspace.party())
         && matches!(subject.subject_type(), SubjectType::Product | SubjectType::Lot)
     {
@@ -105,7 +108,7 @@ pub(crate) fn change(workspace: &Workspace, change: ConformityChange) -> Result<
         }
         ConformityChange::Exempt { product, rule, reason } => {
             let (rules, mut choices) = query::rules::load(workspace)?;
-            let product = query::goods::Goods::read(workspace, &query::goods::resolve(workspace, &product)?)?.product;
+            let product = goods::Goods::read(workspace, &goods::resolve(workspace, &product)?)?.product;
             let product = product.to_string();
             choices
                 .exemptions

@@ -2,12 +2,13 @@
 //! overwrite each other's tickets.
 
 use super::query::day_of;
-use super::query::goods::{self, Goods};
 use super::ticket_types::{ServiceTicket, ServiceTicketLine, TicketStatus};
 use super::{one_line, optional};
 use crate::serials;
-use crate::serials::query::Made;
 use crate::serials::shipped_query::ShippedSerials;
+use crate::supply_chain::goods::Goods;
+use crate::supply_chain::links;
+use crate::supply_chain::serial_numbers::{self, Made};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -79,7 +80,9 @@ fn all(workspace: &Workspace) -> Result<BTreeMap<String, ServiceTicket>> {
 
 /// Our tickets on a product, lot or item, or all of them: open ones first, then the newest.
 pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<ServiceTicketLine>> {
-    let wanted = subject.map(|subject| goods::resolve(workspace, subject)).transpose()?;
+    let wanted = subject
+        .map(|subject| crate::supply_chain::goods::resolve(workspace, subject))
+        .transpose()?;
     let mut lines = Vec::new();
     let mut known = BTreeMap::<Subject, Vec<Delivery>>::new();
     for ticket in all(workspace)?.into_values() {
@@ -144,7 +147,7 @@ fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
     let pending = workspace.pending();
     let us = PartyRef::Party(workspace.party());
     let mut found = Vec::new();
-    for shipment in goods::shipments_of(workspace, unit)? {
+    for shipment in crate::supply_chain::goods::shipments_of(workspace, unit)? {
         let view = shipment_view(&pending, &shipment)?;
         if view.consignee != us && !matches!(view.stage, Stage::Cancelled) {
             let delivery = view.movements.iter().find(|movement| movement.event == "delivered");
@@ -198,17 +201,17 @@ fn lines(typed: &[String], field: &str) -> Result<Vec<String>> {
 
 /// The lot or item of a ticket, and its serial number, which must not be one that was never made.
 fn unit(workspace: &Workspace, ticket: &ServiceTicket) -> Result<(Subject, Option<String>)> {
-    let subject = goods::resolve(workspace, &ticket.goods).map_err(|error| error.at("goods"))?;
+    let subject = crate::supply_chain::goods::resolve(workspace, &ticket.goods).map_err(|error| error.at("goods"))?;
     match (
         subject.subject_type(),
         optional(ticket.serial.as_deref(), 60, "serial")?,
     ) {
         (SubjectType::Item, _) => {
-            let serial = serials::query::unit_of(workspace, &subject)?.map(|(_, serial)| serial);
+            let serial = links::unit_of(workspace, &subject)?.map(|(_, serial)| serial);
             Ok((subject, serial))
         }
         (SubjectType::Lot, None) => Ok((subject, None)),
-        (SubjectType::Lot, Some(serial)) => match serials::query::made(workspace, &subject, &serial)? {
+        (SubjectType::Lot, Some(serial)) => match serial_numbers::made(workspace, &subject, &serial)? {
             Made::Never => Err(ErrorCode::TicketSerial.at("serial").with("value", serial)),
             Made::AsItem(item) => Ok((item, Some(serial))),
             _ => Ok((subject, Some(serial))),

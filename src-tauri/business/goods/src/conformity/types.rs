@@ -1,7 +1,7 @@
 //! Types of conformity: rule packs, certificates, and whether goods have those that a market requires.
 
 use super::claim_types::SupplierClaimKind;
-use crate::badges::types::Badge;
+use crate::badges::types::{Badge, CertificateTerms};
 use formats::day::Day;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -66,21 +66,6 @@ pub struct ConformityRules {
     pub bundled: Day,
     /// The markets for which products are assessed.
     pub markets: Vec<String>,
-}
-
-/// What a certificate says. As the publication `certificate` it is the owner's copy of a paper.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct CertificateTerms {
-    /// The standards, directives or scheme.
-    pub standard: String,
-    /// Its number.
-    pub number: String,
-    /// Who issued it.
-    pub issuer: String,
-    /// First day of validity, if it states one.
-    pub valid_from: Option<Day>,
-    /// Last day of validity; null if it does not expire.
-    pub valid_until: Option<Day>,
 }
 
 /// A certificate of a product or lot.

@@ -9,7 +9,7 @@ use super::types::{Attribute, AttributeType, BatteryPassExport, IncompleteAspect
 use super::units;
 use super::values::{NOT_APPLICABLE, entries};
 use crate::labels::address::{Address, base_url};
-use crate::passport::site_files::SiteFiles;
+use crate::site_files::SiteFiles;
 use crate::supply_chain::lots::making;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};

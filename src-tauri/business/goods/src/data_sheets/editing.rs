@@ -7,9 +7,10 @@ use super::types::{Attribute, AttributeType, DataSheetChange};
 use super::units::{self, Units};
 use super::values::{Reader, decimal_mark};
 use super::{publication, travel};
-use crate::passport::content::single_line;
-use crate::passport::our_goods;
-use crate::serials::query::{self, LotSerials};
+use crate::publications::single_line;
+use crate::supply_chain::goods::our_goods;
+use crate::supply_chain::links;
+use crate::supply_chain::serial_numbers::{self, LotSerials};
 use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
@@ -34,7 +35,7 @@ const OWN_PREFIX: &str = "own-";
 pub(super) fn resolve(workspace: &Workspace, subject: &str, serial: Option<&str>) -> Result<(Subject, Option<String>)> {
     let goods = our_goods(workspace, subject)?;
     if goods.is_a(SubjectType::Item) {
-        let (lot, serial) = query::unit_of(workspace, &goods)?.ok_or(ErrorCode::SerialsNeedLot)?;
+        let (lot, serial) = links::unit_of(workspace, &goods)?.ok_or(ErrorCode::SerialsNeedLot)?;
         return Ok((lot, Some(serial)));
     }
     let serial = serial.map(str::trim).filter(|serial| !serial.is_empty());
@@ -48,7 +49,7 @@ pub(super) fn resolve(workspace: &Workspace, subject: &str, serial: Option<&str>
 pub(super) fn known_serials(workspace: &Workspace, lot: &Subject, units: &Units) -> Result<BTreeSet<String>> {
     let listed = LotSerials::read(workspace, lot)?.map(|serials| serials.numbers(workspace));
     let mut known = listed.transpose()?.unwrap_or_default();
-    known.extend(query::item_numbers(workspace, lot)?);
+    known.extend(serial_numbers::item_numbers(workspace, lot)?);
     known.extend(units.keys().cloned());
     Ok(known)
 }
@@ -203,7 +204,7 @@ impl Edit {
         of_product.is_adopted = true;
         if product.owner() == Some(workspace.party()) && of_product != StoredSheet::read(workspace, &product)? {
             changes.push(details::change(workspace, &product, &of_product)?);
-            affected.extend(query::lots_of(workspace, &product)?);
+            affected.extend(links::lots_of(workspace, &product)?);
             affected.push(product);
         }
         Ok((changes, affected))

@@ -6,7 +6,7 @@
 use super::template::Template;
 use super::types::Attribute;
 use super::units::UnitValues;
-use crate::serials::query::product_of;
+use crate::supply_chain::links::product_of;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};

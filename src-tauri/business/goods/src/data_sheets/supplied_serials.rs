@@ -2,8 +2,9 @@
 
 use super::sheet::StoredSheet;
 use super::units;
-use crate::serials::{self, query, series};
+use crate::serials::{self, series};
 use crate::supply_chain::lot_identity::filed_serials;
+use crate::supply_chain::serial_numbers;
 use base::error::Result;
 use base::i18n::{Language, translate};
 use formats::serial_ranges::expand;
@@ -56,13 +57,13 @@ pub(crate) fn are_corrected(workspace: &Workspace, lot: &Subject) -> Result<bool
 
 /// Whether [`list`] would give any unit a page that it lacks, or take one away.
 pub(super) fn are_unlisted(workspace: &Workspace, lot: &Subject) -> Result<bool> {
-    let is_first = query::series(workspace, lot)?.is_empty() && !supplied(workspace, lot)?.is_empty();
+    let is_first = serial_numbers::series(workspace, lot)?.is_empty() && !supplied(workspace, lot)?.is_empty();
     Ok(is_first || are_corrected(workspace, lot)?)
 }
 
 /// Signs the series, in place of the one that was made of earlier numbers.
 pub(crate) fn list(workspace: &Workspace, lot: &Subject) -> Result<()> {
-    let standing = query::series(workspace, lot)?;
+    let standing = serial_numbers::series(workspace, lot)?;
     if let Some(former) = details::read::<ListedSerials>(workspace, lot)?.and_then(|listed| listed.series)
         && standing.iter().any(|one| one.record.to_string() == former)
     {
@@ -72,7 +73,7 @@ pub(crate) fn list(workspace: &Workspace, lot: &Subject) -> Result<()> {
     let mut serials = supplied(workspace, lot)?;
     let digest = digest_of(&serials);
     // An item has a page of its own.
-    for item in query::item_numbers(workspace, lot)? {
+    for item in serial_numbers::item_numbers(workspace, lot)? {
         serials.remove(&item);
     }
     let issued = (!serials.is_empty()).then(|| series::issue_list(workspace, lot, Vec::from_iter(serials)));

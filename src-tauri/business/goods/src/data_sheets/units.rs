@@ -1,7 +1,7 @@
 //! Stores the values of a lot's single units, in groups that each fit into one record.
 
 use super::sheet::{StoredSheet, Values};
-use crate::supply_chain::receiving::suppliers::foreign_key;
+use crate::supply_chain::foreign_keys::foreign_key;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};

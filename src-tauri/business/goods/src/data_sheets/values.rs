@@ -4,7 +4,7 @@
 
 use super::numbers::{self, Surroundings};
 use super::types::{Attribute, AttributeType};
-use crate::passport::content::single_line;
+use crate::publications::single_line;
 use base::convert::in_language;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::Language;

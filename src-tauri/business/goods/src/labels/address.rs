@@ -4,13 +4,12 @@
 //! address is a safe file name, so a static site can hold it.
 
 use super::deliveries::LotLabel;
-use super::former;
-use crate::serials;
 use crate::supply_chain::lot_identity::{
     self, all_numbers, carton_number, former_products, stored_plain, void_predecessors,
 };
 use crate::supply_chain::lots::lot_numbers::qualified_number;
 use crate::supply_chain::products::barcodes;
+use crate::supply_chain::{former_labels, links, serial_numbers};
 use base::error::{ErrorCode, Result};
 use formats::gs1;
 use formats::gs1::label::{Label, escape};
@@ -136,7 +135,7 @@ impl Address {
     pub fn of(workspace: &Workspace, goods: &Subject) -> Result<Self> {
         let product = match goods.subject_type() {
             SubjectType::Product => Some(goods.clone()),
-            _ => serials::query::product_of(workspace, goods)?,
+            _ => links::product_of(workspace, goods)?,
         };
         let printed = carton_number(&workspace.pending(), goods)?;
         let gtin = product.map(|product| gtin(workspace, &product)).transpose()?.flatten();
@@ -152,7 +151,7 @@ impl Address {
             printed,
             gtin,
             has_lot_link,
-            number: ids::decode(serials::query::local_part(goods)),
+            number: ids::decode(links::local_part(goods)),
         })
     }
 
@@ -194,7 +193,7 @@ impl Address {
         let pending = workspace.pending();
         for stored in void_predecessors(&pending, &self.goods)?.iter().chain([&self.goods]) {
             for goods in former_subjects(workspace, stored)?.into_iter().chain([stored.clone()]) {
-                let number = ids::decode(serials::query::local_part(&goods));
+                let number = ids::decode(links::local_part(&goods));
                 all.insert(
                     Self {
                         goods,
@@ -281,7 +280,7 @@ fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
 
 /// Every GTIN that a product, or any product as which a lot was entered, has had.
 pub fn all_gtins(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<String>> {
-    let product = serials::query::product_of(workspace, goods)?.unwrap_or_else(|| goods.clone());
+    let product = links::product_of(workspace, goods)?.unwrap_or_else(|| goods.clone());
     let mut products = former_products(&workspace.pending(), goods)?;
     products.insert(product);
     let mut all = BTreeSet::new();
@@ -292,7 +291,7 @@ pub fn all_gtins(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Stri
 }
 
 fn gtins_of_product(workspace: &Workspace, product: &Subject) -> Result<BTreeSet<String>> {
-    let mut all = former::read(workspace, product)?.gtins;
+    let mut all = former_labels::read(workspace, product)?.gtins;
     all.extend(gtin(workspace, product)?);
     for version in timeline::history_of_kinds(workspace, product, &[KindId::ProductDefined, KindId::ProductAmended])? {
         let typed = version.payload.product().and_then(|details| details.gtin.as_ref());
@@ -303,8 +302,8 @@ fn gtins_of_product(workspace: &Workspace, product: &Subject) -> Result<BTreeSet
 
 /// The subjects that migrated goods had on old ledgers.
 fn former_subjects(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
-    let owners = former::owners(workspace, goods)?;
-    let number = ids::decode(serials::query::local_part(goods));
+    let owners = former_labels::owners(workspace, goods)?;
+    let number = ids::decode(links::local_part(goods));
     Ok(owners
         .iter()
         .filter_map(|owner| goods.subject_type().subject(owner, &number).ok())
@@ -380,7 +379,7 @@ impl LabelData {
     }
 
     /// The lot on the label, or the product if it names neither lot nor serial number; ours before another firm's.
-    /// `None` if we do not know it. It may be void, and need not have the serial number: see [`serials::made`].
+    /// `None` if we do not know it. It may be void, and need not have the serial number: see [`serial_numbers::made`].
     pub fn find(&self, workspace: &Workspace) -> Result<Option<Subject>> {
         let stored = self.find_stored(workspace)?;
         match (&self.gtin, &self.lot) {
@@ -415,7 +414,7 @@ impl LabelData {
         for goods in &candidates {
             let is_it = match &self.mark {
                 Some(wanted) => mark(goods) == *wanted,
-                None => match serials::query::product_of(workspace, goods)? {
+                None => match links::product_of(workspace, goods)? {
                     Some(product) => claimants.contains(&product) || gtin(workspace, &product)? == self.gtin,
                     None => false,
                 },
@@ -463,8 +462,8 @@ impl LabelData {
             let Some(serial) = &self.serial else {
                 return Ok(Some(product));
             };
-            for lot in serials::query::lots_of(workspace, &product)? {
-                if serials::query::made(workspace, &lot, serial)?.is_made() {
+            for lot in links::lots_of(workspace, &product)? {
+                if serial_numbers::made(workspace, &lot, serial)?.is_made() {
                     return Ok(Some(lot));
                 }
             }

@@ -2,15 +2,18 @@
 
 use super::address::LabelData;
 use super::deliveries::LotLabel;
-use crate::serials;
-use crate::serials::query::Made;
+use crate::publications;
+use crate::supply_chain::former_labels::FormerRecall;
+use crate::supply_chain::links;
 use crate::supply_chain::lots::lot_numbers::qualified_number;
+use crate::supply_chain::serial_numbers::{self, Made};
 use crate::trace::types::UnknownGoods;
 use base::error::{ErrorCode, Result};
 use formats::gs1;
 use formats::gs1::label::{Label, escape};
 use ledger::{Hash, Subject};
 use systems::shared::codes::{ContainerNumber, Gtin, S10, Sscc};
+use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
@@ -49,7 +52,7 @@ pub(crate) fn is_serial(text: &str) -> bool {
 
 /// Whether a lot has a serial number; `None` if that cannot be decided here.
 pub(crate) fn is_made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Option<bool>> {
-    let made = if_unlocked(serials::query::made(workspace, lot, serial))?;
+    let made = if_unlocked(serial_numbers::made(workspace, lot, serial))?;
     Ok(made.filter(|made| *made != Made::Undecided).map(|made| made.is_made()))
 }
 
@@ -82,7 +85,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
     let product = first(SubjectType::Product);
     let serial = data.serial.clone().filter(|serial| is_serial(serial));
     if let Some(item) = item {
-        let goods = serials::query::unit_of(workspace, &item)?.map(|(lot, _)| lot);
+        let goods = links::unit_of(workspace, &item)?.map(|(lot, _)| lot);
         // A genuine serial number under another lot's number would escape that lot's recall.
         let is_made = Some(resolved.unknown.is_none() && (lot.is_none() || lot == goods));
         resolved.label = Some(ScannedLabel {
@@ -114,12 +117,12 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
     if let Some(lot) = &goods {
         resolved.unknown = None;
         if let Some(number) = &data.serial {
-            let Some(made) = if_unlocked(serials::query::made(workspace, lot, number))? else {
+            let Some(made) = if_unlocked(serial_numbers::made(workspace, lot, number))? else {
                 resolved.ask_to_unlock(Some(lot.clone()), serial);
                 return Ok(());
             };
             is_made = (made != Made::Undecided).then(|| made.is_made());
-            let product = serials::query::product_of(workspace, lot)?;
+            let product = links::product_of(workspace, lot)?;
             resolved.unknown = (!made.is_made()).then(|| UnknownGoods {
                 r#type: SubjectType::Item.into(),
                 number: number.clone(),
@@ -370,4 +373,22 @@ impl ParsedQuery {
         let names_goods = self.goods.is_some() || self.label.as_ref().is_some_and(|label| label.gtin().is_some());
         self.read_as != "words" && (!names_goods || row.is_a(SubjectType::Event))
     }
+}
+
+/// The recalls that the unit of a label had on its old ledger.
+pub fn recalls_of_unit(workspace: &Workspace, label: Option<&ScannedLabel>) -> Result<Vec<RecallView>> {
+    let Some((lot, serial)) = label.and_then(|label| label.goods.as_ref().zip(label.serial.as_ref())) else {
+        return Ok(Vec::new());
+    };
+    let all = publications::read::<FormerRecall>(workspace, lot)?.into_iter();
+    let own = all.filter(|(_, recall)| recall.serials.iter().any(|recalled| recalled == serial));
+    Ok(own
+        .map(|(record, recall)| RecallView {
+            record,
+            hazard: recall.hazard,
+            reason: recall.reason,
+            instruction: recall.instruction,
+            since: recall.since,
+        })
+        .collect())
 }

@@ -1,9 +1,10 @@
 //! The calls of `passport`.
 
+use super::export;
 use super::types::{
     PassportContent, PassportPermissions, PassportSite, PassportSiteRequest, PassportStatus, PassportTranslations,
 };
-use super::{content, journey, partners, responsible, site, translations, witnesses};
+use super::{content, journey, partners, responsible, translations, witnesses};
 use base::error::Result;
 use base::replies::GeneratedFile;
 use std::collections::BTreeMap;
@@ -113,6 +114,6 @@ calls!(
 
     /// Write passports as a static site.
     fn passport_publish(workspace: &Workspace, #[serde(flatten)] request: PassportSiteRequest) -> Result<PassportSite> {
-        site::publish(workspace, &request)
+        export::publish(workspace, &request)
     }
 );

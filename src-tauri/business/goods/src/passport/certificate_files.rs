@@ -1,72 +1,15 @@
 //! The scans of certificates that readers of a passport can open. The evidence has the hash of each.
 
 use super::own_product;
-use super::site_files::{FileRole, SiteFiles};
-use crate::publications::{self, Publication};
-use base::convert::encode_base64;
-use base::error::{ErrorCode, Result};
+use crate::conformity::certificate_file::CertificateFile;
+use crate::publications;
+use crate::site_files::{FileRole, SiteFiles};
+use base::error::Result;
 use base::logging::warn_on_error;
-use ledger::{Hash, Subject};
-use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use ledger::Subject;
+use serde_json::Value;
 use std::collections::BTreeMap;
-use workspace::attachments::{self, attach};
 use workspace::open_ledger::Workspace;
-use workspace::records::details::Merge;
-use workspace::records::documents;
-
-/// A phone loads it on a tap.
-const MAX_BYTES: usize = 5 << 20;
-
-/// Published under the key of its certificate.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct CertificateFile {
-    sha256: Hash,
-    size: u64,
-    media_type: String,
-}
-
-impl Publication for CertificateFile {
-    const TOPIC: &'static str = "certificate-file";
-    const MERGE: Merge = Merge::Latest;
-}
-
-impl CertificateFile {
-    /// That of the only file of a form.
-    pub(crate) fn of(workspace: &Workspace, attached: &[String]) -> Result<Self> {
-        let refused = || {
-            ErrorCode::PassportCertificateFile
-                .at("attached")
-                .with("size", MAX_BYTES >> 20)
-        };
-        let [id] = attached else { return Err(refused()) };
-        let content = attach::content_of(workspace, id)?;
-        let pdf = content.starts_with(b"%PDF-").then_some("application/pdf");
-        let media_type = pdf
-            .or(node::picture_type(&content))
-            .filter(|_| content.len() <= MAX_BYTES);
-        Ok(Self {
-            sha256: Hash::of(&content),
-            size: content.len() as u64,
-            media_type: media_type.ok_or_else(refused)?.to_owned(),
-        })
-    }
-
-    /// What a site serves: the content as a JSON string in base64, since no host then takes it for a page.
-    fn served(&self, workspace: &Workspace) -> Result<Value> {
-        for attachment in attachments::all(workspace) {
-            let document = &attachment.document;
-            if attachment.author == workspace.party()
-                && document.size == self.size
-                && let Ok(content) = documents::decrypt(workspace, &document.hash, &document.name)
-                && Hash::of(&content) == self.sha256
-            {
-                return Ok(json!(encode_base64(&content)));
-            }
-        }
-        Err(ErrorCode::DocumentsNotHere.with("value", self.sha256))
-    }
-}
 
 /// The public files of goods and their product, by the keys of their certificates.
 pub(super) fn of_goods(workspace: &Workspace, goods: &Subject) -> Result<BTreeMap<String, CertificateFile>> {

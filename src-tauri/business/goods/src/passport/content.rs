@@ -1,8 +1,8 @@
 //! Reads and signs what the owner adds to a product's passport: texts, contacts and a picture.
 
-use super::our_goods;
 use super::types::{PassportContact, PassportContent, PassportText};
-use crate::publications::{self, Publication};
+use crate::publications::{self, Publication, single_line};
+use crate::supply_chain::goods::our_goods;
 use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use systems::shared::annotation::Annotation;
 use systems::{HasSubjectType, Payload, SubjectType};
-use unicode_normalization::UnicodeNormalization as _;
 use workspace::firm_data::namespaces::PASSPORT_DEFAULTS;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, views};
@@ -124,11 +123,6 @@ pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
         maker,
         ..PassportContent::default()
     })
-}
-
-/// A text as a record can hold it.
-pub(crate) fn single_line(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").nfc().collect()
 }
 
 fn check(field: &str, text: &str, most: usize) -> Result<()> {

@@ -1,12 +1,12 @@
 //! Passports that another page shows, such as that of a parcel. The lot may be a supplier's.
 
 use super::page::PageData;
+use super::page_cache::cached;
 use super::published::Entry;
 use super::types::PassportChange;
 use super::{await_records, moved, render};
 use crate::labels::address::Address;
-use crate::serials::query::product_of;
-use crate::sightings::served::cached;
+use crate::supply_chain::links::product_of;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};

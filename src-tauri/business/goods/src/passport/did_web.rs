@@ -1,6 +1,7 @@
 //! The `did:web` document with which a firm's domain vouches for its party, network and keys.
 
-use crate::labels::former::FormerNames;
+use super::website::firm_name;
+use crate::supply_chain::former_labels::FormerNames;
 use base::error::Result;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -27,11 +28,6 @@ pub(crate) fn key_id(did: &str, key: &PublicKey) -> String {
 /// The id of the same key as a `JsonWebKey`: the `kid` of a JOSE header.
 pub fn jose_key_id(did: &str, key: &PublicKey) -> String {
     format!("{}-jwk", key_id(did, key))
-}
-
-/// The name by which a passport looks for its firm and network in the document.
-pub fn firm_name(workspace: &Workspace) -> String {
-    format!("urn:sealroad:{}:{}", workspace.node.network(), workspace.party())
 }
 
 /// The document of [`did_web`]. It lists the keys that may now publish details of our goods.

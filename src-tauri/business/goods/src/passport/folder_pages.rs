@@ -2,11 +2,11 @@
 //! be newer than its ledger.
 
 use super::lost_recalls::{self, PublishedEvidence};
-use super::online::website;
 use super::published::{self, Entry};
-use super::site_files::{SiteFiles, embedded_data};
 use super::storage::public_site::PublicSite;
+use super::website;
 use crate::labels::address::{Address, base_url};
+use crate::site_files::{SiteFiles, embedded_data};
 use base::error::{Result, UserError};
 use ledger::{Subject, Time};
 use serde_json::json;

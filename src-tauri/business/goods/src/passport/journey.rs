@@ -3,11 +3,12 @@
 //! A route is copied from the shipment's public evidence. That evidence itself stays out of the passport, because it
 //! names the shipment and everything else in it.
 
-use super::our_goods;
 use super::page::public_evidence;
 use super::types::PassportShipment;
 use crate::publications::{self, Publication};
-use crate::{history, serials, trace};
+use crate::supply_chain::goods::our_goods;
+use crate::supply_chain::links;
+use crate::{history, trace};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, ids};
@@ -115,7 +116,7 @@ pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<Pass
         {
             found.push(PassportShipment {
                 subject: subject.to_string(),
-                number: ids::decode(serials::query::local_part(subject)),
+                number: ids::decode(links::local_part(subject)),
                 from: localised_name(&state.origin),
                 to: localised_name(&state.destination),
                 is_shown: shown.contains(subject),

@@ -2,9 +2,10 @@
 
 use super::former_pages::{self, Page, Pages, Recalls};
 use super::published::{self, Entry};
-use super::site_files::SiteFiles;
+use crate::labels;
 use crate::labels::address::{Address, LabelData};
-use crate::{labels, serials};
+use crate::site_files::SiteFiles;
+use crate::supply_chain::links;
 use base::convert::{escape_html, in_language};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
@@ -45,7 +46,7 @@ pub fn page_of(
     let Some(base_url) = base_url.or(labels::address::base_url(old_ledger)?) else {
         return Ok(None);
     };
-    let product = serials::query::product_of(old_ledger, lot)?.unwrap_or_else(|| lot.clone());
+    let product = links::product_of(old_ledger, lot)?.unwrap_or_else(|| lot.clone());
     let name = names::row(old_ledger, &product)?.name;
     let goods = [product, lot.clone()];
     let mut origins = nearest_origins(old_ledger, lot, usize::MAX)?;

@@ -1,12 +1,12 @@
 //! Keeps a published page whose recall the ledger lacks, as after a restore, and offers that recall for entering again
 //! (decision 0099).
 
-use super::site_files::embedded_data;
 use super::types::LostRecall;
 use crate::history;
+use crate::site_files::embedded_data;
 use crate::supply_chain::lot_identity::{self, carton_number};
 use crate::supply_chain::recalls::recall_types::RecallTerms;
-use crate::verify::attested::verified_disclosure;
+use crate::verified::verified_disclosure;
 use base::error::Result;
 use ledger::disclosure::Disclosure;
 use ledger::{Header, Subject, Trust};

@@ -6,6 +6,7 @@ pub mod certificate_files;
 pub mod content;
 pub mod copy;
 pub mod did_web;
+mod export;
 pub mod folder_pages;
 pub mod former_pages;
 mod journey;
@@ -15,26 +16,28 @@ pub mod moved;
 pub(crate) mod notices;
 pub mod online;
 pub(crate) mod page;
+pub(crate) mod page_cache;
 pub(crate) mod page_file;
 pub mod partners;
 pub mod printed;
 pub mod published;
 pub mod responsible;
 pub mod site;
-pub mod site_files;
 pub mod storage;
 pub mod translations;
 pub mod types;
+pub mod website;
 pub mod witnesses;
 
 pub(crate) use page_file::render;
 
+use crate::conformity::certificate_file;
 use crate::data_sheets::supplied_serials;
-use crate::supply_chain::inventory::counts::Stock;
-use crate::supply_chain::lot_identity;
+use crate::supply_chain::goods::our_goods;
 use crate::supply_chain::receiving::receipts;
-use crate::{data_sheets, labels, serials};
-use base::convert::parse_subject;
+use crate::supply_chain::stocks::Stock;
+use crate::supply_chain::{links, lot_identity, serial_numbers};
+use crate::{data_sheets, labels};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use base::platform::file_name;
@@ -60,7 +63,7 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<journey::Chosen>(),
     crate::publications::declaration::<notices::NoticeKeys>(),
     Declaration::of::<responsible::ResponsibleFirm>(),
-    crate::publications::declaration::<certificate_files::CertificateFile>(),
+    crate::publications::declaration::<certificate_file::CertificateFile>(),
     Declaration::of::<partners::Permissions>(),
     crate::publications::declaration::<translations::Translations>(),
     Declaration::of::<witnesses::Shown>(),
@@ -71,35 +74,12 @@ pub const DETAILS: &[Declaration] = &[
 /// How often the outbox is polled for records that a passport must include: five seconds.
 const CONFIRMATION_POLLS: u32 = 250;
 
-/// One of our products, lots or items, by its subject or by the number of a lot or product.
-pub fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
-    let us = workspace.party();
-    let numbered = [
-        lot_identity::own_lot(workspace, text)?,
-        SubjectType::Product.subject(&us, text).ok(),
-    ];
-    for goods in parse_subject(text).into_iter().chain(numbered.into_iter().flatten()) {
-        if goods.owner() != Some(us)
-            || !matches!(
-                goods.subject_type(),
-                SubjectType::Product | SubjectType::Lot | SubjectType::Item
-            )
-        {
-            return Err(ErrorCode::PassportNotOurs.at("subject"));
-        }
-        if workspace.pending().state(&goods)?.is_some() {
-            return Ok(goods);
-        }
-    }
-    Err(ErrorCode::UnknownSubject.at("subject").with("value", text))
-}
-
 /// The product of goods, or the product itself, if it has their owner.
 fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
     if goods.is_a(SubjectType::Product) {
         return Ok(Some(goods.clone()));
     }
-    Ok(serials::query::product_of(workspace, goods)?.filter(|product| product.owner() == goods.owner()))
+    Ok(links::product_of(workspace, goods)?.filter(|product| product.owner() == goods.owner()))
 }
 
 /// The goods whose page has the address of these: for an item its lot, for a replaced lot its successor.
@@ -107,7 +87,7 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
     if !goods.is_a(SubjectType::Item) {
         return lot_identity::successor(workspace, goods);
     }
-    Ok(serials::query::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
+    Ok(links::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
 }
 
 /// Whether a supplier has recalled goods of which our own records, and so a page, would say that no recall is known.
@@ -243,7 +223,7 @@ pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -
     let goods = our_goods(workspace, subject)?;
     let (goods, serial) = match goods.subject_type() {
         SubjectType::Item => {
-            serials::query::unit_of(workspace, &goods)?.map_or((goods, None), |(lot, serial)| (lot, Some(serial)))
+            links::unit_of(workspace, &goods)?.map_or((goods, None), |(lot, serial)| (lot, Some(serial)))
         }
         _ => (goods, serial.map(|serial| serial.trim().to_owned())),
     };
@@ -251,7 +231,7 @@ pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -
     let mut data = PageData::of(workspace, &goods)?;
     let mut number = lot_identity::carton_number(&workspace.pending(), &goods)?;
     if let Some(serial) = serial {
-        if !serials::query::made(workspace, &goods, &serial)?.is_made() {
+        if !serial_numbers::made(workspace, &goods, &serial)?.is_made() {
             return Err(ErrorCode::PassportNoSerial.at("serial").with("value", serial));
         }
         data = data.for_serial(workspace, &goods, &serial)?;

@@ -1,7 +1,8 @@
 //! Keeps an old ledger from vouching for goods whose recalls are now made in an alliance (decision 0084).
 
-use super::did_web::{SUCCESSORS, firm_name};
+use super::did_web::SUCCESSORS;
 use super::left_behind::notice_html;
+use super::website::firm_name;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde_json::json;

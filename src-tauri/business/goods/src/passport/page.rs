@@ -2,10 +2,10 @@
 
 use super::{content, notices, own_product};
 use crate::labels::address::Address;
-use crate::serials::list::LeafProof;
-use crate::serials::query::Made;
 use crate::supply_chain::lot_identity::all_numbers;
-use crate::{data_sheets, labels, serials};
+use crate::supply_chain::serial_numbers::list::LeafProof;
+use crate::supply_chain::serial_numbers::{self, Made};
+use crate::{data_sheets, labels};
 use base::error::{Result, UserError};
 use ledger::Subject;
 use ledger::disclosure::{Audience, Disclosure};
@@ -107,15 +107,15 @@ impl PageData {
 
     /// The page of a lot for one serial number, made or not, with its proof or the evidence of its item.
     pub(crate) fn for_serial(mut self, workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Self> {
-        match serials::query::made(workspace, lot, serial)? {
+        match serial_numbers::made(workspace, lot, serial)? {
             Made::AsItem(item) => self.evidence = Some(public_evidence(workspace, &item)?.0),
             Made::InSeries(record) => {
-                let series = serials::query::series(workspace, lot)?.into_iter();
+                let series = serial_numbers::series(workspace, lot)?.into_iter();
                 for root in series
                     .filter(|one| one.record == record)
                     .filter_map(|one| one.series.root)
                 {
-                    self.proofs = serials::query::require_list(workspace, lot, &root)?.prove(serial);
+                    self.proofs = serial_numbers::require_list(workspace, lot, &root)?.prove(serial);
                 }
             }
             Made::Never | Made::Undecided => {}

@@ -4,11 +4,11 @@
 //! a second script. The page's security policy has the hash of each script, and a browser runs no edited one.
 
 use super::page::PageData;
+use super::types::PageMatch;
 use super::{journey, witnesses};
 use crate::data_sheets::publication::PublicRows;
 use crate::labels::address::parse_base_url;
 use crate::publications;
-use crate::verify::types::PageMatch;
 use base::assets;
 use base::convert::{decode_base64, encode_base64};
 use base::error::{ErrorCode, Result, UserError};

@@ -1,7 +1,7 @@
 //! What we have agreed with each partner or member about passports. Without a choice, nothing is allowed.
 
 use super::types::PassportPermissions;
-use crate::supply_chain::receiving::suppliers::foreign_key;
+use crate::supply_chain::foreign_keys::foreign_key;
 use base::error::Result;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

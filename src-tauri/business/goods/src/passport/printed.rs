@@ -2,7 +2,8 @@
 //!
 //! With connected storage nothing is noted: the pages are uploaded anyway, and every computer knows what waits.
 
-use super::online::{types::PageState, website};
+use super::online::types::PageState;
+use super::website;
 use crate::labels::address::base_url;
 use base::error::Result;
 use ledger::Subject;

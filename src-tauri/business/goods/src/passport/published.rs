@@ -1,7 +1,7 @@
 //! Remembers which passports this computer has written to a static site, and tells when they are out of date.
 
-use super::online::{passports, search, website};
 use super::types::{PassportChange, PublishedPassport};
+use super::website;
 use super::{journey, left_behind, lost_recalls, moved, notices, own_product};
 use crate::data_sheets::supplied_serials;
 use crate::history;
@@ -282,11 +282,6 @@ fn change_of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<Passpo
 /// Lists a product or lot of ours if its published page is out of date.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
-    if !derivation.is_ours() {
-        return Ok(());
-    }
-    passports::derive(derivation)?;
-    search::derive(derivation)?;
     if let Some(change) = change_of(derivation.pending, subject)?
         && moved::answering_alliance(workspace, subject)?.is_none()
         && !lost_recalls::is_kept(workspace, subject)?

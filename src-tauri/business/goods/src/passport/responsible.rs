@@ -2,7 +2,8 @@
 //!
 //! The passport's contact is free text, which identifies no partner.
 
-use super::{our_goods, own_product};
+use super::own_product;
+use crate::supply_chain::goods::our_goods;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};

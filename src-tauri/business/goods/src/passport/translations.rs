@@ -3,13 +3,14 @@
 //! A translation is published with the product under the hash of its source text. It thus serves every lot with that
 //! text, and lapses when the text changes.
 
-use super::content::{PublishedContent, single_line};
+use super::content::PublishedContent;
 use super::page::public_evidence;
 use super::types::{PassportPhrase, PassportPhraseKind as Kind, PassportText, PassportTranslations, Untranslated};
-use super::{our_goods, own_product, page_goods};
+use super::{own_product, page_goods};
 use crate::data_sheets::publication::PublicRows;
 use crate::data_sheets::types::AttributeType;
-use crate::publications::{self, Publication};
+use crate::publications::{self, Publication, single_line};
+use crate::supply_chain::goods::our_goods;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::spelling::is_han;

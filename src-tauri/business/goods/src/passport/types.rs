@@ -242,3 +242,15 @@ pub struct LostRecall {
     /// What it says; null if it concerns an input. It is recognised by its reason.
     pub terms: Option<RecallTerms>,
 }
+
+/// How the page around a passport's evidence compares with the one that this program makes of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PageMatch {
+    /// It is the same.
+    Same,
+    /// It has this version's script and differs otherwise, or is cut off.
+    Edited,
+    /// It has another script: that of another version, or an edited one.
+    OtherProgram,
+}

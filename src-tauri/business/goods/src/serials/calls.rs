@@ -1,7 +1,7 @@
 //! The calls of `serials`.
 
 use super::shipped;
-use crate::labels::types::{SerialCheck, SerialSource, SerialsPage, SeriesLine, ShippedSerialsLine};
+use super::types::{SerialCheck, SerialSource, SerialsPage, SeriesLine, ShippedSerialsLine};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;

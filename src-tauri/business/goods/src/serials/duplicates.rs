@@ -1,6 +1,6 @@
 //! Finds serial numbers that a colleague issued too, unseen. No rule compares the series of two lots.
 
-use super::query;
+use crate::supply_chain::{links, serial_numbers};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -36,14 +36,14 @@ fn common(workspace: &Workspace, sides: [(&Subject, &SerialSeries); 2]) -> Resul
         let start = series.range.as_ref().map(|range| range.serial(0));
         let list = series
             .root
-            .map(|root| query::list(workspace, lot, &root))
+            .map(|root| serial_numbers::list(workspace, lot, &root))
             .transpose()?
             .flatten();
         let mut serials: HashSet<&str> = start.as_deref().into_iter().collect();
         if let Some(list) = &list {
             serials.extend(list.serials());
         }
-        if let Some(serial) = query::first_in_series(workspace, other_lot, other.clone(), &serials)? {
+        if let Some(serial) = serial_numbers::first_in_series(workspace, other_lot, other.clone(), &serials)? {
             return Ok(Some(serial));
         }
     }
@@ -53,11 +53,11 @@ fn common(workspace: &Workspace, sides: [(&Subject, &SerialSeries); 2]) -> Resul
 /// A serial number of this lot that another series of the product has too, and the lot of that series.
 fn find(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Option<(String, Subject)>> {
     let mut all = Vec::new();
-    for other in query::lots_of(workspace, product)? {
+    for other in links::lots_of(workspace, product)? {
         let is_void = matches!(workspace.confirmed_state(&other)?.as_deref(), Some(State::Lot(state)) if state.void);
         if other.owner() == lot.owner() && !is_void {
             all.extend(
-                query::series(workspace, &other)?
+                serial_numbers::series(workspace, &other)?
                     .into_iter()
                     .map(|one| (other.clone(), one)),
             );
@@ -79,7 +79,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let now = workspace.clock.now();
     for (key, recorded, _) in store.list_as::<Option<Time>>(NAMESPACE)? {
         let lot = parse_subject(&key)?;
-        let Some(product) = query::product_of(workspace, &lot)? else {
+        let Some(product) = links::product_of(workspace, &lot)? else {
             continue;
         };
         if let Some((serial, other)) = find(workspace, &product, &lot)? {
@@ -98,7 +98,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
                 .outbox()?
                 .iter()
                 .any(|record| record.subjects().contains(&lot))
-            && query::rejected_series(workspace, &product)?.is_empty()
+            && serial_numbers::rejected_series(workspace, &product)?.is_empty()
         {
             warn_on_error("note a recorded series", store.put(NAMESPACE, &key, &json!(now)));
         }

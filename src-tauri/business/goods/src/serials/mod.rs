@@ -2,30 +2,33 @@
 
 pub mod calls;
 pub mod duplicates;
-pub(crate) mod list;
-pub mod query;
 pub mod search;
 pub mod series;
 pub mod shipped;
 pub mod shipped_query;
+pub mod types;
 pub mod warnings;
 
 use crate::labels;
 use crate::labels::address::Address;
-use crate::labels::types::{SerialCheck, SerialSource, SerialsPage, SeriesLine};
 use crate::supply_chain::lot_identity::own_lot;
+use crate::supply_chain::serial_numbers::{self, CODE_ALPHABET, CodeSecret, Made};
+use crate::supply_chain::{former_labels, links};
 use base::convert::{decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result};
 use formats::serial_list;
 use formats::serial_ranges::range_from;
 use ledger::{Subject, Time};
-use query::{CODE_ALPHABET, CodeSecret, Made};
 use serde_json::json;
 use series::{add_series, check_count, excerpt, line_of};
 use std::collections::HashSet;
 use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSeries, serial_id};
 use systems::supply_chain::state::LotState;
 use systems::{HasSubjectType, KindId, State, SubjectType};
+use types::SerialCheck;
+use types::SerialSource;
+use types::SerialsPage;
+use types::SeriesLine;
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::reads::if_here;
@@ -36,8 +39,8 @@ use workspace::signing::types::SignResult;
 
 /// The types of sealed details and publications that are declared here.
 pub const DETAILS: &[Declaration] = &[
-    Declaration::of::<query::CodeSecret>(),
-    Declaration::of::<query::Labelled>(),
+    Declaration::of::<serial_numbers::CodeSecret>(),
+    Declaration::of::<serial_numbers::Labelled>(),
     Declaration::of::<shipped_query::ShippedSerials>(),
     crate::publications::declaration::<warnings::SerialWarnings>(),
 ];
@@ -80,7 +83,7 @@ fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
 /// The serial numbers of goods. A draft also proposes the next range, which reads all lots of the product.
 pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Result<SerialsPage> {
     let goods = find_goods(workspace, subject)?;
-    let lot_of_item = query::unit_of(workspace, &goods)?.filter(|_| goods.is_a(SubjectType::Item));
+    let lot_of_item = links::unit_of(workspace, &goods)?.filter(|_| goods.is_a(SubjectType::Item));
     let address = Address::of(workspace, lot_of_item.as_ref().map_or(&goods, |(lot, _)| lot))?;
     let is_ours = goods.owner() == Some(workspace.party());
     let secrets = DetailsReader::new(workspace)?.versions::<CodeSecret>(&address.goods)?;
@@ -96,7 +99,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
         return Ok(page);
     }
     let state = lot_state(workspace, &goods)?;
-    for one in query::series(workspace, &goods)? {
+    for one in serial_numbers::series(workspace, &goods)? {
         let mut line = line_of(&one.series, Some(one.record));
         line.can_withdraw = is_ours && state.series.as_ref().is_some_and(|all| all.can_withdraw(&one.record));
         page.series.push(line);
@@ -104,7 +107,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     let in_series: u64 = page.series.iter().map(|line| u64::from(line.count)).sum();
     page.serials = saturating_u32(in_series + state.items);
     page.can_issue = is_ours;
-    let gone = match labels::former::read(workspace, &goods) {
+    let gone = match former_labels::read(workspace, &goods) {
         Err(error) if error.code == ErrorCode::DetailsNotHere => None,
         past => Some(past?.units_gone),
     };
@@ -121,31 +124,33 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
 /// The number after all that have the prefix of the lot's last range, or else of the product's newest. A
 /// colleague's computer adds its letter to the prefix.
 fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
-    let Some(product) = query::product_of(workspace, lot)? else {
+    let Some(product) = links::product_of(workspace, lot)? else {
         return Ok(FIRST_SERIAL.to_owned());
     };
     let mut ends = Vec::new();
-    for (first, count) in labels::former::read(workspace, &product)?
+    for (first, count) in former_labels::read(workspace, &product)?
         .serials
         .into_values()
         .flatten()
     {
         ends.extend(range_from(&first).map(|range| ((false, Time::MIN), range.first + u64::from(count), range)));
     }
-    for (other, SerialSeries { count, range, .. }) in query::rejected_series(workspace, &product)? {
+    for (other, SerialSeries { count, range, .. }) in serial_numbers::rejected_series(workspace, &product)? {
         ends.extend(range.map(|range| ((other == *lot, Time::MIN), range.first + u64::from(count), range)));
     }
     workspace.node.wait_for_views();
-    let lots = query::lots_of(workspace, &product)?;
+    let lots = links::lots_of(workspace, &product)?;
     for other in lots.into_iter().filter(|other| other.owner() == lot.owner()) {
         let state = lot_state(workspace, &other)?;
         let mut runs: Vec<(Option<SerialRange>, u32)> = Vec::new();
         runs.extend(
-            query::item_numbers(workspace, &other)?
+            serial_numbers::item_numbers(workspace, &other)?
                 .last()
                 .map(|last| (range_from(last), 1)),
         );
-        runs.extend((query::series(workspace, &other)?.into_iter()).map(|one| (one.series.range, one.series.count)));
+        runs.extend(
+            (serial_numbers::series(workspace, &other)?.into_iter()).map(|one| (one.series.range, one.series.count)),
+        );
         for (range, count) in runs {
             ends.extend(range.map(|range| ((other == *lot, state.at), range.first + u64::from(count), range)));
         }
@@ -219,7 +224,7 @@ pub(crate) fn withdraw(workspace: &Workspace, subject: &str, record: &str, reaso
 
 /// The series of a lot that this record made.
 pub(crate) fn require_series(workspace: &Workspace, lot: &Subject, record: &str) -> Result<SerialSeries> {
-    let mut all = query::series(workspace, lot)?.into_iter();
+    let mut all = serial_numbers::series(workspace, lot)?.into_iter();
     let found = all.find(|one| one.record.to_string() == record).map(|one| one.series);
     found.ok_or_else(|| ErrorCode::SerialsNoSeries.at("series").with("value", excerpt(record)))
 }
@@ -229,7 +234,7 @@ pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Resul
     let lot = find_goods(workspace, subject)?;
     let serial = serial.trim();
     lot_state(workspace, &lot)?;
-    let made = query::made(workspace, &lot, serial)?;
+    let made = serial_numbers::made(workspace, &lot, serial)?;
     let mut check = SerialCheck {
         made: (made != Made::Undecided).then(|| made.is_made()),
         ..SerialCheck::default()
@@ -239,12 +244,14 @@ pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Resul
         Made::AsItem(item) => check.item = Some(item.to_string()),
         Made::Never | Made::Undecided => {}
     }
-    for one in query::series(workspace, &lot)? {
+    for one in serial_numbers::series(workspace, &lot)? {
         let Some(root) = one.series.root else { continue };
-        let leaves = query::list(workspace, &lot, &root)?.map(|list| list.prove(serial));
+        let leaves = serial_numbers::list(workspace, &lot, &root)?.map(|list| list.prove(serial));
         // A list whose length is not the signed count proves nothing.
-        let is_sound =
-            |leaves: &Vec<_>| list::verify(&root, one.series.count, &serial_id(&lot, serial), leaves).is_some();
+        let is_sound = |leaves: &Vec<_>| {
+            crate::supply_chain::serial_numbers::list::verify(&root, one.series.count, &serial_id(&lot, serial), leaves)
+                .is_some()
+        };
         check.proofs.extend(
             leaves
                 .filter(is_sound)

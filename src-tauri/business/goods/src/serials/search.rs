@@ -1,6 +1,6 @@
 //! Finds the lots that have a serial number in a series. Such a unit is no subject, and so not in the search index.
 
-use super::query;
+use crate::supply_chain::serial_numbers;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use serde_json::json;
@@ -38,7 +38,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, lot: Option<&LotState>) -> Res
     if !may_have {
         return Ok(());
     }
-    for one in query::series(workspace, subject)? {
+    for one in serial_numbers::series(workspace, subject)? {
         let data = Some(json!(one.series).to_string());
         match &one.series.range {
             Some(range) => derivation.relate_ranked(RANGES, &stem(&range.prefix), 0, data),
@@ -80,7 +80,11 @@ pub fn in_lists(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
     let mut lists = BTreeMap::<String, (Subject, Hash)>::new();
     let mut found = Vec::new();
     for (lot, series) in related_series(workspace, LISTS, "")? {
-        lists.extend(series.root.map(|root| (query::list_file_name(&root), (lot, root))));
+        lists.extend(
+            series
+                .root
+                .map(|root| (serial_numbers::list_file_name(&root), (lot, root))),
+        );
     }
     if lists.is_empty() {
         return Ok(found);
@@ -97,7 +101,7 @@ pub fn in_lists(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
         };
         // Checking a list against its root hashes every line, so only a match is checked.
         if String::from_utf8_lossy(&content).lines().any(is_wanted)
-            && query::list(workspace, lot, root)?.is_some_and(|list| list.serials().any(is_wanted))
+            && serial_numbers::list(workspace, lot, root)?.is_some_and(|list| list.serials().any(is_wanted))
         {
             found.push(lot.clone());
         }

@@ -1,9 +1,10 @@
 //! Checks serial numbers and signs them as one series of a lot (protocol section 35).
 
-use super::list::SerialList;
-use super::{duplicates, query};
+use super::duplicates;
+use super::types::SeriesLine;
 use crate::labels::address::{Address, is_gs1_value};
-use crate::labels::types::SeriesLine;
+use crate::supply_chain::serial_numbers::list::SerialList;
+use crate::supply_chain::{links, serial_numbers};
 use base::convert::encode_base64;
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::range_of;
@@ -62,9 +63,9 @@ fn check_serials(workspace: &Workspace, lot: &Subject, list: &[String]) -> Resul
         };
         return Err(code.at("list").with("value", excerpt(serial)));
     }
-    let product = query::product_of(workspace, lot)?;
+    let product = links::product_of(workspace, lot)?;
     product.map_or(Ok(()), |product| {
-        query::require_unused(workspace, &product, &seen, true)
+        serial_numbers::require_unused(workspace, &product, &seen, true)
     })
 }
 
@@ -122,7 +123,7 @@ pub fn sign_with_list(
         return Err(ErrorCode::SerialsSample.into());
     }
     let carrier = Payload::SupplyChainAnnotated(details::annotation(workspace, lot, false)?);
-    let name = query::list_file_name(root);
+    let name = serial_numbers::list_file_name(root);
     let content = encode_base64(text.as_bytes());
     let file = attach::attach(workspace, &name, "text/plain", &content)?;
     let private = [PrivateValues::new(), PrivateValues::new()];

@@ -1,11 +1,11 @@
 //! Enters which serial numbers of its lots went into a shipment, typed, pasted or scanned.
 
-use super::query::LotSerials;
 use super::series::excerpt;
 use super::shipped_query::{ShippedSerials, repeated_elsewhere};
+use super::types::ShippedSerialsLine;
 use crate::labels::address::LabelData;
-use crate::labels::types::ShippedSerialsLine;
 use crate::supply_chain::lot_identity::{carton_number, has_number};
+use crate::supply_chain::serial_numbers::LotSerials;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::{expand, range_from, run_text, runs_of};

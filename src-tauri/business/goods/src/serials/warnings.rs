@@ -1,8 +1,8 @@
 //! The warnings about serials that the owner of a lot publishes for buyers and customs (protocol section 34).
 
-use super::query;
+use super::types::LotWarnings;
 use crate::publications::{self, Publication};
-use crate::sightings::types::LotWarnings;
+use crate::supply_chain::links;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -71,7 +71,7 @@ pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings
 pub fn of_goods<'a>(workspace: &Workspace, goods: impl Iterator<Item = &'a Subject>) -> Result<Vec<LotWarnings>> {
     let mut lots = BTreeSet::new();
     for one in goods {
-        let unit = one.is_a(SubjectType::Item).then(|| query::unit_of(workspace, one));
+        let unit = one.is_a(SubjectType::Item).then(|| links::unit_of(workspace, one));
         lots.insert(unit.transpose()?.flatten().map_or_else(|| one.clone(), |(lot, _)| lot));
     }
     let all = lots.iter().map(|lot| of_lot(workspace, lot));

@@ -13,17 +13,17 @@ use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
 
 /// What is known of a label, from wherever.
-pub(super) struct Findings<'a> {
-    pub(super) serial: Option<&'a str>,
+pub(crate) struct Findings<'a> {
+    pub(crate) serial: Option<&'a str>,
     /// Whether the lot, and the serial if there is one, was made; `None` if only the maker can tell.
-    pub(super) is_made: Option<bool>,
-    pub(super) is_recalled: bool,
-    pub(super) warnings: &'a SerialWarnings,
+    pub(crate) is_made: Option<bool>,
+    pub(crate) is_recalled: bool,
+    pub(crate) warnings: &'a SerialWarnings,
 }
 
 impl Findings<'_> {
     /// The one answer: what must stop a buyer comes first.
-    pub(super) fn answer(&self) -> LabelAnswer {
+    pub(crate) fn answer(&self) -> LabelAnswer {
         let serial = self.serial.unwrap_or_default();
         let warnings = self.warnings;
         let is_made = self.is_made.or(warnings.never_made.contains(serial).then_some(false));

@@ -4,7 +4,7 @@ use super::alarms::{Sighting, Source};
 use super::store::Unit;
 use super::types::SightingAct as Act;
 use crate::labels::codes;
-use crate::serials;
+use crate::supply_chain::links;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -82,7 +82,7 @@ fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
     let mut lots = match named.subject_type() {
         _ if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) => return Ok(()),
         SubjectType::Lot => vec![named.clone()],
-        SubjectType::Product => serials::query::lots_of(workspace, named)?,
+        SubjectType::Product => links::lots_of(workspace, named)?,
         _ => return Ok(()),
     };
     lots.retain(|lot| !matches!(codes::is_made(workspace, lot, serial), Ok(Some(false))));

@@ -7,7 +7,6 @@ pub mod members;
 pub mod served;
 mod store;
 pub mod types;
-pub mod verdict;
 pub mod warnings;
 
 pub use served::{ParsedRequest, PassportReply, PassportRequest, PassportVisit, answer};

@@ -5,11 +5,12 @@ use super::store::Unit;
 use super::types::{SerialAlarm, SightingAct as Act};
 use crate::labels::address::LabelData;
 use crate::labels::{self, codes};
+use crate::passport;
 use crate::passport::did_web::did_document;
 use crate::passport::page::{PageData, ServerReport};
-use crate::serials::query::Made;
+use crate::passport::page_cache::cached;
 use crate::supply_chain::lot_identity::void_predecessors;
-use crate::{passport, serials};
+use crate::supply_chain::serial_numbers::{self, Made};
 use base::error::Result;
 use base::logging::warn_on_error;
 use formats::gazetteer::territory::country_of_zone;
@@ -20,9 +21,6 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workspace::open_ledger::Workspace;
 
-/// Pages kept, each until the next block.
-const MAX_CACHED: usize = 64;
-const MAX_CACHE_AGE: Duration = Duration::from_secs(60);
 /// Wrong codes for one unit, from all clients together, after which it accepts none until the period ends.
 const MAX_GUESSES: u32 = 20;
 const GUESS_PERIOD: Duration = Duration::from_secs(3_600);
@@ -73,10 +71,6 @@ pub enum PassportReply {
     /// The ledger is locked, or its validators cannot be reached.
     Unavailable,
 }
-
-/// By lot or item: the height and time at which the page was made.
-#[derive(Default)]
-struct PageCache(Mutex<BTreeMap<Subject, (u64, Instant, PageData)>>);
 
 /// By unit: the first wrong code of the period, and their number.
 #[derive(Default)]
@@ -155,7 +149,7 @@ fn is_public(workspace: &Workspace, goods: &Subject) -> Result<bool> {
         return Ok(false);
     }
     for one in void_predecessors(&workspace.pending(), goods)?.iter().chain([goods]) {
-        if passport::published::is_published(workspace, one)? || serials::query::is_labelled(workspace, one)? {
+        if passport::published::is_published(workspace, one)? || serial_numbers::is_labelled(workspace, one)? {
             return Ok(true);
         }
     }
@@ -170,7 +164,7 @@ fn answer_label(
 ) -> Result<PassportReply> {
     let serial = request.label.serial.as_deref();
     let made = serial
-        .map(|serial| serials::query::made(workspace, goods, serial))
+        .map(|serial| serial_numbers::made(workspace, goods, serial))
         .transpose()?;
     let unit = Unit {
         workspace,
@@ -237,7 +231,7 @@ fn answer_label(
 
 /// Codes that cannot be read still exist. Entering one then fails, but the page and its recalls are shown.
 fn has_codes(workspace: &Workspace, goods: &Subject) -> bool {
-    !serials::query::code_secrets(workspace, goods).is_ok_and(|secrets| secrets.is_empty())
+    !serial_numbers::code_secrets(workspace, goods).is_ok_and(|secrets| secrets.is_empty())
 }
 
 /// Why a hidden code is refused; `None` if it is right.
@@ -249,33 +243,9 @@ fn check_code(unit: Unit<'_>, code: &str) -> Result<Option<&'static str>> {
     if guesses.get(&key).is_some_and(|(_, count)| *count >= MAX_GUESSES) {
         return Ok(Some("too-many"));
     }
-    if serials::query::is_hidden_code(unit.workspace, unit.goods, unit.serial, code)? {
+    if serial_numbers::is_hidden_code(unit.workspace, unit.goods, unit.serial, code)? {
         return Ok(None);
     }
     guesses.entry(key).or_insert_with(|| (Instant::now(), 0)).1 += 1;
     Ok(Some("wrong"))
-}
-
-/// The page of goods as of the newest block.
-pub(crate) fn cached(
-    workspace: &Workspace,
-    goods: &Subject,
-    make: impl FnOnce() -> Result<PageData>,
-) -> Result<PageData> {
-    let cache = workspace.extension::<PageCache>();
-    let height = workspace.height();
-    {
-        let mut pages = cache.0.lock();
-        pages.retain(|_, (at, since, _)| *at == height && since.elapsed() < MAX_CACHE_AGE);
-        if let Some((.., data)) = pages.get(goods) {
-            return Ok(data.clone());
-        }
-    }
-    let data = make()?;
-    let mut pages = cache.0.lock();
-    if pages.len() >= MAX_CACHED {
-        pages.pop_first();
-    }
-    pages.insert(goods.clone(), (height, Instant::now(), data.clone()));
-    Ok(data)
 }

@@ -1,5 +1,6 @@
 //! Types of scanned labels, their sightings, and warnings about serials.
 
+use crate::serials::types::LotWarnings;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -94,19 +95,6 @@ pub struct SuspectSerial {
     pub is_proved: bool,
     /// Its newest sightings, newest first.
     pub sightings: Vec<SightingLine>,
-}
-
-/// The warnings that the owner of a lot has published.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct LotWarnings {
-    /// The lot.
-    pub lot: String,
-    /// Serials found on more than one label.
-    pub copied: Vec<String>,
-    /// Serials of destroyed units.
-    pub destroyed: Vec<String>,
-    /// Serials found on labels but never made.
-    pub never_made: Vec<String>,
 }
 
 /// The sightings and warnings of a lot. Of another firm's there are only warnings.

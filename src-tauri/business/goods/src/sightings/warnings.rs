@@ -3,8 +3,9 @@
 use super::alarms::Source;
 use super::store::{self, Unit};
 use super::types::{SerialMark, SightingLine, SightingsPage, SuspectSerial};
-use crate::labels::{self, codes};
+use crate::labels::codes;
 use crate::serials::warnings::SerialWarnings;
+use crate::supply_chain::former_labels;
 use crate::{publications, serials};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -56,7 +57,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage
     countries.order_by_key(|(country, count)| (country.is_empty(), Reverse(*count)));
     let state = workspace.pending().entry(goods)?.map(|entry| entry.state);
     let has_serials = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.series.is_some() || lot.items > 0)
-        || !labels::former::series(workspace, goods)?.is_empty();
+        || !former_labels::series(workspace, goods)?.is_empty();
     Ok(SightingsPage {
         can_mark: has_serials && goods.owner() == Some(workspace.party()),
         countries,

@@ -2,10 +2,11 @@
 
 mod audience;
 
+use super::links;
 use super::lot_identity::carton_number;
 use super::lots::lot_numbers::qualified_number;
 use super::lots::making;
-use crate::serials;
+use super::serial_numbers;
 pub use audience::disclosed_document;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};
@@ -161,7 +162,7 @@ impl ExportedLot {
             ),
             _ => (made.cloned(), None),
         };
-        let product = serials::query::product_of(workspace, lot)?;
+        let product = links::product_of(workspace, lot)?;
         let state = product
             .as_ref()
             .map_or(Ok(None), |product| workspace.confirmed_state(product))?;
@@ -226,7 +227,7 @@ fn lot_number(workspace: &Workspace, lot: &Subject, gtin: Option<&str>) -> Resul
 /// The commissioning of a series' units, at the time of its record. None if it is withdrawn, or is another firm's list.
 fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMade) -> Result<Vec<Value>> {
     let record = &decoded.stored.record;
-    let is_current = (serials::query::series(workspace, &made.lot)?.iter()).any(|one| one.record == record.id());
+    let is_current = (serial_numbers::series(workspace, &made.lot)?.iter()).any(|one| one.record == record.id());
     let is_readable = made.series.range.is_some() || *record.party() == workspace.party();
     let Some(lot) = ExportedLot::of(workspace, &made.lot, None)?.filter(|_| is_current && is_readable) else {
         return Ok(Vec::new());
@@ -234,7 +235,7 @@ fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMa
     let epc = |serial: &String| {
         let link = |gtin: &String| normalise(&format!("https://id.gs1.org/01/{gtin}/21/{}", escape(serial)));
         let item = || {
-            Some(subject_uri(&serials::query::item_subject(
+            Some(subject_uri(&links::item_subject(
                 &made.lot,
                 lot.product.as_ref()?,
                 serial,
@@ -257,7 +258,7 @@ fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMa
             goods,
         ))
     };
-    let numbers = serials::query::numbers(workspace, &made.lot, &made.series)?;
+    let numbers = serial_numbers::numbers(workspace, &made.lot, &made.series)?;
     Ok(numbers.chunks(SERIALS_PER_EVENT).map(event).collect())
 }
 

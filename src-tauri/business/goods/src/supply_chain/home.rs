@@ -1,7 +1,6 @@
 //! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
 
-use super::inventory::stock::product_of;
-use super::lots::lot_records::LotRecords;
+use super::lots::lot_records::{LotRecords, product_of};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
@@ -62,7 +61,7 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 }
 
 /// Derives the recall of a product.
-pub(super) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
     let open = recalls::direct_recalls(derivation.workspace, derivation.subject)?;
     match (open.is_empty(), derivation.is_ours()) {
         (true, _) => {}
@@ -73,7 +72,7 @@ pub(super) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 /// Derives the recalls of a lot and its items, and its expiring certificate. Without any, it reads no other subject.
-pub(super) fn derive_lot(
+pub(crate) fn derive_lot(
     derivation: &Derivation<'_>,
     lot: Option<&LotState>,
     records: Option<&LotRecords>,

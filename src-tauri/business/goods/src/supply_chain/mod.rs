@@ -1,40 +1,32 @@
-//! Supply chain use cases: products, lots, items and their recalls.
+//! Products, lots and items: their numbers, events, recalls and stock.
 
-mod actions;
-pub mod calls;
-pub mod corrections;
-mod derive;
+pub mod booking;
 pub mod epcis;
+pub mod events;
+pub mod expiry;
+pub mod foreign_keys;
+pub mod former_labels;
+pub mod goods;
 pub mod home;
 pub mod inventory;
 pub mod late_entries;
+pub mod links;
 pub mod lot_identity;
 pub mod lots;
+pub(crate) mod production;
 pub mod products;
+pub mod quantities;
 pub mod recalls;
 pub mod receiving;
-mod sign_preview;
+pub mod serial_numbers;
+pub mod stock_books;
+pub mod stocks;
+pub mod suppliers;
 
-use crate::serials;
-use base::convert::parse_subject;
-use base::error::{Result, UserError};
-use ledger::Record;
-use lots::expiry;
-use lots::lot_records::LotRecords;
-use products::{articles, barcodes};
-use recalls::{blocking, recall_cases};
-use receiving::{inbound, receipts, rejected, suppliers};
-use systems::view::Row;
-use systems::{HasSubjectType, Payload, SubjectType};
-use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
-use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
-use workspace::open_ledger::Workspace;
-use workspace::query::list_types::TradeFacts;
-use workspace::query::pending::PendingView;
-use workspace::query::view_types::View;
-use workspace::read_model::Derivation;
+use products::articles;
+use recalls::{blocking, recall_cases, supplier_notices};
+use receiving::{inbound, receipts, rejected};
 use workspace::records::details::Declaration;
-use workspace::signing::types::SigningEffect;
 
 /// The types of sealed details and publications that are declared here.
 pub const DETAILS: &[Declaration] = &[
@@ -45,7 +37,7 @@ pub const DETAILS: &[Declaration] = &[
     crate::publications::declaration::<expiry::Expiry>(),
     Declaration::of::<expiry::CartonExpiry>(),
     Declaration::of::<inbound::ArrivesIn>(),
-    Declaration::of::<inventory::loss::CargoLoss>(),
+    Declaration::of::<stock_books::loss::CargoLoss>(),
     crate::publications::declaration::<lot_identity::numbers::LotNumber>(),
     Declaration::of::<lot_identity::supplier_lots::SupplierLots>(),
     Declaration::of::<lots::origin::OtherOrigins>(),
@@ -56,91 +48,7 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<receipts::StoredReceipt>(),
     Declaration::of::<receipts::ReceivedWith>(),
     Declaration::of::<rejected::DisposalNote>(),
-    Declaration::of::<suppliers::Articles>(),
+    Declaration::of::<articles::Articles>(),
     Declaration::of::<suppliers::Deliveries>(),
-    Declaration::of::<suppliers::SupplierNotice>(),
+    Declaration::of::<supplier_notices::SupplierNotice>(),
 ];
-
-/// The supply chain system.
-pub struct SupplyChain;
-
-impl DerivationHooks for SupplyChain {
-    fn derived_types(&self) -> &'static [SubjectType] {
-        derive::TYPES
-    }
-
-    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        derive::derive(derivation)
-    }
-}
-
-impl PageHooks for SupplyChain {
-    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-        if !row.is_a(SubjectType::Lot) {
-            return Ok(None);
-        }
-        let lot = parse_subject(&row.subject)?;
-        Ok(Some(TradeFacts {
-            under_way: inbound::awaited_in(pending, &lot)?.map(|_| true),
-            expires: expiry::of(pending, &lot)?.map(|day| day.to_string()),
-            stocktaking: lots::stocktaking::Stocktaking::of(pending, &lot)?.day.then_some(true),
-            ..derive::lot_facts(LotRecords::read(pending, &lot)?.as_ref())
-        }))
-    }
-
-    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
-        actions::available_actions(view, viewer)
-    }
-}
-
-impl SigningHooks for SupplyChain {
-    /// A lot without a day of making is counted now.
-    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
-        if let Payload::LotMade(lot) = payload
-            && lot.booked().is_none()
-        {
-            lot.counted = Some(lots::making::now(workspace)?);
-        }
-        Ok(None)
-    }
-
-    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
-        // The rules refuse a second item with a serial number, but do not look into series.
-        if let Payload::SerialMade(item) = payload
-            && let Err(error) =
-                serials::query::require_unused(workspace, &item.product, &[item.serial.as_str()].into(), false)
-        {
-            return Ok(Some(error));
-        }
-        if let Some(refusal) = barcodes::find_taken(workspace, payload, earlier)? {
-            return Ok(Some(refusal));
-        }
-        if let Some(refusal) = rejected::find_withheld(workspace, payload, earlier)? {
-            return Ok(Some(refusal));
-        }
-        blocking::find_blocked(workspace, payload, earlier)
-    }
-}
-
-impl ReviewHooks for SupplyChain {
-    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        match payload {
-            Payload::LotMade(_) | Payload::SerialMade(_) | Payload::Processed(_) | Payload::Inspected(_) => {
-                Some("consequence.permanent")
-            }
-            Payload::ProductDefined(_) | Payload::ProductAmended(_) => Some("consequence.editable"),
-            Payload::Recalled(_) => Some("consequence.ended"),
-            _ => None,
-        }
-    }
-
-    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        let mut warnings = inbound::warnings(signing)?;
-        warnings.extend(lots::origin::warnings(signing)?);
-        Ok(warnings)
-    }
-
-    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::signing_effects(signing)
-    }
-}

@@ -3,7 +3,7 @@
 pub mod calls;
 pub mod types;
 
-use crate::events::links::EventLinks;
+use crate::supply_chain::events::links::EventLinks;
 use crate::supply_chain::lots::making;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};

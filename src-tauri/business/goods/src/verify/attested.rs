@@ -5,8 +5,8 @@ use crate::passport::witnesses::{self, statement::Statement};
 use crate::supply_chain::lot_identity::attested_number;
 use base::convert::{in_language, saturating_u32};
 use base::i18n::{Language, translate};
+use ledger::Subject;
 use ledger::disclosure::{Audience, Disclosure};
-use ledger::{Report, Subject, Verdict};
 use std::collections::BTreeMap;
 use systems::projection::{AttestedFacts, AttestedNotice, AttestedPlace, DisclosedGoods, NoticeKind};
 use systems::shared::goods::{LocalText, PartyRef, Place};
@@ -18,13 +18,6 @@ use workspace::query::disclosed::{material_text, recall_view};
 
 /// Goods described one by one; the rest are only counted.
 const MAX_GOODS: usize = 20;
-
-/// Parses evidence of form 3, only if it passed every check.
-#[must_use]
-pub fn verified_disclosure(report: &Report, bytes: &[u8]) -> Option<Disclosure> {
-    let passed = matches!(report.verdict(), Verdict::Accepted | Verdict::Consistent);
-    (passed && Disclosure::is_form(bytes)).then(|| Disclosure::parse(bytes).ok())?
-}
 
 fn signers(facts: &AttestedFacts, goods: &[DisclosedGoods]) -> BTreeMap<String, LocalText> {
     let mut names = BTreeMap::new();

@@ -1,7 +1,7 @@
 //! The calls of `verify`.
 
+use super::label_verdict;
 use super::types::Verdict;
-use crate::sightings;
 use base::error::Result;
 use workspace::call::Host;
 use workspace::calls;
@@ -18,7 +18,7 @@ calls!(
         /// Refuse evidence older than this height.
         not_before: Option<u32>,
     ) -> Result<Verdict> {
-        sightings::verdict::of_file(host, &file, anchor.as_deref(), not_before)
+        label_verdict::of_file(host, &file, anchor.as_deref(), not_before)
     }
 
     /// Verify a scanned or pasted code against our own ledger.
@@ -27,6 +27,6 @@ calls!(
         /// Code or subject.
         code: String,
     ) -> Result<Verdict> {
-        sightings::verdict::of_code(workspace, &code)
+        label_verdict::of_code(workspace, &code)
     }
 );

@@ -1,10 +1,10 @@
 //! Finds the evidence in a file to verify: an evidence file, a product passport or a PDF.
 
 use super::attested;
-use super::types::PageMatch;
+use super::label_verdict::PassportFile;
 use crate::passport::notices;
+use crate::passport::types::PageMatch;
 use crate::sightings::types::LabelAnswer;
-use crate::sightings::verdict::PassportFile;
 use ledger::Subject;
 use ledger::disclosure::Disclosure;
 use print::embedded::{self, PdfProblem};

@@ -1,7 +1,7 @@
 //! Tells whether a supplier on another ledger has recalled the goods in a file since it made that file.
 
 use crate::supply_chain::recalls::recall_types::RecallStatus;
-use crate::supply_chain::receiving::suppliers::{StatedRecall, SupplierNotice};
+use crate::supply_chain::recalls::supplier_notices::{StatedRecall, SupplierNotice};
 use base::error::Result;
 use ledger::disclosure::Disclosure;
 use ledger::{Evidence, Subject, Time};

@@ -4,13 +4,14 @@ pub mod attested;
 pub mod calls;
 pub mod corrections;
 pub mod evidence_file;
+pub mod label_verdict;
 pub(crate) mod later_recalls;
 pub mod types;
 
-use crate::labels::codes;
-use crate::labels::former::recalls_of_unit;
+use crate::labels::codes::{self, recalls_of_unit};
 use crate::serials;
 use crate::supply_chain::lot_identity::{LotIndex, number_in_records};
+use crate::verified::{self, verified_evidence};
 use base::convert::{decode_base64, parse_anchor, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use formats::gs1;
@@ -37,8 +38,7 @@ use workspace::query::evidence::with_names;
 use workspace::query::timeline::{self, Backlinks};
 use workspace::query::{disclosed, disclosures, names, recalls};
 use workspace::records::subjects::parse_payload;
-use workspace::records::texts;
-use workspace::records::{private, profiles};
+use workspace::records::{private, profiles, texts};
 use workspace::signing::types::TimelineEntry;
 
 /// Verifies a file against the given anchor, or else against the locally trusted networks.
@@ -149,7 +149,7 @@ pub(crate) fn build_verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>
         named: refused_record(&report, bytes),
         ..Verdict::default()
     };
-    if let Some(file) = attested::verified_disclosure(&report, bytes) {
+    if let Some(file) = verified::verified_disclosure(&report, bytes) {
         fill_attested_verdict(&file, &mut verdict);
     } else if let Some(evidence) = verified_evidence(&report, bytes) {
         fill_verdict(&evidence, &mut verdict)?;
@@ -279,13 +279,6 @@ fn build_contract_view(evidence: &Evidence, entry: &Entry, lookup: &Lookup<'_>) 
         evidence.head.time,
         lookup,
     )
-}
-
-/// Parses the evidence only if it passed every check; otherwise none of it can be trusted.
-pub fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidence> {
-    let verdict = report.verdict();
-    let passed = matches!(verdict, ledger::Verdict::Accepted | ledger::Verdict::Consistent);
-    passed.then(|| Evidence::parse(bytes).ok()).flatten()
 }
 
 /// The report as `sealroad verify --json` prints it.

@@ -1,5 +1,6 @@
 //! Reply types of evidence verification.
 
+use crate::passport::types::PageMatch;
 use crate::sightings::types::LabelAnswer;
 use serde::Serialize;
 use ts_rs::TS;
@@ -45,18 +46,6 @@ pub struct Verdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub page: Option<PageMatch>,
-}
-
-/// How the page around a passport's evidence compares with the one that this program makes of it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum PageMatch {
-    /// It is the same.
-    Same,
-    /// It has this version's script and differs otherwise, or is cut off.
-    Edited,
-    /// It has another script: that of another version, or an edited one.
-    OtherProgram,
 }
 
 /// What the validators attest in evidence for an audience, apart from recalls.

@@ -8,7 +8,7 @@ use crate::files::types::RowProblem;
 use base::error::UserError;
 use formats::epcis::members::{text, to_text};
 use formats::epcis::{self, STANDARD_CONTEXT};
-use goods::events::captured;
+use goods::supply_chain::events::captured;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use std::collections::VecDeque;

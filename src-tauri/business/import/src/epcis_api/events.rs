@@ -10,7 +10,7 @@ use formats::epcis::STANDARD_CONTEXT;
 use formats::epcis::members::{object, text, to_text};
 use formats::epcis::whole::WholeEvent;
 use formats::epcis::xml_write::{Schema, write as write_xml};
-use goods::events::captured::{self, StoredEvent};
+use goods::supply_chain::events::captured::{self, StoredEvent};
 use ledger::Time;
 use std::borrow::Cow;
 use std::collections::BTreeSet;

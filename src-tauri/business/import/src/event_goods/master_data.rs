@@ -2,7 +2,7 @@
 
 use formats::epcis::members::values;
 use formats::{countries, places};
-use goods::events::event::{NAME_ATTRIBUTES, OWN_NAMESPACE, gln_of, local_name, normalize_id};
+use goods::supply_chain::events::event::{NAME_ATTRIBUTES, OWN_NAMESPACE, gln_of, local_name, normalize_id};
 use std::collections::BTreeMap;
 use systems::shared::codes::Gln;
 use systems::shared::goods::Place;

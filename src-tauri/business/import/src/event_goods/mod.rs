@@ -10,9 +10,9 @@ mod totals;
 
 use base::error::Result;
 use base::i18n::Language;
-use goods::events::event::{Event, Goods, LotName};
-use goods::events::log::{EventLog, is_echo};
-use goods::events::resolver::Resolver;
+use goods::supply_chain::events::event::{Event, Goods, LotName};
+use goods::supply_chain::events::log::{EventLog, is_echo};
+use goods::supply_chain::events::resolver::Resolver;
 use ledger::Subject;
 use master_data::MasterData;
 use plan::Planner;

@@ -3,8 +3,8 @@
 use base::error::{Result, UserError};
 use base::i18n::{self, Language};
 use base::sort::IndirectSort;
-use goods::events::types::{EventGoodsLine, EventGoodsReport, EventGoodsState};
 use goods::serials::series::issue_list;
+use goods::supply_chain::events::types::{EventGoodsLine, EventGoodsReport, EventGoodsState};
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::Subject;
 use serde_json::json;

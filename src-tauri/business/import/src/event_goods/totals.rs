@@ -1,9 +1,9 @@
 //! Adds up what all events say of each lot that a file names.
 
 use base::sort::IndirectSort;
-use goods::events::event::{self, Event, Goods, LotName, Retraction, combine};
-use goods::events::log::EventLog;
-use goods::events::replay::{Mention, Named, Role};
+use goods::supply_chain::events::event::{self, Event, Goods, LotName, Retraction, combine};
+use goods::supply_chain::events::log::EventLog;
+use goods::supply_chain::events::replay::{Mention, Named, Role};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{Quantity, Unit};

@@ -2,7 +2,7 @@
 
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
-use goods::passport::online::website;
+use goods::passport::website;
 use ledger::{Record, Subject};
 use membership::sealed::{self, types::FieldId};
 use serde_json::json;

@@ -4,7 +4,7 @@ use super::naming;
 use super::shelf::{Shelf, Taken, add_carton, add_content};
 use crate::selection::Signed;
 use base::error::Result;
-use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::stocks::Stock;
 use systems::logistics::records::{Content, Package, Packed};
 use systems::shared::goods::Quantity;
 use trade::dispatches::overdrawn::Overdraft;

@@ -3,10 +3,10 @@
 use super::types::NamedLot;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use goods::supply_chain::inventory::counts::Stock;
-use goods::supply_chain::inventory::shelves::labelled_lot;
 use goods::supply_chain::lot_identity::has_number;
 use goods::supply_chain::products::articles::our_product;
+use goods::supply_chain::stock_books::shelves::labelled_lot;
+use goods::supply_chain::stocks::Stock;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::logistics::records::{Content, Package};

@@ -3,9 +3,9 @@
 use super::shelf::stocks_of;
 use base::error::Result;
 use formats::decimal::Decimal;
-use goods::supply_chain::inventory::counts::Stock;
 use goods::supply_chain::inventory::without_lot::Departures;
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::stocks::Stock;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;

@@ -11,7 +11,7 @@ use crate::{preview_file, take_file};
 use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
+use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;

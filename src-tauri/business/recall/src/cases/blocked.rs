@@ -2,10 +2,10 @@
 
 use super::mail::{self, Notice};
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::foreign_keys::foreign_key;
 use goods::supply_chain::lot_identity::{LotIndex, Matches};
 use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::RecallStatus;
-use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

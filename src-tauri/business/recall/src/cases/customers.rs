@@ -5,7 +5,7 @@ use crate::impact::period::UntracedSales;
 use crate::impact::types::ImpactLine;
 use base::error::Result;
 use base::logging::warn_on_error;
-use goods::events::captured;
+use goods::supply_chain::events::captured;
 use goods::supply_chain::recalls::recall_cases::Case;
 use goods::supply_chain::recalls::recall_types::{RecallScope, RecallStatus};
 use ledger::{Hash, Record, Subject};

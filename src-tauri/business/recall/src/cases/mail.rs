@@ -6,7 +6,7 @@ use super::{file_answers, holdings, late_holders, page};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use base::logging::warn_on_error;
-use goods::serials;
+use goods::supply_chain::links;
 use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallStatus, RecallTerms};
 use ledger::{Hash, Party, Subject, Time};
@@ -239,7 +239,7 @@ fn notice_lines(
         .filter(|subject| subject.is_a(SubjectType::Item))
     {
         let item = parse_subject(item)?;
-        if let Some((lot, serial)) = serials::query::unit_of(workspace, &item)? {
+        if let Some((lot, serial)) = links::unit_of(workspace, &item)? {
             items.insert((lot.to_string(), serial), item);
         }
     }

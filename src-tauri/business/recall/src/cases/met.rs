@@ -2,10 +2,11 @@
 
 use super::mail::Notice;
 use base::error::Result;
-use goods::serials::query::unit_of;
+use goods::supply_chain::foreign_keys;
+use goods::supply_chain::links::unit_of;
 use goods::supply_chain::recalls::recall_cases;
-use goods::supply_chain::receiving::suppliers;
-use goods::supply_chain::receiving::suppliers::{Deliveries, RecalledItems};
+use goods::supply_chain::recalls::supplier_notices::RecalledItems;
+use goods::supply_chain::suppliers::{self, Deliveries};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
@@ -48,8 +49,10 @@ pub(super) fn bought_in(
         let lots = suppliers::our_lots(workspace, supplier, &line.lot)?;
         let (_, filed) = Deliveries::read(workspace, supplier, &line.lot)?;
         let is_entered_by_hand = lots.len() > filed.0.len();
-        found.has_delivery |=
-            is_entered_by_hand || filed.0.contains_key(&suppliers::as_first_known(workspace, shipment)?);
+        found.has_delivery |= is_entered_by_hand
+            || filed
+                .0
+                .contains_key(&foreign_keys::as_first_known(workspace, shipment)?);
         found.goods.extend(if line.serials.is_empty() {
             lots
         } else {

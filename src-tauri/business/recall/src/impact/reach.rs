@@ -4,7 +4,7 @@ use super::scope::Faulty;
 use super::snapshot::Snapshot;
 use super::types::GapCode;
 use base::error::Result;
-use goods::events::links::EventLinks;
+use goods::supply_chain::events::links::EventLinks;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::supply_chain::state::LotState;

@@ -12,16 +12,17 @@ use super::types::{
 use base::convert::{any_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
-use goods::events::event::amount_in;
-use goods::events::links::{EventDelivery, EventLinks};
-use goods::serials::query::local_part;
+use goods::serials;
+use goods::supply_chain::events::event::amount_in;
+use goods::supply_chain::events::links::{EventDelivery, EventLinks};
 use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};
-use goods::supply_chain::inventory::items::PIECE;
+use goods::supply_chain::links::local_part;
 use goods::supply_chain::lot_identity::{carton_number, filed_serials};
 use goods::supply_chain::lots::making;
 use goods::supply_chain::products::articles;
 use goods::supply_chain::receiving::receipts;
-use goods::{labels, serials};
+use goods::supply_chain::stock_books::items::PIECE;
+use goods::supply_chain::{former_labels, serial_numbers};
 use ledger::{Party, Subject};
 use node::model::StockPlace;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -255,8 +256,8 @@ impl<'a> Report<'a> {
         let may_have = !self.snapshot.is_ours(subject) || lot.state.as_ref().is_some_and(|lot| lot.series.is_some());
         let found = match (lot.is_whole, may_have) {
             (false, _) => Vec::new(),
-            (true, false) => labels::former::series(self.snapshot.workspace, subject)?,
-            (true, true) => serials::query::series(self.snapshot.workspace, subject)?,
+            (true, false) => former_labels::series(self.snapshot.workspace, subject)?,
+            (true, true) => serial_numbers::series(self.snapshot.workspace, subject)?,
         };
         Ok(found.into_iter().map(|one| one.series).collect())
     }

@@ -17,7 +17,7 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
-use goods::supply_chain::inventory::loss::lost_on;
+use goods::supply_chain::stock_books::loss::lost_on;
 use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use log::{Report, StatusLog, signable};
 use origin::Origin;

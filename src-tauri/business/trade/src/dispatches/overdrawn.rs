@@ -2,8 +2,8 @@
 
 use crate::shipments::return_numbers::is_return_number;
 use base::error::Result;
-use goods::supply_chain::inventory::counts::{Stock, lot_state};
-use goods::supply_chain::receiving::overdrawn::{self, Overdrawn};
+use goods::supply_chain::stock_books::overdrawn::{self, Overdrawn};
+use goods::supply_chain::stocks::{Stock, lot_state};
 use ledger::{Hash, Record, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::Packed;

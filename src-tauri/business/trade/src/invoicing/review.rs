@@ -10,7 +10,7 @@ use crate::dispatches::goods_issue;
 use crate::dispatches::goods_issue::types::GoodsIssue;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks;

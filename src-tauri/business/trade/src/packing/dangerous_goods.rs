@@ -3,7 +3,7 @@
 use crate::shipments::types::PackingList;
 use base::error::{ErrorCode, Result};
 use formats::dangerous_goods::{FIELDS, NOT_DANGEROUS, is_usually_dangerous, normalise};
-use goods::serials::query::product_of;
+use goods::supply_chain::links::product_of;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::{Payload, State};

@@ -11,13 +11,13 @@ use super::types::LotToMake;
 use crate::shipments::catalogue::{Catalogue, plus};
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
-use goods::supply_chain::inventory::counts;
 use goods::supply_chain::inventory::picking::{self, Candidate, Obstacle, Priority};
-use goods::supply_chain::inventory::shelves::labelled_lot;
 use goods::supply_chain::late_entries::making_day;
 use goods::supply_chain::lot_identity::{carton_number, has_number, same_lots};
 use goods::supply_chain::lots::origin::lot_origin;
 use goods::supply_chain::products::articles::{our_product, stock_product};
+use goods::supply_chain::stock_books::shelves::labelled_lot;
+use goods::supply_chain::stocks;
 use ledger::{Subject, Time};
 use recalled::RecalledLot;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -226,7 +226,7 @@ impl Stock {
         if !self.made_later.contains(lot) {
             return Ok(None);
         }
-        making_day::correction(workspace, &counts::Stock::new(lot, None), at)
+        making_day::correction(workspace, &stocks::Stock::new(lot, None), at)
     }
 
     /// The lots that are left out because they have expired or may hold recalled goods.

@@ -11,7 +11,7 @@ use crate::billing::query::order::order_balance;
 use crate::billing::types::{InvoiceSheet, OrderBalance, PaymentLine};
 use base::convert::parse_subject;
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::{as_first_known, foreign_key};
+use goods::supply_chain::foreign_keys::{as_first_known, foreign_key};
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

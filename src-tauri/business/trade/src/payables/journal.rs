@@ -6,7 +6,7 @@
 use super::numbers::stem_key;
 use super::types::{SupplierInvoiceInput, SupplierLine};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
+use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::annotation::{Annotation, notes_subject};

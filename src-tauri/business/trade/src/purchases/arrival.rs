@@ -4,7 +4,7 @@ use super::entry::Entry;
 use super::purchase::Purchase;
 use crate::shipments::steps::{delivery_steps, explain, may_sign, plain_plan, route, shipment_state};
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{Subject, Time};
 use systems::logistics::records::{Arrived, Cargo, Delivered, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;

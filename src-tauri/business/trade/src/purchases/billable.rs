@@ -6,7 +6,7 @@ use super::sent_back::accepted_and_returned;
 use crate::orders::query::{calculation_of, prices_and_terms};
 use crate::pricing::{Calculation, Part};
 use base::error::Result;
-use goods::supply_chain::corrections::quantity_text;
+use goods::supply_chain::quantities::quantity_text;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::marketplace::state::OrderStage;

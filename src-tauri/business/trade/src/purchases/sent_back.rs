@@ -3,11 +3,11 @@
 use crate::shipments::return_numbers::numbered_after;
 use base::convert::parse_subject;
 use base::error::Result;
-use goods::serials::query::product_of;
-use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::links::product_of;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::receiving::inbound;
 use goods::supply_chain::receiving::rejected::{self, Disposal};
+use goods::supply_chain::stocks::Stock;
 use ledger::Subject;
 use serde::Serialize;
 use systems::Payload;

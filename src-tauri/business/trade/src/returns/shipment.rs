@@ -5,8 +5,8 @@ use crate::shipments::steps::delivery;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use goods::supply_chain::inventory::counts::Stock;
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
+use goods::supply_chain::stocks::Stock;
 use ledger::{Hash, Subject};
 use systems::logistics::records::{
     Arrived, Content, CustodyStated, Delivered, Departed, Leg, Package, Packed, ShipmentPlanned, count_packages,

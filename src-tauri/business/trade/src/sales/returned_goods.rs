@@ -18,7 +18,7 @@ use crate::shipments::shipped_of;
 use crate::shipments::steps::{self, explain, plain_plan};
 use crate::shipments::types::ShippedPart;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::inventory::booking::booking_day;
+use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! Numbers the shipment of a goods issue, and ties it to its invoice.
 
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::annotation::Annotation;

@@ -20,7 +20,7 @@ pub(crate) use shipped::{shipped, shipped_of};
 use base::error::Result;
 use catalogue::Catalogue;
 use details::PackingDetails;
-use goods::supply_chain::lots::expiry;
+use goods::supply_chain::expiry;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::logistics::records::{Cargo, Package};

@@ -1,7 +1,7 @@
 //! Numbers the shipment of a return after its order.
 
 use base::error::Result;
-use goods::supply_chain::receiving::suppliers::own_subject;
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
 use systems::SubjectType;
 use workspace::open_ledger::Workspace;

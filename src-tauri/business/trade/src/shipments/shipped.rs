@@ -6,7 +6,7 @@ use super::types::{Shipped, ShippedLine, ShippedPart};
 use crate::orders::opening::OpeningQuantities;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::inventory::loss::lost_on;
+use goods::supply_chain::stock_books::loss::lost_on;
 use ledger::Subject;
 use systems::State;
 use systems::logistics::state::Stage;

@@ -10,7 +10,7 @@ use crate::testing::trade::{pieces, place, trade_document};
 use crate::testing::volumes::Factory;
 use crate::testing::{product_payload, test_profile};
 use base::convert::encode_base64;
-use goods::serials;
+use goods::supply_chain::serial_numbers;
 use ledger::{DAY_MILLIS, Record, Time};
 use serde_json::{Value, json};
 use systems::SubjectType;
@@ -221,7 +221,7 @@ fn assert_numbers_are_reserved(firm: &Machine) {
         "RE-003"
     );
     let product = firm.subject("product", "P-0").parse().unwrap();
-    let taken = serials::query::require_unused(&workspace, &product, &["SN02"].into(), true);
+    let taken = serial_numbers::require_unused(&workspace, &product, &["SN02"].into(), true);
     assert_eq!(taken.unwrap_err().values["lot"], "L-000");
 }
 

@@ -8,9 +8,9 @@ use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, produc
 use app::App;
 use base::convert::{decode_base64, encode_base64};
 use goods::labels::address::Address;
-use goods::serials::query::{CodeSecret, Labelled};
 use goods::serials::series::issue_list;
 use goods::sightings::served::{PassportReply, PassportRequest, PassportVisit, answer};
+use goods::supply_chain::serial_numbers::{CodeSecret, Labelled};
 use ledger::{Hash, Subject};
 use serde_json::{Value, json};
 use workspace::records::details;

@@ -240,7 +240,7 @@ fn events_are_captured_again_with_their_goods() {
             json!({ "event": 1, "lot": 1, "product": 1 })
         );
         assert!(
-            goods::events::captured::all(&app.workspace().unwrap())
+            goods::supply_chain::events::captured::all(&app.workspace().unwrap())
                 .unwrap()
                 .is_empty()
         );

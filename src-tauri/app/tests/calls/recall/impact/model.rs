@@ -2,7 +2,7 @@
 
 use super::{Firm, US};
 use crate::testing::read_model::assert_equals_rebuilt;
-use goods::supply_chain::inventory::stock::on_hand;
+use goods::supply_chain::stock_books::stock::on_hand;
 use recall::impact::types::ImpactStage;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,6 +1,5 @@
 //! Collects the suppliers' claims of goods and of all their inputs, and finds those that are missing.
 
-use super::goods::{Goods, shipments_of};
 use super::{day_of, rules};
 use crate::conformity::claim_types::{
     ClaimedGoods, SupplierClaimGap, SupplierClaimKind, SupplierClaimLine, SupplierClaimSet, SupplierClaims,
@@ -8,6 +7,7 @@ use crate::conformity::claim_types::{
 };
 use crate::conformity::types::ConformityRule;
 use crate::publications::{self, Publication};
+use crate::supply_chain::goods::{Goods, shipments_of};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Subject};
@@ -65,7 +65,7 @@ fn publish_merged(workspace: &Workspace, about: &Subject, merged: &Value) -> Res
         SupplierClaimKind::Emissions,
         SupplierClaimKind::Packaging,
     ];
-    crate::conformity::claims::changes(workspace, about, parse_merged(merged)?, &kinds)
+    changes(workspace, about, parse_merged(merged)?, &kinds)
 }
 
 /// The body of a mail: one part of the JSON text of [`SupplierClaims`], which may be larger than a mail.
@@ -425,4 +425,24 @@ fn received(workspace: &Workspace, lot: &Subject, mail: &[Mail]) -> Result<Optio
         (Hash::of(text.as_bytes()) == sha256).then_some((order, text))
     });
     Ok(whole.max().and_then(|(_, text)| serde_json::from_str(&text).ok()))
+}
+
+/// The records that seal claims, and publish their digest and the figures of these kinds.
+pub fn changes(
+    workspace: &Workspace,
+    about: &Subject,
+    mut set: SupplierClaimSet,
+    kinds: &[SupplierClaimKind],
+) -> Result<Vec<Change>> {
+    set.salt = hex::encode(node::random::<16>()?);
+    let figures = set.figures();
+    let digest: Option<ClaimDigest> = set.digest().filter(|_| !figures.is_empty());
+    let mut changes = Vec::new();
+    for kind in kinds {
+        let of_kind = figures.iter().find(|claim| claim.kind() == *kind);
+        changes.push(publications::change(about, kind.key(), of_kind));
+    }
+    changes.push(publications::change(about, "", digest.as_ref()));
+    changes.push(details::change(workspace, about, &set)?);
+    Ok(changes)
 }

@@ -1,7 +1,7 @@
 //! Assesses whether goods have the certificates that a market requires on a day.
 
+pub(crate) mod certificates;
 pub mod claims;
-pub(crate) mod goods;
 pub mod rules;
 
 use super::types::{
@@ -9,10 +9,10 @@ use super::types::{
     GoodsConformity, GoodsRequirement, MarketConformity, RequirementState,
 };
 use crate::data_sheets::missing_attributes;
+use crate::supply_chain::goods::Goods;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
-use goods::Goods;
 use ledger::{Subject, Time};
 use node::RowQuery;
 use rules::Choices;
@@ -62,7 +62,10 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
     if query.subjects.len() > MAX_GOODS {
         return Err(ErrorCode::ConformityTooMany.with("most", MAX_GOODS));
     }
-    let named = query.subjects.iter().map(|text| goods::resolve(workspace, text));
+    let named = query
+        .subjects
+        .iter()
+        .map(|text| crate::supply_chain::goods::resolve(workspace, text));
     let named: Vec<Subject> = named.collect::<Result<_>>()?;
     let mut day = day_of(workspace.clock.now());
     let mut market = query.market.clone();
@@ -82,7 +85,7 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
             for one in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
                 let lot = one
                     .is_a(SubjectType::Item)
-                    .then(|| goods::link(workspace, one, SubjectType::Lot));
+                    .then(|| crate::supply_chain::goods::link(workspace, one, SubjectType::Lot));
                 lots.insert(lot.transpose()?.flatten().unwrap_or_else(|| one.clone()));
             }
             lots.into_iter().collect()

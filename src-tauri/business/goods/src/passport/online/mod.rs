@@ -5,7 +5,6 @@ pub mod queue;
 pub mod search;
 pub mod types;
 pub mod uploads;
-pub mod website;
 
 pub use passports::state as passport_state;
 pub use queue::status;
@@ -15,7 +14,7 @@ use workspace::firm_data::{EVERYONE, Shared};
 
 /// What lets any computer show what waits, and take over the uploads.
 pub const SHARED_NAMESPACES: &[Shared] = &[
-    Shared::new(website::NAMESPACE, EVERYONE).entered_as("base_url"),
+    Shared::new(super::website::NAMESPACE, EVERYONE).entered_as("base_url"),
     Shared::new(passports::CHOSEN, "supply-chain"),
     Shared::new(search::SEARCHED, "supply-chain"),
     Shared::new(super::lost_recalls::NAMESPACE, "supply-chain"),

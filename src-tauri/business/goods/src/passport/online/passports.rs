@@ -3,15 +3,16 @@
 use super::queue::Queue;
 use super::types::PageState;
 use super::uploads::{Page, PageKind};
-use super::website::{self, Website};
 use crate::labels::address::{Address, base_url};
 use crate::passport::published::{self, Entry};
-use crate::passport::site_files::{SiteFiles, embedded_data};
 use crate::passport::storage::public_site::PublicSite;
 use crate::passport::types::PassportChange;
-use crate::passport::{journey, left_behind, lost_recalls, moved, our_goods, page_goods, settle, site};
-use crate::serials::query::is_labelled;
+use crate::passport::website::{self, Website};
+use crate::passport::{journey, left_behind, lost_recalls, moved, page_goods, settle, site};
+use crate::site_files::{SiteFiles, embedded_data};
+use crate::supply_chain::goods::our_goods;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
+use crate::supply_chain::serial_numbers::is_labelled;
 use base::error::Result;
 use ledger::Subject;
 use serde_json::{Value, json};
@@ -102,7 +103,7 @@ pub fn is_recalled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     Ok(!published::open_recalls(workspace, goods, &items)?.is_empty())
 }
 
-pub(in crate::passport) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     if let Some(website) = website::connected(workspace)?
         && is_wanted(derivation.pending, subject)?

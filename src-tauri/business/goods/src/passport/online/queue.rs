@@ -3,8 +3,7 @@
 use super::search::Search;
 use super::types::{PageState, WebsiteStatus};
 use super::uploads::PageKind;
-use super::website;
-use crate::passport::{lost_recalls, page_goods};
+use crate::passport::{lost_recalls, page_goods, website};
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;

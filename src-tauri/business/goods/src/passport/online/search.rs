@@ -3,7 +3,7 @@
 //! Each new recall is such a reason, and so is a website that turns out to be newer than the ledger.
 
 use super::uploads::PageKind;
-use super::website::{self, Website};
+use crate::passport::website::{self, Website};
 use crate::passport::{lost_recalls, moved, published};
 use crate::supply_chain::lot_identity::is_void;
 use base::error::Result;
@@ -92,7 +92,7 @@ pub fn adopt(workspace: &Workspace, website: &Website, kind: PageKind, goods: &S
     Ok(())
 }
 
-pub(in crate::passport) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     if let Some(website) = website::connected(workspace)?
         && workspace.confirmed_state(subject)?.is_some()

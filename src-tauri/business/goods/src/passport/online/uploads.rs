@@ -1,10 +1,10 @@
 //! Remembers which version of each page was read back from the website, and tells a page's state from that.
 
 use super::types::PageState;
-use super::website::Website;
 use crate::labels::address::base_url;
-use crate::passport::site_files::SiteFile;
 use crate::passport::types::PassportChange;
+use crate::passport::website::Website;
+use crate::site_files::SiteFile;
 use base::error::{Result, UserError};
 use ledger::Subject;
 use serde::de::DeserializeOwned;

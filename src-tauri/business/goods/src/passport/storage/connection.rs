@@ -5,7 +5,7 @@ use super::keys::Lookup;
 use super::types::{StorageSetting, StorageStatus, StorageTest};
 use super::{bucket, probe};
 use crate::labels::address;
-use crate::passport::online::website;
+use crate::passport::website;
 use base::error::{ErrorCode, Result};
 use node::NodeError;
 use serde::{Deserialize, Serialize};

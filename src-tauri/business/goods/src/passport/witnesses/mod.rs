@@ -5,7 +5,7 @@ pub mod statement;
 
 use super::partners::Permissions;
 use crate::publications::{self, Publication};
-use crate::serials::query::unit_of;
+use crate::supply_chain::links::unit_of;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};

@@ -1,10 +1,10 @@
 //! Tells how much of the lots' stock has left according to EPCIS events. An event may repeat a packing, so there is an
 //! upper and a lower bound.
 
-use super::counts::{Stock, stock_model};
-use super::items;
-use crate::events::event::amount_in;
-use crate::events::links::EventLinks;
+use crate::supply_chain::events::event::amount_in;
+use crate::supply_chain::events::links::EventLinks;
+use crate::supply_chain::stock_books::items;
+use crate::supply_chain::stocks::{Stock, stock_model};
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};

@@ -1,6 +1,6 @@
 //! Gives the rows of lots the quantities that we hold.
 
-use super::stock::{OWN, RECEIVED, packable_amount};
+use crate::supply_chain::stock_books::stock::{OWN, RECEIVED, packable_amount};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;

@@ -1,10 +1,10 @@
 //! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
 
-use super::counts::Stock;
 use super::stock_totals::{OtherSums, sum_by_unit};
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::recalls::blocking;
 use crate::supply_chain::receiving::receipts;
+use crate::supply_chain::stocks::Stock;
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};

@@ -1,14 +1,13 @@
 //! Says which stocks an order, a parcel or a processing may take, and in which order.
 
-use super::counts::{Stock, stock_model};
-use super::{shelves, stock};
-use crate::supply_chain::late_entries;
+use crate::supply_chain::expiry;
 use crate::supply_chain::late_entries::lot_counts::LotCounts;
-use crate::supply_chain::late_entries::making_day;
-use crate::supply_chain::lots::expiry;
+use crate::supply_chain::late_entries::{self, making_day};
 use crate::supply_chain::recalls::blocking::{recalled_at, suspected_at};
 use crate::supply_chain::receiving::inbound::awaited_in;
 use crate::supply_chain::receiving::receipts;
+use crate::supply_chain::stock_books::{shelves, stock};
+use crate::supply_chain::stocks::{Stock, stock_model};
 use base::error::Result;
 use base::sort::IndirectSort;
 use chrono::NaiveDate;

@@ -1,12 +1,13 @@
 //! Reviews a stock count or scrap, of now or of the end of a past day.
 
-use super::booking::booking_day;
-use super::counts::{Count, Stock, lot_state, stock_model};
-use super::shelves::{self, Shelf};
+use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::late_entries::lot_counts::LotCounts;
 use crate::supply_chain::late_entries::making_day;
 use crate::supply_chain::late_entries::recount::{self, StoredCount};
 use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::stock_books::counts::Count;
+use crate::supply_chain::stock_books::shelves::{self, Shelf};
+use crate::supply_chain::stocks::{Stock, lot_state, stock_model};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;

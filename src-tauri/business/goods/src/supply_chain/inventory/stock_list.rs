@@ -1,12 +1,12 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
-use super::counts::{Stock, stock_model};
-use super::shelves::{self, Shelf};
 use super::stock_totals::{OtherSums, sum_by_unit};
+use crate::supply_chain::expiry;
 use crate::supply_chain::lot_identity::Identity;
-use crate::supply_chain::lots::expiry;
 use crate::supply_chain::products::articles::units_fit;
 use crate::supply_chain::recalls::blocking::{blocked_now, recalled_at};
+use crate::supply_chain::stock_books::shelves::{self, Shelf};
+use crate::supply_chain::stocks::{Stock, stock_model};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};

@@ -1,11 +1,12 @@
 //! Adds up what is on the shelf of whole products: the loose goods of their lots and their single items, less what has
 //! left without being taken from a lot.
 
-use super::counts::{stock_model, whole_model};
+use super::event_shipments;
 use super::without_lot::Departures;
-use super::{event_shipments, items};
 use crate::supply_chain::products::articles::units_fit;
 use crate::supply_chain::recalls::blocking::blocked_now;
+use crate::supply_chain::stock_books::items;
+use crate::supply_chain::stocks::{stock_model, whole_model};
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;

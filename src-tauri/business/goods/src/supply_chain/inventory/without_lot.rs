@@ -1,9 +1,9 @@
 //! Sums the moves whose lot is unknown. The stocks of the lots include these goods until a count has missed them.
 
-use super::counts::{Stock, whole_model};
 use super::event_shipments::{self, ShippedByEvents};
 use crate::supply_chain::products::articles::{our_product, units_fit};
-use crate::supply_chain::receiving::overdrawn::{self, Overdrawn};
+use crate::supply_chain::stock_books::overdrawn::{self, Overdrawn};
+use crate::supply_chain::stocks::{Stock, whole_model};
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use ledger::{Subject, Time};

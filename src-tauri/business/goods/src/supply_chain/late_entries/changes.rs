@@ -1,11 +1,12 @@
 //! Finds what planned records change in the movements of stock, by deriving those with and without them.
 
 use super::recount::is_count_move;
-use crate::supply_chain::inventory::booking::entry_order;
-use crate::supply_chain::inventory::counts::{Count, Stock};
-use crate::supply_chain::inventory::{packings, stock};
+use crate::supply_chain::booking::entry_order;
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::receiving::receipts;
+use crate::supply_chain::stock_books::counts::Count;
+use crate::supply_chain::stock_books::{packings, stock};
+use crate::supply_chain::stocks::Stock;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};

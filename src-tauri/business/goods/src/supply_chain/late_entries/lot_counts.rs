@@ -2,8 +2,8 @@
 //! get a record. So the count of one delivery also speaks for those that have none on that day.
 
 use super::recount::StoredCount;
-use crate::supply_chain::inventory::counts::{Stock, stock_model};
-use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::stock_books::shelves;
+use crate::supply_chain::stocks::{Stock, stock_model};
 use base::error::Result;
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
@@ -13,14 +13,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
 
 /// The counts from a day on.
-pub(in crate::supply_chain) struct LotCounts {
+pub(crate) struct LotCounts {
     since: NaiveDate,
     /// The counted stocks, by product and carton number.
     counted: BTreeMap<Subject, BTreeMap<String, Vec<Stock>>>,
 }
 
 impl LotCounts {
-    pub(in crate::supply_chain) const fn since(day: NaiveDate) -> Self {
+    pub(crate) const fn since(day: NaiveDate) -> Self {
         Self {
             since: day,
             counted: BTreeMap::new(),
@@ -51,7 +51,7 @@ impl LotCounts {
     }
 
     /// The counts of a stock, and one of another delivery for each further day on which its lot was counted. Oldest first.
-    pub(in crate::supply_chain) fn of(&mut self, workspace: &Workspace, stock: &Stock) -> Result<Vec<StoredCount>> {
+    pub(crate) fn of(&mut self, workspace: &Workspace, stock: &Stock) -> Result<Vec<StoredCount>> {
         let mut counts = StoredCount::all(workspace, stock)?;
         let mut days = BTreeSet::from_iter(counts.iter().map(|stored| stored.count.day()));
         for other in self.counted_deliveries(workspace, stock)? {

@@ -1,11 +1,11 @@
 //! Lets an entry take a delivery that came after it. The rules let nothing precede the making of a lot, and a receipt
 //! without a day of making is booked on its own day. An earlier delivery of the same lot shows that the goods are older.
 
-use crate::supply_chain::corrections::details::blank;
-use crate::supply_chain::inventory::counts::{Stock, lot_state};
-use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::lots::correction::blank;
 use crate::supply_chain::lots::stocktaking::dated;
 use crate::supply_chain::receiving::receipts;
+use crate::supply_chain::stock_books::shelves;
+use crate::supply_chain::stocks::{Stock, lot_state};
 use base::error::Result;
 use systems::Payload;
 use systems::shared::goods::EventTime;
@@ -16,7 +16,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
 /// Whether a stock is a bought-in lot of ours, which enters the books on the day of its arrival whenever it was made.
-pub(in crate::supply_chain) fn can_correct(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
+pub(crate) fn can_correct(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
     Ok(stock.received_in.is_none() && if_here(receipts::delivery_of(pending, stock))?.flatten().is_some())
 }
 

@@ -11,10 +11,10 @@ mod new_stock;
 pub mod overturned;
 pub(super) mod recount;
 
-use super::inventory::booking::booking_day;
-use super::inventory::counts::{Stock, stock_model};
+use super::booking::booking_day;
 use super::lot_identity::carton_number;
 use super::receiving::receipts;
+use super::stocks::{Stock, stock_model};
 use base::error::Result;
 use base::sort::IndirectSort;
 use changes::StockChanges;

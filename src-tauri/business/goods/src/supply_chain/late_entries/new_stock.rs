@@ -1,8 +1,9 @@
 //! Goods that were entered after a count has seen them. It could book them only under another lot or delivery.
 
 use super::recount::{self, StoredCount};
-use crate::supply_chain::inventory::counts::{Count, Stock, lot_state};
-use crate::supply_chain::inventory::shelves::shelf_number;
+use crate::supply_chain::stock_books::counts::Count;
+use crate::supply_chain::stock_books::shelves::shelf_number;
+use crate::supply_chain::stocks::{Stock, lot_state};
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;

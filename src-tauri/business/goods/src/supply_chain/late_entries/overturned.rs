@@ -2,10 +2,11 @@
 
 use super::new_stock::{self, Arrival};
 use super::recount::{StoredCount, is_count_move};
-use crate::supply_chain::corrections::quantity_text;
-use crate::supply_chain::inventory::booking::entry_order;
-use crate::supply_chain::inventory::counts::{Count, Stock, lot_state, stock_model};
-use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::booking::entry_order;
+use crate::supply_chain::quantities::quantity_text;
+use crate::supply_chain::stock_books::counts::Count;
+use crate::supply_chain::stock_books::shelves;
+use crate::supply_chain::stocks::{Stock, lot_state, stock_model};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Subject, Time};
@@ -44,7 +45,7 @@ struct Addition {
 }
 
 /// Notes the surpluses and the late arrivals among the moves of a subject.
-pub(in crate::supply_chain) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let mut stocks = BTreeMap::<Stock, Vec<StockMove>>::new();
     for (stock, moved) in Stock::derived_moves(derivation) {
         stocks.entry(stock).or_default().push(moved);
@@ -241,7 +242,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 }
 
 /// Reviews the records that make the count hold again, or that confirm the books.
-pub(in crate::supply_chain) fn review(workspace: &Workspace, stock: &Stock, count_holds: bool) -> Result<Review> {
+pub(crate) fn review(workspace: &Workspace, stock: &Stock, count_holds: bool) -> Result<Review> {
     let settled = || {
         ErrorCode::StockCountSettled
             .at("lot")

@@ -1,9 +1,10 @@
 //! Enters a count again when the books before it have changed. What was on the shelf stays; its difference follows.
 
-use crate::supply_chain::inventory::booking::{entry_order, shifted};
-use crate::supply_chain::inventory::counts::{Count, Stock, lot_state, stock_model};
-use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::booking::{entry_order, shifted};
 use crate::supply_chain::lot_identity::{carton_number, same_lots};
+use crate::supply_chain::stock_books::counts::Count;
+use crate::supply_chain::stock_books::shelves;
+use crate::supply_chain::stocks::{Stock, lot_state, stock_model};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use chrono::NaiveDate;
@@ -16,13 +17,13 @@ use workspace::signing::late_entry::LaterCount;
 use workspace::signing::plan::{Plan, Step};
 
 /// Whether a move of this kind is the difference of a count.
-pub(in crate::supply_chain) fn is_count_move(kind: &str) -> bool {
+pub(crate) fn is_count_move(kind: &str) -> bool {
     matches!(kind, "counted" | "surplus")
 }
 
 /// A count with its record.
 #[derive(Clone)]
-pub(in crate::supply_chain) struct StoredCount {
+pub(crate) struct StoredCount {
     pub record: Hash,
     pub entry: StockAdjusted,
     pub count: Count,
@@ -30,14 +31,14 @@ pub(in crate::supply_chain) struct StoredCount {
 
 impl StoredCount {
     /// The counts of a stock that are not void, oldest first.
-    pub(in crate::supply_chain) fn all(workspace: &Workspace, stock: &Stock) -> Result<Vec<Self>> {
+    pub(crate) fn all(workspace: &Workspace, stock: &Stock) -> Result<Vec<Self>> {
         let entries = stock.entries(&workspace.pending())?.into_iter();
         Ok(entries
             .filter_map(|(record, entry)| Count::of(&entry).map(|count| Self { record, entry, count }))
             .collect())
     }
 
-    pub(in crate::supply_chain) fn stock(&self) -> Stock {
+    pub(crate) fn stock(&self) -> Stock {
         Stock::of(&self.entry)
     }
 
@@ -52,7 +53,7 @@ impl StoredCount {
     }
 
     /// With the other deliveries of its lot that were counted on that day, as the clerk has typed it.
-    pub(in crate::supply_chain) fn describe_whole_lot(&self, workspace: &Workspace) -> Result<LaterCount> {
+    pub(crate) fn describe_whole_lot(&self, workspace: &Workspace) -> Result<LaterCount> {
         let model = stock_model(workspace)?;
         let day = self.count.day();
         let mut whole = self.clone();
@@ -129,12 +130,7 @@ impl StoredCount {
     }
 
     /// Refuses a change of the books with which the whole lot had less than nothing before this count.
-    pub(in crate::supply_chain) fn require_cover(
-        &self,
-        workspace: &Workspace,
-        stock: &Stock,
-        added: i64,
-    ) -> Result<()> {
+    pub(crate) fn require_cover(&self, workspace: &Workspace, stock: &Stock, added: i64) -> Result<()> {
         if added >= 0 || self.count.booked + added >= 0 {
             return Ok(());
         }
@@ -178,7 +174,7 @@ impl StoredCount {
 }
 
 /// Refuses a negative balance around the count of a day.
-pub(in crate::supply_chain) fn require_stock(
+pub(crate) fn require_stock(
     workspace: &Workspace,
     code: ErrorCode,
     stock: &Stock,
@@ -211,7 +207,7 @@ pub(super) fn enter(steps: &mut Plan, stock: &Stock, count: &Count, private: &Pr
 }
 
 /// Adds a count. The `next` one had found its difference too, and gives it up.
-pub(in crate::supply_chain) fn insert(
+pub(crate) fn insert(
     steps: &mut Plan,
     stock: &Stock,
     count: &Count,

@@ -2,9 +2,8 @@
 
 use super::numbers::{self, LotNumber, split_suffix};
 use super::supplier_lots;
-use crate::supply_chain::inventory::stock::product_of;
 use crate::supply_chain::lots::lot_numbers::qualified_number;
-use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::lots::lot_records::{LotRecords, product_of};
 use crate::supply_chain::products::articles::our_product;
 use base::error::Result;
 use ledger::Subject;

@@ -12,7 +12,7 @@ mod sent;
 pub(super) mod supplier_lots;
 
 pub(super) use identity::Identity;
-pub(super) use index::derive;
+pub(crate) use index::derive;
 pub(crate) use index::successor;
 pub use index::{LotIndex, Matches, same_lots};
 pub use lookup::{NumberedLot, join_deliveries, lots_numbered, search, search_cartons};

@@ -3,9 +3,9 @@
 use super::{replaced, supplier_lots};
 use crate::history;
 use crate::publications::{self, Publication};
-use crate::serials::query::product_of;
+use crate::supply_chain::foreign_keys::own_subject;
+use crate::supply_chain::links::product_of;
 use crate::supply_chain::lots::lot_numbers::{plain_number, qualified_number, stored_number};
-use crate::supply_chain::receiving::suppliers::own_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};

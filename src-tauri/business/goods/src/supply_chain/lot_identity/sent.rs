@@ -2,7 +2,7 @@
 
 use super::identity::Identity;
 use super::numbers::suffixed;
-use crate::serials::query::product_of;
+use crate::supply_chain::links::product_of;
 use crate::supply_chain::lots::lot_numbers::qualified_number;
 use base::error::Result;
 use ledger::Subject;

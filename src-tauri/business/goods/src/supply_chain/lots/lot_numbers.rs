@@ -2,7 +2,7 @@
 //!
 //! The rules know a lot by its firm and number, so a later one is stored as `261214 (PC-200)`. It goes by `261214`.
 
-use crate::serials::query::product_of;
+use crate::supply_chain::links::product_of;
 use base::error::Result;
 use ledger::Subject;
 use systems::SubjectType;

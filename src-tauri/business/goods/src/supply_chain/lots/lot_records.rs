@@ -6,6 +6,8 @@ use ledger::{Subject, Time};
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::making::Making;
+use systems::supply_chain::state::LotState;
+use systems::{HasSubjectType, SubjectType};
 use systems::{KindId, Payload, State};
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::{self, DecodedRecord};
@@ -89,4 +91,8 @@ impl LotRecords {
             }
         })
     }
+}
+
+pub(crate) fn product_of(lot: &LotState) -> Option<&Subject> {
+    lot.links.iter().find(|link| link.is_a(SubjectType::Product))
 }

@@ -1,11 +1,8 @@
-//! Makes lots, and reads what their records state.
+//! Reads what the records of lots state.
 
-pub mod expiry;
-pub mod last_lot;
+pub(crate) mod correction;
 pub mod lot_numbers;
 pub mod lot_records;
 pub mod making;
 pub mod origin;
-pub mod origin_conflicts;
-pub(super) mod production;
 pub mod stocktaking;

@@ -92,7 +92,7 @@ impl Details for OtherOrigins {
     const MERGE: Merge = Merge::Latest;
 }
 
-pub(super) fn other_origins(workspace: &Workspace, product: &Subject) -> Result<BTreeSet<String>> {
+pub(crate) fn other_origins(workspace: &Workspace, product: &Subject) -> Result<BTreeSet<String>> {
     let stored = if_here(details::read::<OtherOrigins>(workspace, product))?;
     Ok(stored.flatten().unwrap_or_default().0)
 }

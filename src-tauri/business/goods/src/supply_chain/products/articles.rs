@@ -2,7 +2,7 @@
 //!
 //! A member's lot names the member's product for good, so whoever groups goods by product asks here.
 
-use crate::supply_chain::receiving::suppliers::{Articles, as_first_known, foreign_key, own_subject};
+use crate::supply_chain::foreign_keys::{as_first_known, foreign_key, own_subject};
 use base::error::Result;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
@@ -233,4 +233,20 @@ pub fn shipped_product(
         return Ok(held);
     }
     Ok(product.clone())
+}
+
+/// A partner's article numbers, each with ours.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Articles(pub Vec<(String, String)>);
+
+impl Details for Articles {
+    const NAME: &'static str = "exchange_products";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Pairs(&Shape::Atomic));
+}
+
+impl Articles {
+    pub fn read(workspace: &Workspace, partner: &Subject) -> Result<Self> {
+        Ok(details::read(workspace, &foreign_key(workspace, partner.as_str())?)?.unwrap_or_default())
+    }
 }

@@ -4,4 +4,5 @@ pub mod blocking;
 pub mod recall_cases;
 pub mod recall_types;
 pub mod recalled_rows;
+pub mod supplier_notices;
 pub mod supplier_recalls;

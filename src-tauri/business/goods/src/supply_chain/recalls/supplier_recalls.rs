@@ -1,7 +1,9 @@
 //! Finds our lots of the goods that a supplier on another ledger recalls.
 
+use super::supplier_notices::SupplierNotice;
 use crate::supply_chain::lot_identity::{Identity, LotIndex, Matches};
-use crate::supply_chain::receiving::suppliers::{Articles, Deliveries, SupplierNotice};
+use crate::supply_chain::products::articles::Articles;
+use crate::supply_chain::suppliers::Deliveries;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 //! its recall finds them.
 
 use super::receipts::Receipts;
-use crate::supply_chain::inventory::counts::Stock;
+use crate::supply_chain::stocks::Stock;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};

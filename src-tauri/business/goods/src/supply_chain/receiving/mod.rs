@@ -1,8 +1,5 @@
-//! Follows bought goods from the supplier's dispatch into our stock.
+//! Notes which bought goods are under way, and what was received or rejected of them.
 
-pub(super) mod arrival;
 pub mod inbound;
-pub mod overdrawn;
 pub mod receipts;
 pub mod rejected;
-pub mod suppliers;

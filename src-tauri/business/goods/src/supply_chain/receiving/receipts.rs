@@ -6,7 +6,7 @@
 use super::inbound::ArrivesIn;
 use super::rejected;
 use crate::history;
-use crate::supply_chain::inventory::counts::{Stock, lot_state};
+use crate::supply_chain::stocks::{Stock, lot_state};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, Subject, Time};
 use serde::{Deserialize, Serialize};

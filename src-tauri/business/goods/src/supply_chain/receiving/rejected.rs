@@ -4,9 +4,9 @@
 //! as far as the packing or scrap stands, so voiding that blocks them again.
 
 use super::receipts;
-use crate::supply_chain::inventory::booking::entry_order;
-use crate::supply_chain::inventory::counts::{Stock, lot_state};
+use crate::supply_chain::booking::entry_order;
 use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::stocks::{Stock, lot_state};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};

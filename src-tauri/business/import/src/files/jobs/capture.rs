@@ -6,7 +6,7 @@ use crate::files::types::{ImportOptions, ImportReport, RowProblem};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::table::Mapping;
-use goods::events::types::EventGoodsState;
+use goods::supply_chain::events::types::EventGoodsState;
 use ledger::Hash;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

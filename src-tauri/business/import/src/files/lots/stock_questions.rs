@@ -10,7 +10,7 @@ use formats::answers::Question;
 use formats::decimal::Decimal;
 use formats::fields::SheetKind;
 use formats::table;
-use goods::supply_chain::inventory::booking::booking_day;
+use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::inventory::without_lot;
 use goods::supply_chain::late_entries;
 use goods::supply_chain::lot_identity::carton_number;

@@ -5,7 +5,7 @@ pub mod readings;
 use base::error::UserError;
 use formats::cell_value::ImportValue;
 use formats::table::{Mapping, Worksheet};
-use goods::events::types::EventGoodsReport;
+use goods::supply_chain::events::types::EventGoodsReport;
 use readings::FileReading;
 use serde::{Deserialize, Serialize};
 use shipping::tracking::types::StatusReport;

@@ -20,7 +20,7 @@ fn agree(firm: &Machine, other: &Value, is_agreed: bool) {
 fn evidence(firm: &Machine, serial: Option<&str>) -> (Value, Value) {
     let file = firm.call(json!({ "call": "passport-file", "subject": LOT, "serial": serial }));
     let html = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
-    let data = ::goods::passport::site_files::embedded_data(&html, "passport-data");
+    let data = ::goods::site_files::embedded_data(&html, "passport-data");
     (serde_json::from_str(data["evidence"].as_str().unwrap()).unwrap(), data)
 }
 

@@ -1,0 +1,145 @@
+//! Keeps a count true when an earlier entry of its stock is corrected: the count says what was there, so its difference
+//! changes and the stock stays. It is voided first and entered again last.
+
+use super::goods_of;
+use super::replacement::Successors;
+use crate::supply_chain::booking::booking_day;
+use crate::supply_chain::lots::lot_records::first_booked;
+use crate::supply_chain::stock_books::counts::Count;
+use crate::supply_chain::stock_books::shelves;
+use crate::supply_chain::stocks::{Stock, lot_state};
+use base::error::Result;
+use base::sort::IndirectSort;
+use ledger::{Hash, Time};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::stock::uses;
+use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
+use workspace::open_ledger::Workspace;
+use workspace::signing::plan::{Plan, Step};
+
+/// Whether it is what the count of another lot took off this surplus lot.
+pub(super) fn is_share(entry: &StockAdjusted) -> bool {
+    entry.reason == AdjustmentReason::Count && entry.counted.is_none() && entry.taken() > 0
+}
+
+/// Voids the counts of a stock that follow a time, newest first.
+pub(super) fn set_aside(correction: &mut Plan, stock: &Stock, after: Option<Time>) -> Result<()> {
+    let mut later = stock.entries(&correction.after().pending())?;
+    later.retain(|(_, entry)| entry.counted.is_some() && Some(entry.at.time) > after);
+    // Only where a surplus becomes a lot do the records of a count depend on those before it.
+    if stock.received_in.is_none() && !lot_state(correction.after(), &stock.lot)?.has_inputs() {
+        later.truncate(1);
+    }
+    later.iter().rev().try_for_each(|(id, _)| correction.take_back(id))
+}
+
+/// The shares of a count's difference that deliveries of its lot bear. None while the lot has another count of that day.
+fn shares_of(workspace: &Workspace, count: &StockAdjusted) -> Result<Vec<(Hash, StockAdjusted)>> {
+    let mut entries = Vec::new();
+    for delivery in shelves::deliveries(workspace, &Stock::of(count))? {
+        entries.extend(delivery.entries(&workspace.pending())?);
+    }
+    entries.retain(|(_, entry)| {
+        entry != count && entry.reason == AdjustmentReason::Count && booking_day(&entry.at) == booking_day(&count.at)
+    });
+    if entries.iter().any(|(_, entry)| entry.counted.is_some()) {
+        entries.clear();
+    }
+    Ok(entries)
+}
+
+/// Voids what a void count has booked on deliveries that stood in for the counted one.
+pub(super) fn void_shares(correction: &mut Plan, count: &StockAdjusted) -> Result<()> {
+    for (record, share) in shares_of(correction.before(), count)?.iter().rev() {
+        if Stock::of(share) != Stock::of(count) {
+            set_aside(correction, &Stock::of(share), Some(share.at.time))?;
+            correction.take_back(record)?;
+        }
+    }
+    Ok(())
+}
+
+/// Voids the counts that followed a corrected processing, of each stock from which it now takes more or less.
+fn set_aside_for_inputs(correction: &mut Plan) -> Result<()> {
+    let is_target = |step: &&Step| correction.target == Some(step.record.id());
+    let Some(target) = correction.voided.iter().find(is_target) else {
+        return Ok(());
+    };
+    let (Payload::Processed(wrong), Some(output)) = (&target.payload, goods_of(target).into_iter().next()) else {
+        return Ok(());
+    };
+    let booked = first_booked(
+        &correction.after().pending(),
+        &output,
+        target.record.claimed(),
+        wrong.at.time,
+    )?;
+    let mut changes = BTreeMap::<Stock, i64>::new();
+    for (steps, sign) in [(&correction.voided, 1_i64), (&correction.added, -1)] {
+        let processings = steps
+            .iter()
+            .filter(|step| matches!(step.payload, Payload::Processed(_)));
+        for taken in processings.flat_map(|step| uses(&step.payload)) {
+            let sum = changes.entry(Stock::new(taken.goods, taken.received_in)).or_default();
+            *sum = sum.saturating_add(sign * taken.amount);
+        }
+    }
+    changes.retain(|_, sum| *sum != 0);
+    changes
+        .keys()
+        .try_for_each(|stock| set_aside(correction, stock, Some(booked)))
+}
+
+/// Whether the user has corrected what a stock held, so that the counts among the voids were only set aside.
+fn corrects_stock(correction: &Plan) -> bool {
+    let is_target = |step: &&Step| correction.target == Some(step.record.id());
+    let is_in_place = |step: &Step| matches!(&step.payload, Payload::GoodsCorrected(body) if body.quantity.is_some());
+    let target = correction.voided.iter().find(is_target);
+    target.is_some_and(|step| matches!(step.payload, Payload::StockAdjusted(_)) || !goods_of(step).is_empty())
+        || correction.added.iter().any(is_in_place)
+}
+
+/// Enters the counts that were set aside again. The first of each stock takes up the difference.
+pub(super) fn uphold(correction: &mut Plan, successors: &Successors) -> Result<()> {
+    if !corrects_stock(correction) {
+        return Ok(());
+    }
+    set_aside_for_inputs(correction)?;
+    let mut by_stock: BTreeMap<Stock, Vec<(Count, Step)>> = BTreeMap::new();
+    for step in correction
+        .voided
+        .iter()
+        .filter(|step| correction.target != Some(step.record.id()))
+    {
+        if let Payload::StockAdjusted(entry) = &step.payload
+            && let Some(count) = Count::of(entry)
+        {
+            by_stock
+                .entry(Stock::of(entry))
+                .or_default()
+                .push((count, step.clone()));
+        }
+    }
+    for (former, mut counts) in by_stock {
+        let stock = Stock::new(
+            successors.get(&former.lot).unwrap_or(&former.lot),
+            former.received_in.as_ref(),
+        );
+        let before = lot_state(correction.before(), &former.lot)?;
+        let state = lot_state(correction.after(), &stock.lot)?;
+        if state.void || state.unit != before.unit {
+            continue;
+        }
+        counts.order_by_key(|(count, _)| count.at.time);
+        let differences: i64 = counts.iter().map(|(count, _)| count.counted - count.booked).sum();
+        let mut shift = stock.total(correction.after())? + differences - former.total(correction.before())?;
+        for (mut count, step) in counts {
+            count.booked += std::mem::take(&mut shift);
+            if let Err(error) = stock.count(correction, &count, &step.private) {
+                return Err(step.in_the_way(correction.after(), error)?);
+            }
+        }
+    }
+    Ok(())
+}

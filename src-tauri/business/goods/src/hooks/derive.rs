@@ -1,0 +1,83 @@
+//! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
+
+use crate::corrections::origin_conflicts;
+use crate::passport::online::{passports, search};
+use crate::passport::published;
+use crate::supply_chain::late_entries::overturned;
+use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::stock_books::{packings, stock};
+use crate::supply_chain::{expiry, home};
+use crate::{conformity, serials};
+use base::error::Result;
+use systems::{HasSubjectType, State, SubjectType};
+use workspace::query::days::day_of_event;
+use workspace::query::list_types::TradeFacts;
+use workspace::read_model::Derivation;
+
+/// Without items, of which there may be a million. Their lot answers for them.
+pub(super) const TYPES: &[SubjectType] = &[
+    SubjectType::Product,
+    SubjectType::Lot,
+    SubjectType::Shipment,
+    SubjectType::Reservation,
+    SubjectType::Party,
+];
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let kind = derivation.subject.subject_type();
+    if derivation.is_ours() && matches!(kind, SubjectType::Lot | SubjectType::Product) {
+        derivation.relate_ranked(stock::OWN, kind.name(), 0, None);
+    }
+    match kind {
+        SubjectType::Lot => derive_lot(derivation),
+        SubjectType::Product => {
+            derivation.or_mark(home::derive_product(derivation))?;
+            derivation.or_mark(conformity::home::derive(derivation))?;
+            derivation.or_mark(origin_conflicts::derive_product(derivation))?;
+            derive_passport(derivation)
+        }
+        SubjectType::Shipment => packings::derive_shipment(derivation),
+        SubjectType::Reservation => stock::derive_reservation(derivation),
+        _ => conformity::tickets::derive(derivation),
+    }?;
+    overturned::derive(derivation)?;
+    expiry::derive(derivation)
+}
+
+pub(super) fn lot_facts(records: Option<&LotRecords>) -> TradeFacts {
+    TradeFacts {
+        date: records.map(|records| day_of_event(&records.making.booked).to_string()),
+        ..TradeFacts::default()
+    }
+}
+
+fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { pending, subject, .. } = *derivation;
+    let read = derivation.or_mark(LotRecords::read(pending, subject))?;
+    let records = read.as_ref().and_then(Option::as_ref);
+    if read.is_some() {
+        derivation.set_facts(lot_facts(records), None);
+    }
+    let state = pending.state(subject)?;
+    let lot = match state.as_deref() {
+        Some(State::Lot(lot)) => Some(lot),
+        _ => None,
+    };
+    if let Some(lot) = lot.filter(|_| derivation.is_ours()) {
+        stock::derive_lot(derivation, lot, records)?;
+        origin_conflicts::derive_lot(derivation, lot);
+    }
+    derivation.or_mark(crate::supply_chain::lot_identity::derive(derivation))?;
+    derivation.or_mark(serials::search::derive(derivation, lot))?;
+    derivation.or_mark(home::derive_lot(derivation, lot, records))?;
+    derive_passport(derivation)
+}
+
+fn derive_passport(derivation: &Derivation<'_>) -> Result<()> {
+    if !derivation.is_ours() {
+        return Ok(());
+    }
+    passports::derive(derivation)?;
+    search::derive(derivation)?;
+    published::derive(derivation)
+}

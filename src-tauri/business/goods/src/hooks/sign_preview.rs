@@ -1,0 +1,54 @@
+//! Previews the effects of signing a record about products, lots or items.
+
+use crate::labels;
+use crate::supply_chain::former_labels;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use systems::{HasSubjectType, Payload, SubjectType};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SigningEffect;
+
+/// Lot numbers that a warning names.
+const MAX_NAMED_LOTS: usize = 20;
+
+/// The effects of signing one of our kinds.
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    Ok(vec![match signing.payload {
+        Payload::Recalled(recall) => {
+            let mut effects =
+                vec![effect_message("consequence.recall-visible", []).with_value("count", recall.about.len())];
+            match passport_warnings(signing.workspace, &recall.about) {
+                // A recall must not wait for them.
+                Err(error) if error.code == ErrorCode::DetailsNotHere => {
+                    effects.push(effect_message("consequence.recall-not-from-here", []));
+                }
+                warnings => effects.extend(warnings?),
+            }
+            return Ok(effects);
+        }
+        Payload::Processed(_) => effect_message("consequence.inputs-used", []),
+        _ => return Ok(Vec::new()),
+    }])
+}
+
+/// What it takes for the pages behind printed labels to show a recall of these goods.
+fn passport_warnings(workspace: &Workspace, about: &[Subject]) -> Result<Vec<SigningEffect>> {
+    let mut warnings = Vec::new();
+    let mut left = Vec::new();
+    if workspace.is_alliance() && labels::address::base_url(workspace)?.is_some() {
+        warnings.push(effect_message("consequence.recall-passports", []));
+    }
+    for product in about.iter().filter(|goods| goods.is_a(SubjectType::Product)) {
+        left.extend(former_labels::lots_left_behind(workspace, product)?);
+    }
+    if left.len() > MAX_NAMED_LOTS {
+        left.truncate(MAX_NAMED_LOTS);
+        left.push("…".to_owned());
+    }
+    if !left.is_empty() {
+        warnings.push(effect_message("consequence.recall-old-ledger", []).with_value("lots", left.join(", ")));
+    }
+    Ok(warnings)
+}

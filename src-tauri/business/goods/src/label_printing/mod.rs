@@ -1,0 +1,452 @@
+//! Makes the labels of our products, lots and units.
+
+pub mod calls;
+mod render;
+pub(crate) mod types;
+
+use crate::labels::address::{self, Address, is_gs1_value};
+use crate::passport::online::passport_state;
+use crate::passport::printed::Printed;
+use crate::serials::series::excerpt;
+use crate::serials::{find_goods, require_series};
+use crate::supply_chain::links;
+use crate::supply_chain::lot_identity::lots_numbered;
+use crate::supply_chain::serial_numbers::{self, CodeSecret, Labelled};
+use base::convert::{in_language, parse_language};
+use base::error::{ErrorCode, Result};
+use base::i18n::{Language, translate};
+use base::platform::file_name;
+use base::replies::GeneratedFile;
+use formats::csv;
+use ledger::{Hash, Subject, ids};
+use render::layout::ProductLabel;
+use render::stock::Stock;
+use render::symbol::{Code, Elements, element_string};
+use systems::supply_chain::records::MAX_SERIALS;
+use systems::{HasSubjectType, State, SubjectType};
+use types::{LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details;
+use workspace::signing::review::sign_changes;
+
+/// Labels in one PDF or ZPL file.
+const MAX_LABELS: u32 = 5_000;
+
+/// Large labels at a high resolution reach this with fewer.
+const MAX_ZPL_BYTES: usize = 96 << 20;
+
+/// The most characters of a GS1-128 symbol (General Specifications, 5.4).
+const MAX_GS1_128_LENGTH: usize = 48;
+
+const CSV_HEADER: &str = "\u{feff}article,gtin,lot,serial,url,hidden_code\r\n";
+
+/// What all labels of one subject have in common.
+struct Template {
+    /// Of the product, or of the lot, also for an item.
+    address: Address,
+    /// An item's serial number.
+    item: Option<String>,
+    /// None if there is none yet; only barcodes that hold an address need one.
+    base_url: Option<String>,
+    symbol: LabelSymbol,
+    stock: Stock,
+    language: Language,
+    name: String,
+    maker: String,
+    article: Option<String>,
+    /// Of the article, lot and serial number, and of the hidden code.
+    captions: [String; 4],
+}
+
+impl Template {
+    fn new(workspace: &Workspace, request: &LabelRequest) -> Result<Self> {
+        let goods = find_goods(workspace, &request.subject)?;
+        let is_void = match workspace.pending().state(&goods)?.as_deref() {
+            Some(State::Lot(lot)) => lot.void,
+            Some(State::Serial(item)) => item.void,
+            _ => false,
+        };
+        if is_void || goods.owner() != Some(workspace.party()) {
+            return Err(ErrorCode::LabelsNotOurs.at("subject"));
+        }
+        let unit = links::unit_of(workspace, &goods)?.filter(|_| goods.is_a(SubjectType::Item));
+        let address = Address::of(workspace, unit.as_ref().map_or(&goods, |(lot, _)| lot))?;
+        let product = links::product_of(workspace, &goods)?;
+        let product = product.or_else(|| Some(goods.clone()).filter(|goods| goods.is_a(SubjectType::Product)));
+        let name = match product
+            .as_ref()
+            .map(|one| workspace.pending().state(one))
+            .transpose()?
+            .flatten()
+            .as_deref()
+        {
+            Some(State::Product(product)) => product.name.clone(),
+            _ => names::row(workspace, &goods)?.name,
+        };
+        let language = parse_language(request.language.as_deref().unwrap_or("en"))?;
+        let is_zpl = request.format == Some(LabelFormat::Zpl);
+        let stock = request
+            .stock
+            .as_deref()
+            .unwrap_or(if is_zpl { "60x40" } else { "a4-24" });
+        let stock = Stock::parse(&excerpt(stock), request.dpi.unwrap_or(203))?;
+        if is_zpl && stock.positions() > 1 {
+            return Err(ErrorCode::LabelsZplNeedsRoll.at("stock"));
+        }
+        let caption = |name: &str| translate(language, &format!("labels.caption.{name}"), &[]);
+        Ok(Self {
+            address,
+            item: unit.map(|(_, serial)| serial),
+            base_url: match request.base_url.as_deref() {
+                None => address::base_url(workspace)?,
+                given => Some(address::require_base_url(workspace, given)?),
+            },
+            symbol: request.symbol.unwrap_or_default(),
+            stock,
+            language,
+            name: in_language(&name, language).to_owned(),
+            maker: in_language(&names::party_name(workspace, &workspace.party())?, language).to_owned(),
+            article: product.map(|product| ids::decode(links::local_part(&product))),
+            captions: ["article", "lot", "serial", "code"].map(caption),
+        })
+    }
+
+    fn lot(&self) -> Option<&str> {
+        self.address
+            .goods
+            .is_a(SubjectType::Lot)
+            .then_some(self.address.printed.as_str())
+    }
+
+    fn url(&self, serial: Option<&str>) -> Result<String> {
+        let base_url = self.base_url.as_deref();
+        let base_url = base_url.ok_or_else(|| ErrorCode::LabelsNoBaseUrl.at("base_url"))?;
+        Ok(self.address.url(base_url, serial))
+    }
+
+    /// The element strings that identify a label, the fullest first. A GTIN and a serial number need no lot.
+    fn elements(&self, serial: Option<&str>) -> Vec<Elements> {
+        let all = [("01", self.address.gtin.as_deref()), ("10", self.lot()), ("21", serial)];
+        let all: Elements = all
+            .into_iter()
+            .filter_map(|(ai, value)| Some((ai, value?.to_owned())))
+            .collect();
+        let without_lot: Elements = all.iter().filter(|(ai, _)| *ai != "10").cloned().collect();
+        let mut choices = vec![all];
+        choices.extend(serial.map(|_| without_lot));
+        choices.retain(|one| self.address.gtin.is_some() && one.iter().all(|(_, value)| is_gs1_value(value)));
+        choices
+    }
+
+    fn codes(&self, serial: Option<&str>) -> Result<Vec<Code>> {
+        let mut elements = self.elements(serial);
+        Ok(match self.symbol {
+            LabelSymbol::Qr => vec![Code::Qr(self.url(serial)?)],
+            LabelSymbol::Datamatrix if elements.is_empty() => vec![Code::DataMatrix(self.url(serial)?)],
+            LabelSymbol::Datamatrix => elements.into_iter().map(Code::Gs1DataMatrix).collect(),
+            LabelSymbol::Gs1128 if elements.is_empty() => {
+                vec![Code::Code128(serial.unwrap_or(&self.address.printed).to_owned())]
+            }
+            LabelSymbol::Gs1128 => {
+                elements.retain(|one| element_string(one).len() <= MAX_GS1_128_LENGTH);
+                elements.into_iter().map(Code::Gs1128).collect()
+            }
+        })
+    }
+
+    fn draw(&self, serial: Option<&str>, hidden: Option<String>) -> Result<LabelDrawing> {
+        let [article, lot, serial_caption, code] = self.captions.each_ref().map(String::as_str);
+        let numbers = [
+            (article, self.article.as_deref()),
+            ("GTIN", self.address.gtin.as_deref()),
+            (lot, self.lot()),
+            (serial_caption, serial),
+        ];
+        let label = ProductLabel {
+            codes: self.codes(serial)?,
+            name: &self.name,
+            maker: &self.maker,
+            numbers: numbers
+                .into_iter()
+                .filter_map(|(caption, number)| Some((caption, number?)))
+                .collect(),
+            hidden: hidden.map(|hidden| (code, hidden)),
+        };
+        render::draw(&self.stock, &label)
+    }
+
+    /// The serial numbers to print, at most `most`, and the one after them. None for labels without one.
+    fn select(&self, workspace: &Workspace, request: &LabelRequest, most: usize) -> Result<Option<Vec<String>>> {
+        let lot = &self.address.goods;
+        if self.item.is_some() || self.lot().is_none() || request.without_serials == Some(true) {
+            return Ok(self.item.clone().map(|serial| vec![serial]));
+        }
+        let all = match &request.series {
+            Some(record) => vec![require_series(workspace, lot, record)?],
+            None => Vec::from_iter(
+                serial_numbers::series(workspace, lot)?
+                    .into_iter()
+                    .map(|one| one.series),
+            ),
+        };
+        let items = request
+            .series
+            .is_none()
+            .then(|| serial_numbers::item_numbers(workspace, lot));
+        let groups = all.iter().map(|series| serial_numbers::numbers(workspace, lot, series));
+        let from = request.from.as_deref().map(str::trim).filter(|from| !from.is_empty());
+        let mut found: Vec<String> = Vec::new();
+        for group in groups.chain(items) {
+            let start = from.filter(|_| found.is_empty());
+            let rest = group?
+                .into_iter()
+                .skip_while(|serial| start.is_some_and(|start| serial != start));
+            found.extend(rest.take(most + 1 - found.len()));
+            if found.len() > most {
+                break;
+            }
+        }
+        match from {
+            Some(from) if found.is_empty() => Err(ErrorCode::SerialsUnknown.at("from").with("value", excerpt(from))),
+            _ => Ok(Some(found).filter(|found| !found.is_empty())),
+        }
+    }
+
+    /// One row for each label. No cell is altered, as a print shop prints it; one that a spreadsheet would run as a
+    /// formula is refused.
+    fn table(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
+        let mut rows = Vec::new();
+        for serial in units.iter().map(Option::as_deref) {
+            let url = self.url(serial)?;
+            let code = secret.zip(serial).map(|(secret, one)| secret.code(one));
+            let article = self.article.as_deref();
+            let gtin = self.address.gtin.as_deref();
+            let cells = [article, gtin, self.lot(), serial, Some(url.as_str()), code.as_deref()];
+            let cells = cells.map(Option::unwrap_or_default);
+            if let Some(formula) = cells.into_iter().find(|cell| cell.starts_with(['=', '+', '-', '@'])) {
+                return Err(ErrorCode::LabelsFormula.at("format").with("value", formula));
+            }
+            rows.push(cells.map(str::to_owned));
+        }
+        csv::write(rows, ',', csv::Quoting::Necessary)
+    }
+}
+
+/// The first label of a request, or one with the serial number `sample`. It signs nothing and shows no hidden code.
+pub(crate) fn preview(workspace: &Workspace, request: &LabelRequest, sample: Option<&str>) -> Result<LabelDrawing> {
+    let template = Template::new(workspace, request)?;
+    let serial = match sample {
+        Some(sample) => Some(excerpt(sample)),
+        None => template
+            .select(workspace, request, 0)?
+            .and_then(|mut found| found.pop()),
+    };
+    let has_code = request.hidden_code == Some(true) && serial.is_some();
+    template.draw(serial.as_deref(), has_code.then(|| "0000-0000".to_owned()))
+}
+
+/// Signs what must outlast the labels: the base URL, that the goods are labelled, and a new secret.
+fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&CodeSecret>) -> Result<()> {
+    let goods: &Subject = &template.address.goods;
+    let mut changes = Vec::from_iter(
+        new_secret
+            .map(|one| details::change(workspace, goods, one))
+            .transpose()?,
+    );
+    if let Some(url) = &template.base_url {
+        changes.extend(address::base_url_change(workspace, url)?);
+    }
+    if !serial_numbers::is_labelled(workspace, goods)? {
+        changes.push(details::change(workspace, goods, &Labelled {})?);
+    }
+    if changes.is_empty() {
+        Ok(())
+    } else {
+        sign_changes(workspace, changes).map(|_| ())
+    }
+}
+
+fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -> Result<Vec<u8>> {
+    let mut file = Vec::new();
+    let count = labels.size_hint().0;
+    for label in labels {
+        let format = render::write_zpl(stock, &label?)?;
+        // Labels are alike in size, so the first decides.
+        if file.is_empty() && format.len() * count > MAX_ZPL_BYTES {
+            return Err(ErrorCode::LabelsCount
+                .at("count")
+                .with("most", MAX_ZPL_BYTES / format.len()));
+        }
+        file.extend(format.into_bytes());
+    }
+    Ok(file)
+}
+
+/// The labels of one subject.
+struct Run {
+    template: Template,
+    /// The serial number of each.
+    units: Vec<Option<String>>,
+    secret: Option<CodeSecret>,
+    is_secret_new: bool,
+}
+
+impl Run {
+    fn new(
+        workspace: &Workspace,
+        request: &LabelRequest,
+        template: Template,
+        units: Vec<Option<String>>,
+    ) -> Result<Self> {
+        let mut secret = None;
+        let mut is_secret_new = false;
+        if request.hidden_code == Some(true) {
+            let known = serial_numbers::code_secrets(workspace, &template.address.goods)?
+                .into_iter()
+                .next();
+            is_secret_new = known.is_none();
+            let fresh = Hash(node::random()?);
+            secret = Some(known.unwrap_or(CodeSecret { secret: fresh }));
+        }
+        Ok(Self {
+            template,
+            units,
+            secret,
+            is_secret_new,
+        })
+    }
+
+    /// Whether a phone that scans one of its barcodes opens a page.
+    fn has_address(&self) -> bool {
+        let mut codes = self
+            .units
+            .iter()
+            .flat_map(|serial| self.template.codes(serial.as_deref()))
+            .flatten();
+        codes.any(|code| matches!(code, Code::Qr(_) | Code::DataMatrix(_)))
+    }
+
+    fn draw(&self, serial: Option<&str>) -> Result<LabelDrawing> {
+        let code = self
+            .secret
+            .as_ref()
+            .zip(serial)
+            .map(|(secret, serial)| secret.code(serial));
+        self.template.draw(serial, code)
+    }
+}
+
+/// At most `most` labels with serial numbers, and the number after them. A lot number covers all its deliveries.
+fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -> Result<(Vec<Run>, Option<String>)> {
+    let lot = lots_numbered(workspace, &request.subject)?.into_iter().next();
+    let subjects = lot.map_or_else(|| vec![request.subject.clone()], |lot| lot.deliveries);
+    let mut request = request.clone();
+    let mut runs = Vec::new();
+    let mut refusal = None;
+    for subject in subjects {
+        request.subject = subject;
+        let template = Template::new(workspace, &request)?;
+        let serials = match template.select(workspace, &request, most) {
+            // Another delivery may have the series or the first number.
+            Err(error) if error.code == ErrorCode::SerialsNoSeries || error.code == ErrorCode::SerialsUnknown => {
+                refusal = Some(error);
+                continue;
+            }
+            selected => selected?.unwrap_or_default(),
+        };
+        request.from = None;
+        let next = serials.get(most).cloned();
+        let units = Vec::from_iter(serials.into_iter().take(most).map(Some));
+        most -= units.len();
+        if !units.is_empty() {
+            runs.push(Run::new(workspace, &request, template, units)?);
+        }
+        if next.is_some() {
+            return Ok((runs, next));
+        }
+    }
+    match refusal {
+        Some(error) if runs.is_empty() => Err(error),
+        _ => Ok((runs, None)),
+    }
+}
+
+/// Notes the labels whose page is not online, and returns whether there are any.
+fn note_missing_pages(workspace: &Workspace, runs: &[Run], format: LabelFormat) -> Result<bool> {
+    let linked = runs
+        .iter()
+        .filter(|run| format == LabelFormat::Csv || run.has_address());
+    let goods = linked.map(|run| &run.template.address.goods);
+    let pages = goods.map(|goods| (goods, passport_state(workspace, goods)));
+    Ok(Printed::Labels.note(workspace, pages)? > 0)
+}
+
+/// One file of labels.
+pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<LabelFile> {
+    let template = Template::new(workspace, request)?;
+    let format = request.format.unwrap_or_default();
+    let limit = if format == LabelFormat::Csv {
+        MAX_SERIALS
+    } else {
+        MAX_LABELS
+    };
+    let too_many = || ErrorCode::LabelsCount.at("count").with("most", limit);
+    if request.count.is_some_and(|count| !(1..=limit).contains(&count)) {
+        return Err(too_many());
+    }
+    let start = request.start.unwrap_or(1) as usize;
+    let positions = template.stock.positions();
+    if !(1..=positions).contains(&start) {
+        return Err(ErrorCode::LabelsStart.at("start").with("most", positions));
+    }
+    let most = request.count.unwrap_or(limit) as usize;
+    let (mut runs, next) = serial_runs(workspace, request, most)?;
+    if next.is_some() && request.count.is_none() {
+        return Err(too_many());
+    }
+    if runs.is_empty() {
+        if request.hidden_code == Some(true) {
+            return Err(ErrorCode::LabelsNeedSerials.at("hidden_code"));
+        }
+        let copies = vec![None; request.count.unwrap_or(1) as usize];
+        runs.push(Run::new(
+            workspace,
+            request,
+            Template::new(workspace, request)?,
+            copies,
+        )?);
+    }
+    let mut units: Vec<(&Run, Option<&str>)> = Vec::new();
+    for run in &runs {
+        units.extend(run.units.iter().map(|serial| (run, serial.as_deref())));
+    }
+    let labels = units.iter().map(|(run, serial)| run.draw(*serial));
+    let first = units.first().and_then(|(_, serial)| *serial);
+    let number = Vec::from_iter([Some(template.address.printed.as_str()), first].into_iter().flatten()).join("-");
+    let (ending, content) = match format {
+        LabelFormat::Pdf => {
+            let title = translate(template.language, "labels.file-title", &[("number", &number)]);
+            let about = (title.as_str(), template.language, workspace.clock.now());
+            ("pdf", render::write_pdf(&template.stock, labels, start - 1, about)?)
+        }
+        LabelFormat::Zpl => ("zpl", zpl_file(&template.stock, labels)?),
+        LabelFormat::Csv => {
+            let mut text = CSV_HEADER.to_owned();
+            for run in &runs {
+                text += &run.template.table(&run.units, run.secret.as_ref())?;
+            }
+            ("csv", text.into_bytes())
+        }
+    };
+    for run in &runs {
+        let new_secret = run.secret.as_ref().filter(|_| run.is_secret_new);
+        remember(workspace, &run.template, new_secret)?;
+    }
+    Ok(LabelFile {
+        file: GeneratedFile::inline(file_name("labels", &number, ending), &content),
+        count: units.len() as u32,
+        next,
+        is_page_missing: note_missing_pages(workspace, &runs, format)?,
+    })
+}

@@ -1,0 +1,45 @@
+//! Names the firms and goods of other ledgers in our own subjects and sealed details.
+
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Party, Subject};
+use systems::SubjectType;
+use workspace::alias::{Alias, as_before};
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Change};
+
+/// One of our subjects.
+pub fn own_subject(workspace: &Workspace, subject_type: SubjectType, number: &str) -> Result<Subject> {
+    subject_type
+        .subject(&workspace.party(), number)
+        .map_err(|_| ErrorCode::BadSubject.with("value", number))
+}
+
+/// The subject of our details about an id of another ledger, which it does not show.
+pub fn foreign_key(workspace: &Workspace, id: &str) -> Result<Subject> {
+    let hash = Hash::of(as_before(workspace, &format!("{} {id}", workspace.party()))?.as_bytes());
+    own_subject(workspace, SubjectType::Foreign, &hash.to_string())
+}
+
+/// The party under which we first took a firm's files, if it has moved under another since.
+pub fn first_party(workspace: &Workspace, party: &Party) -> Result<Option<Party>> {
+    let alias = details::read::<Alias>(workspace, &foreign_key(workspace, &party.to_string())?)?;
+    Ok(alias.map(|alias| alias.party))
+}
+
+pub fn first_party_change(workspace: &Workspace, party: &Party, first: Party) -> Result<Change> {
+    details::change(
+        workspace,
+        &foreign_key(workspace, &party.to_string())?,
+        &Alias { party: first },
+    )
+}
+
+/// Another firm's subject under its [`first_party`].
+pub fn as_first_known(workspace: &Workspace, theirs: &Subject) -> Result<String> {
+    if let Some(owner) = theirs.owner()
+        && let Some(first) = first_party(workspace, &owner)?
+    {
+        return Ok(theirs.as_str().replace(&owner.to_string(), &first.to_string()));
+    }
+    Ok(theirs.to_string())
+}

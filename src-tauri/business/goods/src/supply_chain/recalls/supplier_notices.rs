@@ -1,0 +1,127 @@
+//! Stores the recalls of which suppliers on other ledgers have notified us.
+
+use super::recall_types::{RecallStatus, RecallTerms};
+use crate::supply_chain::foreign_keys::own_subject;
+use crate::supply_chain::suppliers::{delivered_lot, item_in, our_lots};
+use base::error::Result;
+use ledger::{Hash, Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::annotation::{Annotation, notes_subject};
+use systems::{Payload, SubjectType};
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Change, Details, Merge};
+use workspace::records::private::read_private_field;
+
+/// The items of one delivery that are recalled without their lot.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct RecalledItems {
+    pub lot: Subject,
+    pub shipment: Subject,
+    pub serials: Vec<String>,
+}
+
+impl RecalledItems {
+    /// Our items for them. For a serial number that is no item here, which is added to `unlocated`, the lots that may
+    /// hold it.
+    pub fn our_goods(
+        &self,
+        workspace: &Workspace,
+        supplier: &Subject,
+        unlocated: &mut BTreeSet<String>,
+    ) -> Result<BTreeSet<Subject>> {
+        let lots = match delivered_lot(workspace, supplier, &self.lot, &self.shipment)? {
+            Some(lot) => BTreeSet::from([lot]),
+            None => our_lots(workspace, supplier, &self.lot)?,
+        };
+        let mut goods = BTreeSet::new();
+        for serial in self.serials.iter().filter(|_| !lots.is_empty()) {
+            if let Some(item) = item_in(workspace, &lots, serial)? {
+                goods.insert(item);
+            } else {
+                goods.extend(lots.iter().cloned());
+                unlocated.insert(serial.clone());
+            }
+        }
+        Ok(goods)
+    }
+}
+
+/// A recall as its issuer tells it to one customer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StatedRecall {
+    pub id: String,
+    /// None if it was read from evidence of the goods.
+    pub number: Option<String>,
+    pub status: RecallStatus,
+    pub since: Time,
+    pub terms: RecallTerms,
+    /// The issuer's lots. Ours are looked up at each reading, so a delivery that is imported later is covered.
+    pub lots: BTreeSet<Subject>,
+    /// Of a lot that is named here, nothing else is recalled.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub items: BTreeSet<RecalledItems>,
+    /// What the cartons of `lots` show, by which typed deliveries are found.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cartons: Vec<RecalledCarton>,
+}
+
+/// The numbers on the cartons of a recalled lot.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecalledCarton {
+    pub lot: Subject,
+    /// The issuer's article number.
+    pub article: String,
+    pub number: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former: Vec<String>,
+}
+
+impl StatedRecall {
+    pub fn covers_whole(&self, lot: &Subject) -> bool {
+        let is_partial = self.items.iter().any(|one| one.lot == *lot && !one.serials.is_empty());
+        self.lots.contains(lot) && !is_partial
+    }
+}
+
+/// A recall that came by file. Each record replaces only the notice with its id.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SupplierNotice {
+    pub supplier: Subject,
+    pub as_of: Time,
+    pub recall: StatedRecall,
+}
+
+impl Details for SupplierNotice {
+    const NAME: &'static str = "supplier_notice";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
+}
+
+fn register(workspace: &Workspace) -> Result<Subject> {
+    own_subject(workspace, SubjectType::Notices, "all")
+}
+
+impl SupplierNotice {
+    pub fn id(&self) -> String {
+        Hash::of(format!("{} {}", self.supplier, self.recall.id).as_bytes()).to_string()
+    }
+
+    pub fn change(&self, workspace: &Workspace) -> Result<Change> {
+        details::change(workspace, &register(workspace)?, self)
+    }
+
+    /// The newest version of each.
+    pub fn all(workspace: &Workspace) -> Result<Vec<Self>> {
+        let notes = notes_subject(&workspace.party(), &register(workspace)?, false);
+        let mut newest = BTreeMap::<String, Self>::new();
+        for decoded in workspace.pending().history(&notes)? {
+            if let Some(notice) = read_private_field::<Self>(workspace, &decoded.stored.record.id(), Self::NAME)?
+                && newest.get(&notice.id()).is_none_or(|known| known.as_of <= notice.as_of)
+            {
+                newest.insert(notice.id(), notice);
+            }
+        }
+        Ok(newest.into_values().collect())
+    }
+}

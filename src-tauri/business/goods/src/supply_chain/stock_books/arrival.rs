@@ -1,0 +1,234 @@
+//! Derives how bought goods enter our stock: sent, arrived, and what of them was missing or rejected. It is the same for
+//! a bought-in lot of ours and for a lot that a member has packed.
+
+use super::loss::lost_on;
+use super::overdrawn;
+use super::stock::or_incomplete;
+use crate::supply_chain::booking::booking_day;
+use crate::supply_chain::receiving::receipts::{Finding, Receipts};
+use crate::supply_chain::receiving::rejected;
+use crate::supply_chain::stocks::Stock;
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::{Hash, Record, Subject, Time};
+use node::model::{StockMove, StockPlace};
+use systems::shared::corrections::Corrections;
+use systems::view::Stage;
+use systems::{Payload, State};
+use workspace::query::days::{day_of, signed_at};
+use workspace::query::pending::PendingSubject;
+use workspace::read_model::Derivation;
+
+/// When something happened to a shipment.
+#[derive(Clone, Copy)]
+struct Event {
+    record: Option<Hash>,
+    day: NaiveDate,
+    signed: Time,
+}
+
+/// A shipment to us.
+pub(crate) struct Delivery<'a> {
+    shipment: &'a Subject,
+    departed: Option<NaiveDate>,
+    /// From then on the rules let us take what is packed in it.
+    handed_over: Option<Event>,
+    is_cancelled: bool,
+    lost: Option<NaiveDate>,
+    receipts: Receipts,
+}
+
+/// How a stock has entered the books.
+pub(crate) struct Entered {
+    /// The day of its first move.
+    pub day: NaiveDate,
+    pub place: StockPlace,
+}
+
+impl<'a> Delivery<'a> {
+    pub(crate) fn read(derivation: &Derivation<'_>, shipment: &'a Subject, found: &PendingSubject) -> Result<Self> {
+        let receipts = or_incomplete(derivation, Receipts::read(derivation.pending, shipment))?;
+        let mut delivery = Self {
+            shipment,
+            departed: None,
+            handed_over: None,
+            is_cancelled: false,
+            lost: or_incomplete(derivation, lost_on(derivation.pending, shipment))?.flatten(),
+            receipts: receipts.unwrap_or_default(),
+        };
+        let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
+        for decoded in &found.records {
+            let record = &decoded.stored.record;
+            let day = |place, at| booking_day(&corrections.place_and_time(&record.id(), place, at).1);
+            match &decoded.payload {
+                Payload::Departed(departed) if delivery.departed.is_none() => {
+                    delivery.departed = Some(day(&departed.place, &departed.at));
+                }
+                Payload::Delivered(delivered) => {
+                    delivery.hand_over(record, day(&delivered.place, &delivered.at));
+                }
+                Payload::ShipmentReceived(_) => delivery.hand_over(record, day_of(signed_at(&decoded.stored))),
+                _ => {}
+            }
+        }
+        if let State::Shipment(state) = &*found.entry.state {
+            delivery.is_cancelled = state.stage == Stage::Cancelled;
+        }
+        let workspace = derivation.workspace;
+        if delivery.handed_over.is_some() && shipment.owner() != Some(workspace.party()) {
+            let may_repeat = (workspace.systems.questions.may_repeat_receipt)(workspace, shipment);
+            if derivation.or_mark(may_repeat)? == Some(true) {
+                delivery.handed_over = None;
+            }
+        }
+        Ok(delivery)
+    }
+
+    /// A shipment may be both received by us and delivered; the earlier counts.
+    fn hand_over(&mut self, record: &Record, day: NaiveDate) {
+        if self.handed_over.is_none_or(|known| day < known.day) {
+            self.handed_over = Some(Event {
+                record: Some(record.id()),
+                day,
+                signed: record.claimed(),
+            });
+        }
+    }
+
+    /// The earlier of the delivery and our receipt.
+    fn arrival(&self, finding: Option<&Finding>) -> Option<Event> {
+        let received = finding.map(|finding| Event {
+            record: None,
+            day: booking_day(&finding.at),
+            signed: finding.entered,
+        });
+        let events = self.handed_over.into_iter().chain(received);
+        events.min_by_key(|event| (event.day, event.signed))
+    }
+
+    /// Adds the moves of a stock. `opening` are those with which the ledger opens it; they get their place and day here.
+    /// What is `sold_afloat` is not lost with the shipment, since it has left our books.
+    pub(crate) fn enter(
+        &self,
+        derivation: &Derivation<'_>,
+        opening: &[StockMove],
+        sold_afloat: i64,
+    ) -> Result<Option<Entered>> {
+        let Some(first) = opening.first() else { return Ok(None) };
+        let Some((stock, unit)) = Stock::of_move(first).zip(first.unit) else {
+            return Ok(None);
+        };
+        let sent = opening
+            .iter()
+            .map(|moved| moved.millionths)
+            .fold(0, i64::saturating_add);
+        let finding = self.receipts.finding(derivation.pending, &stock, sent, unit)?;
+        let arrival = self.arrival(finding.as_ref());
+        if arrival.is_none() && self.is_cancelled {
+            return Ok(None);
+        }
+        let place = match arrival {
+            None => StockPlace::InTransit,
+            Some(_) if stock.received_in.is_some() && self.handed_over.is_none() => StockPlace::AwaitingDelivery,
+            Some(_) => StockPlace::OnHand,
+        };
+        let sent_on = self.departed.unwrap_or(first.day);
+        // Goods that were not under way overnight need no move for it.
+        let direct = arrival.filter(|arrival| self.departed.is_none_or(|day| day >= arrival.day));
+        let day = direct.map_or(sent_on, |arrival| arrival.day);
+        for moved in opening {
+            let mut moved = StockMove {
+                place: direct.map_or(StockPlace::InTransit, |_| place),
+                day,
+                ..moved.clone()
+            };
+            if let Some(arrival) = direct.filter(|_| stock.received_in.is_some()) {
+                moved.kind = "received".into();
+                moved.record = arrival.record;
+                moved.signed = arrival.signed;
+            } else if let Some(arrival) = direct.filter(|arrival| finding.is_none() && day_of(arrival.signed) > day) {
+                // A count before the late report did not have these goods in its books.
+                moved.signed = moved.signed.max(arrival.signed);
+            }
+            derivation.add_stock(moved);
+        }
+        if let Some(arrival) = arrival {
+            let arrived = StockMove {
+                record: arrival.record,
+                product: None,
+                supplier_product: None,
+                place,
+                counterpart: StockPlace::InTransit,
+                kind: "received".into(),
+                day: arrival.day,
+                signed: arrival.signed,
+                millionths: sent,
+                ..first.clone()
+            };
+            if let Some(finding) = &finding {
+                self.add_finding(derivation, &stock, finding, &arrived)?;
+            }
+            if direct.is_none() {
+                derivation.add_stock(arrived);
+            }
+        } else {
+            self.add_loss(derivation, first, day, sent - sold_afloat);
+        }
+        let is_reduced = finding.is_some_and(|finding| finding.missing > 0 || finding.rejected > 0);
+        if is_reduced && matches!(place, StockPlace::OnHand) {
+            derivation.or_mark(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
+        }
+        Ok(Some(Entered { day, place }))
+    }
+
+    fn add_loss(&self, derivation: &Derivation<'_>, opening: &StockMove, sent_on: NaiveDate, millionths: i64) {
+        if let Some(day) = self.lost.filter(|_| millionths > 0) {
+            let signed = opening.signed.plus_millis(1);
+            derivation.add_stock(StockMove {
+                lot: opening.lot.clone(),
+                received_in: opening.received_in.clone(),
+                ..StockMove::new(
+                    "lost",
+                    StockPlace::InTransit,
+                    StockPlace::Lost,
+                    day.max(sent_on),
+                    signed,
+                    -millionths,
+                )
+            });
+        }
+    }
+
+    fn add_finding(
+        &self,
+        derivation: &Derivation<'_>,
+        stock: &Stock,
+        finding: &Finding,
+        arrived: &StockMove,
+    ) -> Result<()> {
+        let new_move = |kind: &'static str, counterpart, millionths| StockMove {
+            record: None,
+            kind: kind.into(),
+            counterpart,
+            signed: arrived.signed.max(finding.entered),
+            millionths,
+            ..arrived.clone()
+        };
+        if finding.missing > 0 {
+            derivation.add_stock(new_move("missing", StockPlace::Origin, -finding.missing));
+        }
+        if finding.rejected > 0 {
+            derivation.add_stock(new_move("rejected", StockPlace::Blocked, -finding.rejected));
+        }
+        let gone = rejected::departures(derivation.pending, self.shipment, stock, finding.rejected);
+        // The packing or scrap takes them from what is on hand, as it takes any goods.
+        for departure in derivation.or_mark(gone)?.unwrap_or_default() {
+            derivation.add_stock(StockMove {
+                day: booking_day(&departure.at),
+                signed: departure.signed,
+                ..new_move("unblocked", StockPlace::Blocked, departure.millionths)
+            });
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,296 @@
+//! Derives the moves of a shipment in which we have a part: what is packed into it, lost with it, or brought to us.
+
+use super::arrival::Delivery;
+use super::loss::lost_on;
+use super::stock::{self, RECEIVED, or_incomplete};
+use crate::supply_chain::booking::booking_day;
+use crate::supply_chain::lots::lot_records;
+use crate::supply_chain::products::articles::stock_product;
+use crate::supply_chain::stocks::Stock;
+use base::convert::parse_subject;
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::{Record, Subject};
+use node::model::StockMove;
+use node::model::StockPlace::{self, Consignee, InTransit, Items, Lost, OnHand, Origin};
+use std::collections::{BTreeMap, HashMap};
+use systems::logistics::records::{Content, Packed};
+use systems::logistics::state::ShipmentState;
+use systems::shared::corrections::Corrections;
+use systems::shared::goods::{PartyRef, Unit};
+use systems::shared::reservation::bound_by;
+use systems::{HasSubjectType, Payload, State, SubjectType};
+use workspace::query::days::day_of;
+use workspace::query::names;
+use workspace::query::pending::PendingSubject;
+use workspace::read_model::Derivation;
+use workspace::records::parts;
+
+/// What a packing takes of one lot from one delivery: loose goods, or single items.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Part {
+    lot: Option<Subject>,
+    are_items: bool,
+    received_in: Option<Subject>,
+    /// Of another firm's items: our article for them.
+    product: Option<Subject>,
+}
+
+/// How much that is.
+struct Amount {
+    millionths: i64,
+    unit: Unit,
+    items: Vec<Subject>,
+    is_from_our_stock: bool,
+}
+
+/// The shipment that is being derived.
+struct Cargo<'a> {
+    derivation: &'a Derivation<'a>,
+    state: &'a ShipmentState,
+    is_for_us: bool,
+    /// By item; read only if it holds any.
+    item_lots: Option<HashMap<String, String>>,
+}
+
+impl Cargo<'_> {
+    /// Our own items are not read, since there may be a million.
+    fn part_of(&mut self, content: &Content) -> Result<Part> {
+        let Derivation { pending, subject, .. } = *self.derivation;
+        let goods = &content.subject;
+        let mut part = Part {
+            lot: None,
+            are_items: goods.is_a(SubjectType::Item),
+            received_in: content.received_in.clone(),
+            product: None,
+        };
+        if !part.are_items {
+            part.lot = Some(goods.clone());
+            return Ok(part);
+        }
+        if goods.owner() == Some(pending.workspace.party()) {
+            if self.item_lots.is_none() {
+                self.item_lots = Some(pending.workspace.node.lots_of_items(subject)?);
+            }
+            if let Some(lot) = self.item_lots.as_ref().and_then(|lots| lots.get(goods.as_str())) {
+                part.lot = Some(parse_subject(lot)?);
+                return Ok(part);
+            }
+        }
+        let links = pending.state(goods)?.map(|state| state.links());
+        let link = |subject_type| links.iter().flatten().find(|link| link.is_a(subject_type));
+        part.lot = link(SubjectType::Lot).cloned();
+        let delivery = content
+            .received_in
+            .as_ref()
+            .filter(|_| !self.is_for_us)
+            .unwrap_or(subject);
+        let product = link(SubjectType::Product).map(|named| stock_product(pending, delivery, goods, named));
+        part.product = product.transpose()?;
+        Ok(part)
+    }
+
+    fn parts(&mut self, record: &Record, packed: &Packed) -> Result<BTreeMap<Part, Amount>> {
+        let us = self.derivation.workspace.party();
+        let mut parts = BTreeMap::new();
+        for content in packed.total_contents() {
+            let part = self.part_of(&content)?;
+            let is_item = part.are_items;
+            let amount = parts.entry(part).or_insert_with(|| Amount {
+                millionths: 0,
+                unit: content.quantity.unit,
+                items: Vec::new(),
+                is_from_our_stock: stock::keeper(record, &content.subject, content.received_in.as_ref()) == Some(us),
+            });
+            amount.millionths = amount
+                .millionths
+                .saturating_add(content.quantity.millionths().unwrap_or_default());
+            amount.items.extend(is_item.then_some(content.subject));
+        }
+        Ok(parts)
+    }
+
+    /// The kind of the move that takes a part, and the place that it leaves.
+    fn source(&self, part: &Part, amount: &Amount) -> Result<(&'static str, StockPlace)> {
+        let ours = if part.are_items { Items } else { OnHand };
+        let Some(delivery) = &part.received_in else {
+            return Ok(("packed", if amount.is_from_our_stock { ours } else { Origin }));
+        };
+        // A delivery may change with each packing from it, so the usual sale of loose goods does not read it.
+        if amount.is_from_our_stock && !part.are_items && !self.is_for_us {
+            return Ok(("packed", ours));
+        }
+        let us = PartyRef::Party(self.derivation.workspace.party());
+        Ok(match self.derivation.pending.state(delivery)?.as_deref() {
+            Some(State::Shipment(came)) if came.consignee == us => {
+                let goes_back = part.are_items && came.consignor == self.state.consignee;
+                (if goes_back { "sent-back" } else { "packed" }, ours)
+            }
+            _ => ("packed", Consignee),
+        })
+    }
+
+    /// The moves of one packing to the consignee.
+    fn packing(&mut self, record: &Record, packed: &Packed, day: NaiveDate) -> Result<Vec<StockMove>> {
+        let has_order = self.state.tells.iter().any(|one| one.is_a(SubjectType::Order));
+        let is_sale = !has_order && !self.is_for_us;
+        let mut moves = Vec::new();
+        for (part, amount) in self.parts(record, packed)? {
+            let (kind, place) = self.source(&part, &amount)?;
+            moves.push(StockMove {
+                record: Some(record.id()),
+                lot: part.lot,
+                received_in: part.received_in,
+                product: part.product,
+                unit: Some(amount.unit),
+                items: part.are_items.then_some(amount.items),
+                customer: (is_sale && amount.is_from_our_stock).then(|| names::subject_of(&self.state.consignee)),
+                ..StockMove::new(kind, place, Consignee, day, record.claimed(), -amount.millionths)
+            });
+        }
+        Ok(moves)
+    }
+
+    /// What happens to packed goods unless they enter a stock of ours: they are lost, or reach us as items.
+    fn add_outcome(&self, packed: &[StockMove]) -> Result<()> {
+        let Derivation { pending, subject, .. } = *self.derivation;
+        let lost = or_incomplete(self.derivation, lost_on(pending, subject))?.flatten();
+        let has_arrived = self.is_for_us && self.state.is_with_consignee();
+        for taken in packed.iter().filter(|taken| taken.items.is_some() || !self.is_for_us) {
+            let outcome = match lost {
+                Some(day) => StockMove::new("lost", Consignee, Lost, day, taken.signed, taken.millionths),
+                None if has_arrived => {
+                    let day = self.state.last.map_or(taken.day, day_of);
+                    StockMove::new("received", Items, Consignee, day, taken.signed, -taken.millionths)
+                }
+                None => continue,
+            };
+            self.derivation.add_stock(StockMove {
+                lot: taken.lot.clone(),
+                received_in: Some(subject.clone()),
+                product: taken.product.clone(),
+                unit: taken.unit,
+                items: taken.items.clone(),
+                ..outcome
+            });
+        }
+        Ok(())
+    }
+}
+
+pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation {
+        workspace,
+        pending,
+        subject,
+        ..
+    } = *derivation;
+    let state = pending.state(subject)?;
+    let Some(State::Shipment(shipment)) = state.as_deref() else {
+        return Ok(());
+    };
+    if shipment.amounts.is_empty() && shipment.newest_reservation().is_none() {
+        return Ok(());
+    }
+    let Some(found) = or_incomplete(derivation, derivation.found())?.flatten() else {
+        return Ok(());
+    };
+    let us = PartyRef::Party(workspace.party());
+    // Only another firm's partner can be linked to us.
+    let is_for_us =
+        shipment.consignee == us || (!derivation.is_ours() && names::resolve(workspace, &shipment.consignee)? == us);
+    let mut cargo = Cargo {
+        derivation,
+        state: shipment,
+        is_for_us,
+        item_lots: None,
+    };
+    let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
+    let mut has_part = is_for_us || derivation.is_ours() || shipment.consignor == us;
+    let mut moves = Vec::new();
+    for decoded in &found.records {
+        let record = &decoded.stored.record;
+        let joined =
+            (!bound_by(&decoded.payload).is_empty()).then(|| parts::join(workspace, decoded.payload.clone(), &[]));
+        let joined = joined.transpose()?;
+        // The history also has the packings that took from this shipment.
+        if let Payload::Packed(packed) = joined.as_ref().unwrap_or(&decoded.payload)
+            && packed.shipment == *subject
+        {
+            if packed.reserved.is_some() {
+                stock::mark_incomplete(derivation);
+            }
+            has_part |= *record.party() == workspace.party();
+            let day = booking_day(&corrections.place_and_time(&record.id(), &packed.place, &packed.at).1);
+            moves.extend(cargo.packing(record, packed, day)?);
+        }
+    }
+    if !has_part {
+        moves.retain(|moved| moved.place.is_of_stock() || moved.place == Items);
+    }
+    cargo.add_outcome(&moves)?;
+    let received = if is_for_us {
+        received_lots(&moves)
+    } else {
+        BTreeMap::new()
+    };
+    moves.into_iter().for_each(|moved| derivation.add_stock(moved));
+    if received.is_empty() {
+        return Ok(());
+    }
+    open_received(derivation, found, received)
+}
+
+/// For each lot of loose goods, the move that sends all of them on their way to us with the first packing.
+fn received_lots(packed: &[StockMove]) -> BTreeMap<Subject, StockMove> {
+    let mut lots = BTreeMap::new();
+    let Some(first) = packed.first() else { return lots };
+    for taken in packed.iter().filter(|taken| taken.items.is_none()) {
+        let Some(lot) = &taken.lot else { continue };
+        let opening = lots.entry(lot.clone()).or_insert_with(|| StockMove {
+            record: first.record,
+            lot: Some(lot.clone()),
+            unit: taken.unit,
+            ..StockMove::new("sent", InTransit, Consignee, first.day, first.signed, 0)
+        });
+        opening.millionths = opening.millionths.saturating_sub(taken.millionths);
+    }
+    lots
+}
+
+/// Opens a stock for each lot that is packed for us, with its counts and scrap.
+fn open_received(
+    derivation: &Derivation<'_>,
+    found: &PendingSubject,
+    received: BTreeMap<Subject, StockMove>,
+) -> Result<()> {
+    let delivery = Delivery::read(derivation, derivation.subject, found)?;
+    for (lot, sent) in received {
+        let named = match derivation.pending.state(&lot)?.as_deref() {
+            Some(State::Lot(lot)) => lot_records::product_of(lot).cloned(),
+            _ => None,
+        };
+        let product = named
+            .as_ref()
+            .map(|named| stock_product(derivation.pending, derivation.subject, &lot, named));
+        let product = product.transpose()?;
+        let opening = StockMove {
+            received_in: Some(derivation.subject.clone()),
+            // A lot whose product is withheld stands for it.
+            product: Some(product.clone().unwrap_or_else(|| lot.clone())),
+            supplier_product: named.filter(|named| Some(named) != product.as_ref()),
+            ..sent
+        };
+        let entered = delivery.enter(derivation, &[opening], 0)?;
+        let Some(entered) = entered.filter(|entered| entered.place != InTransit) else {
+            continue;
+        };
+        for goods in product.iter().chain([&lot]) {
+            derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
+        }
+        for (record, entry) in Stock::new(&lot, Some(derivation.subject)).entries(derivation.pending)? {
+            stock::add_entry(derivation, record, &entry, entered.day);
+        }
+    }
+    Ok(())
+}

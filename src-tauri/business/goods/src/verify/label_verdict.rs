@@ -1,0 +1,142 @@
+//! Adds the answer to a label to what Verify says of a scanned code or a passport file.
+
+use super::types::Verdict;
+use crate::labels::codes;
+use crate::passport::types::PageMatch;
+use crate::passport::{notices, page_file};
+use crate::serials::warnings::SerialWarnings;
+use crate::sightings::label::{self, Findings};
+use crate::sightings::types::LabelAnswer;
+use crate::supply_chain::former_labels::{self, FormerRecall};
+use crate::supply_chain::links;
+use crate::supply_chain::serial_numbers::list::{self, LeafProof};
+use crate::{publications, verify};
+use base::convert::decode_base64;
+use base::error::Result;
+use ledger::disclosure::Disclosure;
+use ledger::{Subject, ids};
+use serde::Deserialize;
+use systems::projection::{AttestedFacts, AttestedGoods};
+use systems::supply_chain::records::serial_id;
+use systems::{HasSubjectType, SubjectType};
+use workspace::call::Host;
+use workspace::open_ledger::Workspace;
+
+/// What precedes the data in a passport's HTML.
+const DATA_START: &str = r#"id="passport-data">"#;
+
+/// The part of a passport's data that can be proved.
+#[derive(Deserialize)]
+pub struct PassportFile {
+    pub evidence: String,
+    #[serde(default)]
+    pub(crate) notices: Vec<String>,
+    serial: Option<String>,
+    #[serde(default)]
+    proofs: Vec<LeafProof>,
+    #[serde(skip)]
+    html: String,
+}
+
+impl PassportFile {
+    /// `None` for any other file.
+    pub fn parse(bytes: &[u8]) -> Option<Self> {
+        let html = std::str::from_utf8(bytes)
+            .ok()
+            .filter(|text| text.trim_start().starts_with('<'))?;
+        let file: Self = serde_json::from_str(html.split_once(DATA_START)?.1.split_once("</script")?.0).ok()?;
+        let html = html.to_owned();
+        Some(Self { html, ..file })
+    }
+
+    pub fn page_match(&self) -> PageMatch {
+        page_file::compare(&self.html, &self.evidence)
+    }
+
+    /// Whether a lot has the serial, by its series and the file's proofs.
+    fn is_made(&self, lot: &AttestedGoods, serial: &str) -> bool {
+        former_labels::attested_series(lot)
+            .iter()
+            .any(|one| match (&one.series.range, &one.series.root) {
+                (Some(range), _) => range.position(serial, one.series.count).is_some(),
+                (None, Some(root)) => {
+                    let id = serial_id(&lot.subject, serial);
+                    list::verify(root, one.series.count, &id, &self.proofs) == Some(true)
+                }
+                (None, None) => false,
+            })
+    }
+
+    /// The answer from evidence that has passed every check.
+    pub fn answer(&self, is_recalled: bool) -> Option<LabelAnswer> {
+        let statement = Disclosure::parse(self.evidence.as_bytes()).ok()?.statement;
+        let facts = AttestedFacts::of(&statement).ok()?;
+        let find = |subject: &Subject| facts.goods.iter().find(|goods| goods.subject == *subject);
+        let goods = find(&statement.about).filter(|goods| !goods.subject.is_a(SubjectType::Product))?;
+        let lot = goods.lot.as_ref().and_then(find).unwrap_or(goods);
+        let (serial, is_made) = match (goods.subject.subject_type(), &self.serial) {
+            (SubjectType::Item, _) => {
+                let local = links::local_part(&goods.subject);
+                let product = goods
+                    .product
+                    .as_ref()
+                    .map(|product| format!("{}.", links::local_part(product)));
+                let serial = product.and_then(|product| local.strip_prefix(&product));
+                (serial.or(local.rsplit('.').next()).map(ids::decode), true)
+            }
+            (_, Some(serial)) => (Some(serial.clone()), self.is_made(lot, serial)),
+            (_, None) => (None, true),
+        };
+        let own = lot.publications.iter().filter(|one| one.material.is_none());
+        let mut former = own.clone().filter_map(publications::attested::<FormerRecall>);
+        let is_recalled = is_recalled
+            || serial
+                .as_ref()
+                .is_some_and(|serial| former.any(|(_, recall)| recall.serials.contains(serial)));
+        let parts = own.filter_map(publications::attested::<SerialWarnings>);
+        let findings = Findings {
+            serial: serial.as_deref(),
+            is_made: Some(is_made && (is_recalled || !(goods.void || lot.void))),
+            is_recalled,
+            warnings: &parts.map(|(_, part)| part).collect(),
+        };
+        Some(findings.answer())
+    }
+}
+
+/// Verifies an evidence file, or the evidence in a passport.
+pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_before: Option<u32>) -> Result<Verdict> {
+    let bytes = decode_base64(file, "file")?;
+    let passport = PassportFile::parse(&bytes);
+    let evidence = passport
+        .as_ref()
+        .map_or(bytes.as_slice(), |one| one.evidence.as_bytes());
+    let mut verdict = verify::verify(&host.trust_store(), evidence, anchor, not_before)?;
+    if let Some(passport) = &passport
+        && verdict.attested.is_some()
+        && let Ok(file) = Disclosure::parse(evidence)
+    {
+        let added = notices::recalls(&file, &passport.notices);
+        verdict.recalls.extend(added.into_iter().map(|(recall, _)| recall));
+        verdict.label = passport.answer(!verdict.recalls.is_empty());
+        verdict.page = Some(passport.page_match());
+    }
+    // A file can be verified without a ledger.
+    if verdict.about.is_some()
+        && verdict.recalls.is_empty()
+        && let Ok(workspace) = host.workspace()
+    {
+        let serial = verdict.label.as_ref().and_then(|label| label.serial.as_ref());
+        verdict.recalled_since = verify::later_recalls::exist(&workspace, evidence, serial)?.then_some(true);
+    }
+    Ok(verdict)
+}
+
+/// Verifies a code against our ledger.
+pub fn of_code(workspace: &Workspace, code: &str) -> Result<Verdict> {
+    let mut verdict = verify::verify_code(workspace, code)?;
+    if let Some(scanned) = codes::resolve(workspace, code)?.label {
+        verdict.label = Some(label::answer(workspace, &scanned, !verdict.recalls.is_empty())?);
+    }
+    Ok(verdict)
+}
