@@ -148,12 +148,16 @@ pub mod no_cycle_crosses_a_folder {
 
     const LAYERED_CRATES: &[&str] = &[
         "src-tauri/node/src/",
+        "src-tauri/business/goods/src/",
         "src-tauri/business/membership/src/",
+        "src-tauri/business/trade/src/",
+        "src-tauri/business/shipping/src/",
         "src-tauri/business/customs/src/",
         "src-tauri/business/finance/src/",
         "src-tauri/business/recall/src/",
         "src-tauri/business/parcels/src/",
         "src-tauri/business/partner_files/src/",
+        "src-tauri/business/import/src/",
         "src-tauri/app/src/",
     ];
     /// One direction hides behind a re-export, the other behind `super`.
