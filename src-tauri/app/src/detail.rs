@@ -1,6 +1,5 @@
 //! Builds a subject's detail page: its view, history and available actions.
 
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
 use goods::supply_chain::expiry;
@@ -122,8 +121,7 @@ pub struct Detail {
 }
 
 /// The detail page of a subject.
-pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
-    let subject = parse_subject(subject)?;
+pub(crate) fn open(workspace: &Workspace, subject: Subject) -> Result<Detail> {
     let subject = resolve_code(workspace, subject)?;
     if let Some((goods, row)) = find_disclosed(workspace, &subject)? {
         return open_disclosed(workspace, goods, row);
@@ -410,8 +408,8 @@ calls!(
     fn open(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
     ) -> Result<Detail> {
-        open(workspace, &subject)
+        open(workspace, subject)
     }
 );

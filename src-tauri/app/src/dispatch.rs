@@ -12,9 +12,6 @@ use std::time::Instant;
 use workspace::call::{Answers, Context, Handler, Handlers, Host, call_name, take_flag};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
-use workspace::read_model::without_waiting;
-use workspace::records::checked_openings;
-use workspace::records::submit::reporting_stored_records;
 use workspace::signing::grounds;
 
 macro_rules! route {
@@ -175,18 +172,12 @@ pub(crate) fn repeat(app: &App, mut request: Value) -> Result<Value> {
 
 fn answer(app: &App, name: &str, handler: Handler, mut request: Value) -> Result<Value> {
     let started = Instant::now();
-    let _kept = checked_openings::keep();
     // Every call takes `strict`, but only an import has a choice to make.
     if !STRICT_CALLS.contains(&name) {
         take_flag(&mut request, "strict")?;
     }
-    let waits = take_flag(&mut request, "wait")? != Some(false);
-    let run = || {
-        crate::renumbered_lots::resolve(app, &mut request)?;
-        handler(app, request).map_err(crate::removed_members::explain)
-    };
-    let call = || if waits { run() } else { without_waiting(run) };
-    let reply = reporting_stored_records(call);
+    let reply = crate::renumbered_lots::resolve(app, &mut request)
+        .and_then(|()| handler(app, request).map_err(crate::removed_members::explain));
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = name, ?elapsed, "call answered"),

@@ -1,7 +1,7 @@
 //! The global search field.
 
 use crate::lists::consumer_orders::show_stage;
-use base::convert::{check_limit, parse_subject};
+use base::convert::check_limit;
 use base::error::Result;
 use base::sort::IndirectSort;
 use customs::cases::filings;
@@ -40,11 +40,31 @@ use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls, shipments, twins};
 use workspace::read_model::await_tables;
 
+/// The rows of a search. That of a container which only events describe has its identifier in place of a subject.
+#[derive(Clone, Debug)]
+pub struct FoundRows {
+    rows: Vec<Row>,
+    container_id: Option<String>,
+}
+
+impl Serialize for FoundRows {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.rows.iter().map(|row| {
+            let mut shown = serde_json::json!(row);
+            if row.is_a(SubjectType::Epc) {
+                shown["subject"] = serde_json::json!(self.container_id);
+            }
+            shown
+        }))
+    }
+}
+
 /// The results of a search.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct SearchResults {
     /// Best first.
-    pub rows: Vec<Row>,
+    #[ts(as = "Vec<Row>")]
+    pub rows: FoundRows,
     /// The marks of each row, if a firm in any of them has a namesake.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -77,24 +97,26 @@ const MRN_LENGTH: usize = 18;
 /// The shortest part of one that is searched for.
 const MIN_MRN_PART: usize = 6;
 
-/// Adds the container that only EPCIS events describe, and the lots in it, whose recalls a scan shows.
+/// Adds the container that only EPCIS events describe, and the lots in it, whose recalls a scan shows. Returns its
+/// identifier.
 fn add_container(
     workspace: &Workspace,
     query: &ParsedQuery,
     (rows, exact): (&mut Vec<Row>, &mut Option<String>),
     known: &mut Vec<Subject>,
-) -> Result<()> {
+) -> Result<Option<String>> {
     let number = Some(query.text.as_str()).filter(|_| query.read_as == "container");
     if let Some(found) = find_container(workspace, query.label.as_ref(), number)? {
         // A shipment of the ledger comes first.
         let is_first = rows.first().is_none_or(|row| !row.is_a(SubjectType::Shipment));
         if is_first {
-            *exact = Some(found.row.subject.clone());
+            *exact = Some(found.id.clone());
         }
         known.extend(found.lots);
         rows.insert(usize::from(!is_first), found.row);
+        return Ok(Some(found.id));
     }
-    Ok(())
+    Ok(None)
 }
 
 /// Adds our filings with this MRN, which is sealed and so not in the index; with a part of one, if nothing else matches.
@@ -190,7 +212,10 @@ fn find_parcel(workspace: &Workspace, code: &str) -> Result<Option<SearchResults
     let carried_in = Vec::from_iter(sent.into_iter().map(|parcel| parcel.shipment));
     let recalls = recalls::collect_recalls(workspace, &carried_in)?;
     Ok(Some(SearchResults {
-        rows: vec![row],
+        rows: FoundRows {
+            rows: vec![row],
+            container_id: None,
+        },
         marks: None,
         read_as: "words".to_owned(),
         exact: Some(order.to_string()),
@@ -245,9 +270,7 @@ fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>>
     let mut keyed = Vec::new();
     let has_order = rows.iter().any(|row| row.is_a(SubjectType::Order));
     for row in rows {
-        let is_parcel = has_order
-            && row.is_a(SubjectType::Shipment)
-            && is_parcel_or_return(&pending, &parse_subject(&row.subject)?)?;
+        let is_parcel = has_order && row.is_a(SubjectType::Shipment) && is_parcel_or_return(&pending, &row.subject)?;
         keyed.push(((!row.number.eq_ignore_ascii_case(text), is_parcel), row));
     }
     keyed.order_by_key(|(key, _)| *key);
@@ -260,7 +283,7 @@ fn add_returned_order(workspace: &Workspace, text: &str, rows: &mut Vec<Row>) ->
     let Some(first) = rows.first().filter(|row| row.is_a(SubjectType::Shipment)) else {
         return Ok(());
     };
-    if is_parcel_or_return(&pending, &parse_subject(&first.subject)?)? {
+    if is_parcel_or_return(&pending, &first.subject)? {
         for order in consumers::by_number(workspace, text.trim())? {
             let mut row = names::row(workspace, &order)?;
             show_stage(&pending, &mut row);
@@ -274,10 +297,10 @@ fn add_returned_order(workspace: &Workspace, text: &str, rows: &mut Vec<Row>) ->
 /// Searches by free text, number, code, scanned label or record id.
 pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
     let mut found = search_subjects(workspace, text, limit)?;
-    if !found.rows.is_empty() {
+    if !found.rows.rows.is_empty() {
         if found.exact.is_none() {
-            add_returned_order(workspace, text, &mut found.rows)?;
-            found.rows.truncate(limit as usize);
+            add_returned_order(workspace, text, &mut found.rows.rows)?;
+            found.rows.rows.truncate(limit as usize);
         }
         return Ok(found);
     }
@@ -348,12 +371,12 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     let mut seen = BTreeSet::new();
     rows.retain(|row| has_page(row) && seen.insert(row.subject.clone()));
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
-        exact = query.is_exact_match(row).then(|| row.subject.clone());
+        exact = query.is_exact_match(row).then(|| row.subject.to_string());
         if exact.is_some() || query.label.is_none() {
-            resolved.known.push(parse_subject(&row.subject)?);
+            resolved.known.push(row.subject.clone());
         }
     }
-    add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
+    let container_id = add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
     rows.truncate(limit as usize);
     let pending = workspace.pending();
     rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
@@ -366,7 +389,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));
     Ok(SearchResults {
         marks: mark_rows(workspace, &rows)?,
-        rows,
+        rows: FoundRows { rows, container_id },
         read_as: if is_serial { "serial" } else { query.read_as }.to_owned(),
         exact,
         recalls: Some(recalls).filter(|recalls| !recalls.is_empty()),

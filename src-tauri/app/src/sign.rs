@@ -5,6 +5,8 @@ use crate::lifecycle::app::App;
 use base::error::Result;
 use recall::cases::mail;
 use workspace::calls;
+use workspace::records::checked_openings;
+use workspace::records::submit::reporting_stored_records;
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
 
@@ -26,7 +28,10 @@ calls!(
         let workspace = app.workspace()?;
         let despite_sanctions = despite_sanctions == Some(true);
         let call = |request| dispatch::repeat(app, request);
-        let signed = review::sign_repeatably(&workspace, &review, draft.as_deref(), despite_sanctions, call)?;
+        let _kept = checked_openings::keep(&workspace);
+        let signed = reporting_stored_records(&workspace, |workspace| {
+            review::sign_repeatably(workspace, &review, draft.as_deref(), despite_sanctions, call)
+        })?;
         mail::on_signed(&workspace, &signed);
         Ok(signed)
     }

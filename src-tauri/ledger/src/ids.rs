@@ -285,6 +285,21 @@ fn cache_slot(text: &str) -> usize {
 
 crate::text::serde_as_text!(Subject, "a subject");
 
+/// In JSON a subject is its text.
+#[cfg(feature = "bindings")]
+impl ts_rs::TS for Subject {
+    type WithoutGenerics = Self;
+    type OptionInnerType = Self;
+
+    fn name(config: &ts_rs::Config) -> String {
+        <String as ts_rs::TS>::name(config)
+    }
+
+    fn inline(config: &ts_rs::Config) -> String {
+        <String as ts_rs::TS>::inline(config)
+    }
+}
+
 /// Like `split_once(':')`, whose search is slow to start for a colon that is a few bytes away.
 fn split_at_colon(text: &str) -> Option<(&str, &str)> {
     let at = text.bytes().position(|byte| byte == b':')?;

@@ -50,6 +50,12 @@ pub(crate) fn note(input: impl FnOnce() -> Input) {
     RECORDED.with_borrow_mut(|recorded| recorded.as_mut().map(|inputs| inputs.insert(input())));
 }
 
+/// Whether this thread notes what it reads.
+#[must_use]
+pub fn is_recording_inputs() -> bool {
+    RECORDED.with_borrow(Option::is_some)
+}
+
 /// Runs a calculation, and returns what it has read on this thread.
 pub fn record_inputs(calculate: impl FnOnce()) -> BTreeSet<Input> {
     with_inputs(calculate).1

@@ -1,12 +1,17 @@
-//! The status of a row. It is stored and sent as a name, and compared with the enum that the name comes from.
+//! The status of a row. It is stored and sent as a name, and only set from and compared with the enum that the name
+//! comes from.
 
-use crate::credit::state::{FinanceStage, InquiryStage};
+use crate::alliance::state::MemberStatus;
+use crate::contracts::view::{ContractStage, DisputeStage};
+use crate::credit::state::{FinanceStage, GuaranteeStage, InquiryStage, LoanStage};
+use crate::customs::state::FilingStatus;
+use crate::marketplace::records::OpinionStance;
 use crate::marketplace::state::OrderStage;
 use crate::marketplace::view::InvoiceStatus;
 use crate::view::{Row, Stage};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
-/// The statuses that a row shows in place of its subject's stage.
+/// The statuses of subjects that have no stage, and those that a row shows in place of its subject's stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RowStatus {
@@ -14,18 +19,54 @@ pub enum RowStatus {
     Archived,
     /// The subject is cancelled or void, or an invoice is credited in full.
     Cancelled,
-    /// Nothing more is to come of an order or invoice.
+    /// A claim under a contract is open.
+    Claimed,
+    /// Several subjects claim one public code.
+    ClaimedTwice,
+    /// Nothing more is to come of an order, invoice, tender or reservation.
     Closed,
+    /// Every lender that was asked has declined.
+    Declined,
     /// An order's goods have all been delivered, and the buyer has yet to confirm their receipt.
     Delivered,
     /// A claim under a contract is disputed.
     Disputed,
+    /// A validator has voted for two blocks in one round.
+    DoubleVoted,
+    /// A listing is off the marketplace.
+    Ended,
+    /// The newest inspection of goods has failed.
+    Failed,
+    /// A group order takes pledges.
+    Gathering,
+    /// An invoice can no longer be financed.
+    Lapsed,
+    /// A lender has an open offer for an invoice.
+    Offered,
+    /// There is nothing to report.
+    Ok,
+    /// A listing is on the marketplace.
+    OnOffer,
+    /// A reservation holds its goods.
+    Open,
     /// Goods may be under recall, since a disclosure is not current.
     RecallUnknown,
+    /// Goods are under recall, or made of such goods.
+    Recalled,
     /// The buyer has confirmed the receipt of a whole order.
     Received,
+    /// A reservation has given its goods back.
+    Released,
+    /// The issuer has taken a certificate back.
+    Revoked,
+    /// A tender asks for offers.
+    Seeking,
+    /// Goods were entered on behalf of a party that has not confirmed them.
+    SingleSourced,
     /// The subject's data are damaged.
     Unreadable,
+    /// A captured event is declared erroneous.
+    Withdrawn,
 }
 
 /// An enum whose names are statuses of rows.
@@ -43,19 +84,56 @@ impl Status for RowStatus {}
 impl Status for Stage {}
 impl Status for OrderStage {}
 impl Status for InvoiceStatus {}
+impl Status for ContractStage {}
+impl Status for DisputeStage {}
+impl Status for FilingStatus {}
 impl Status for FinanceStage {}
+impl Status for GuaranteeStage {}
 impl Status for InquiryStage {}
+impl Status for LoanStage {}
+impl Status for MemberStatus {}
+impl Status for OpinionStance {}
+
+/// The status that a row shows. It cannot be compared with a text, so a mistyped name does not compile.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct ShownStatus(String);
+
+impl ShownStatus {
+    /// A review shows its stars.
+    pub(crate) fn stars(stars: u8) -> Self {
+        Self(stars.to_string())
+    }
+
+    /// Its name in tables and message keys.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.0
+    }
+}
+
+impl<S: Status> From<S> for ShownStatus {
+    fn from(status: S) -> Self {
+        Self(status.status_name())
+    }
+}
 
 impl Row {
     /// Whether the row shows this status.
     #[must_use]
     pub fn has_status(&self, status: impl Status) -> bool {
-        self.status == status.status_name()
+        self.status == status.into()
+    }
+
+    /// Whether the row shows one of these statuses.
+    #[must_use]
+    pub fn has_any_status<S: Status>(&self, statuses: &[S]) -> bool {
+        statuses.iter().any(|status| self.has_status(*status))
     }
 
     /// Makes the row show this status.
     pub fn set_status(&mut self, status: impl Status) {
-        self.status = status.status_name();
+        self.status = status.into();
     }
 
     /// Whether the subject is archived or cancelled, so that it needs no more care.

@@ -290,7 +290,7 @@ mod tests {
         assert_eq!(
             differing.collect::<Vec<_>>(),
             Vec::<&String>::new(),
-            "see the rule-set gate in CONTRIBUTING.md"
+            "see the rule-set gate in the README of `systems`"
         );
     }
 

@@ -3,6 +3,7 @@
 
 use crate::view::Row;
 use ledger::{IdError, Party, Subject};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 macro_rules! subject_types {
     ($($(#[$comment:meta])* $variant:ident = $name:literal,)*) => {
@@ -57,6 +58,8 @@ subject_types! {
     Credit = "credit",
     /// A dispute about a contract.
     Dispute = "dispute",
+    /// Only of rows: a container that only EPCIS events describe.
+    Epc = "epc",
     /// A captured EPCIS event.
     Event = "event",
     /// A customs filing.
@@ -133,9 +136,30 @@ impl SubjectType {
     }
 }
 
-impl From<SubjectType> for String {
-    fn from(subject_type: SubjectType) -> Self {
-        subject_type.name().to_owned()
+impl Serialize for SubjectType {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.name())
+    }
+}
+
+impl<'de> Deserialize<'de> for SubjectType {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(Self::named(&String::deserialize(deserializer)?))
+    }
+}
+
+/// In JSON a type is its name.
+#[cfg(feature = "bindings")]
+impl ts_rs::TS for SubjectType {
+    type WithoutGenerics = Self;
+    type OptionInnerType = Self;
+
+    fn name(config: &ts_rs::Config) -> String {
+        <String as ts_rs::TS>::name(config)
+    }
+
+    fn inline(config: &ts_rs::Config) -> String {
+        <String as ts_rs::TS>::inline(config)
     }
 }
 
@@ -166,7 +190,7 @@ impl HasSubjectType for str {
 
 impl HasSubjectType for Row {
     fn subject_type(&self) -> SubjectType {
-        SubjectType::named(&self.r#type)
+        self.r#type
     }
 }
 

@@ -205,7 +205,7 @@ fn shipment_view_lists_movements_and_custody() {
             crate::shared::goods::PartyRef::Party(party("C"))
         )
     );
-    let events: Vec<&str> = view.movements.iter().map(|movement| movement.event.as_str()).collect();
+    let events: Vec<&str> = view.movements.iter().map(|movement| movement.event.name()).collect();
     assert_eq!(events, ["packed", "departed"]);
     assert_eq!(view.custody.len(), 2);
     assert_eq!(view.custody[1].remark.as_deref(), Some("carton crushed"));
@@ -218,7 +218,7 @@ fn shipment_view_lists_movements_and_custody() {
         &lookup,
     );
     assert_eq!(
-        (row.status.as_str(), row.owner.en.as_deref(), row.number.as_str()),
+        (row.status.name(), row.owner.en.as_deref(), row.number.as_str()),
         ("under-way", Some("M"), "S")
     );
     let lot = world.subject("lot:@M:YARN");
@@ -227,7 +227,9 @@ fn shipment_view_lists_movements_and_custody() {
     };
     assert_eq!((state.left, state.packed), (90_000_000, 10_000_000));
     assert_eq!(
-        crate::view::row(&lot, &world.entries[&lot], history[0].record, &lookup).status,
+        crate::view::row(&lot, &world.entries[&lot], history[0].record, &lookup)
+            .status
+            .name(),
         "ok"
     );
 }

@@ -2,6 +2,7 @@
 //! module.
 
 use crate::RowStatus;
+use crate::SubjectType;
 use crate::alliance::view as alliance;
 use crate::credit::view as credit;
 use crate::parties::records::stated_country;
@@ -35,11 +36,19 @@ pub use crate::shared::row::{Row, RowFilter, RowOffer, RowTransport, name_of};
 pub use crate::supply_chain::captured::{EventView, event_view};
 pub use crate::supply_chain::view::{LotView, ProductView, SerialView, lot_view, product_view, serial_view};
 
+/// Writes a subject of which replies give the absence as an empty text.
+///
+/// # Errors
+/// Those of the serializer.
+pub fn empty_if_none<S: serde::Serializer>(subject: &Option<Subject>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(subject.as_ref().map_or("", Subject::as_str))
+}
+
 /// Builds the row of `subject`, whose newest record is `last`.
 #[must_use]
 pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>) -> Row {
     let mut row = Row {
-        status: "ok".to_owned(),
+        status: RowStatus::Ok.into(),
         at: last.claimed().to_string(),
         owner: subject
             .owner()
@@ -71,7 +80,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         State::Serial(serial) => {
             row.code = first_link(&serial.links, "gs1").map(subject_number);
             row.place = Some(places::localised_name(&serial.place));
-            row.shipment = serial.shipment().map(ToString::to_string);
+            row.shipment = serial.shipment().cloned();
             goods_row(&mut row, &serial.links, &serial.standing, serial.void, lookup);
         }
         State::Event(event) => event.fill_row(&mut row),
@@ -81,7 +90,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         | State::Notes(_)
         | State::Void(_)
         | State::Pledges(_) => {}
-        State::Reservation(reservation) => reservation.status().clone_into(&mut row.status),
+        State::Reservation(reservation) => row.set_status(reservation.status()),
         State::Code(code) => fill_code_row(&mut row, code, lookup),
         State::Shipment(shipment) => fill_shipment_row(&mut row, shipment, lookup),
         State::Listing(listing) => listing.fill_row(&mut row, lookup),
@@ -108,10 +117,10 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
 }
 
 fn fill_code_row(row: &mut Row, code: &CodeState, lookup: &Lookup<'_>) {
-    row.r#type = "code".to_owned();
+    row.r#type = SubjectType::Code;
     row.code = Some(row.number.clone());
     let twice = code.claimant_count() > 1;
-    row.status = if twice { "claimed-twice" } else { "ok" }.to_owned();
+    row.set_status(if twice { RowStatus::ClaimedTwice } else { RowStatus::Ok });
     row.name = code
         .claims
         .first()
@@ -194,7 +203,7 @@ pub fn is_fully_packed(state: &State) -> bool {
 
 /// Fills in name and status of an alliance subject. A member has its party's name once that is registered.
 fn fill_alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
-    let key = alliance::key_of(&row.subject);
+    let key = alliance::key_of(row.subject.as_str());
     row.number = key.clone().unwrap_or_else(|| row.number.clone());
     match state {
         State::Member(member) => {
@@ -202,9 +211,9 @@ fn fill_alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
             row.name = party
                 .map(|party| name_of(&Subject::party(&party), lookup))
                 .unwrap_or_default();
-            row.status = alliance::status_name(member.standing).to_owned();
+            row.set_status(member.standing);
         }
-        State::Validator(validator) if !validator.offences.is_empty() => row.status = "double-voted".to_owned(),
+        State::Validator(validator) if !validator.offences.is_empty() => row.set_status(RowStatus::DoubleVoted),
         _ => {}
     }
 }
@@ -265,9 +274,9 @@ fn set_goods_status(row: &mut Row, goods_status: &GoodsStatus, product_recalled:
     row.recalled = product_recalled || !goods_status.recalls.is_empty();
     row.single_sourced = !goods_status.awaiting.is_empty();
     let status = match (row.recalled, row.single_sourced) {
-        (true, _) => "recalled",
-        (false, true) => "single-sourced",
-        (false, false) => "ok",
+        (true, _) => RowStatus::Recalled,
+        (false, true) => RowStatus::SingleSourced,
+        (false, false) => RowStatus::Ok,
     };
-    row.status = status.to_owned();
+    row.set_status(status);
 }

@@ -1,8 +1,8 @@
 //! The calls of `concurrent_edits`.
 
 use super::notices;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::firm_data::replaced;
 use workspace::hooks::home_types::HomeEntry;
@@ -13,9 +13,9 @@ calls!(
     fn edit_conflicts(
         workspace: &Workspace,
         /// What was edited.
-        subject: String,
+        subject: Subject,
     ) -> Result<Vec<HomeEntry>> {
-        notices::entries(workspace, Some(&parse_subject(&subject)?))
+        notices::entries(workspace, Some(&subject))
     }
 
     /// Sign the values that a conflict has dropped. False if later changes stand in the way; nothing is signed then.

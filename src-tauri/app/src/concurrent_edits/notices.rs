@@ -99,7 +99,26 @@ fn read(workspace: &Workspace, record: &Hash) -> Result<Option<Notice>> {
         .transpose()
 }
 
-fn entry(workspace: &Workspace, record: &Hash, notice: &Notice, status: &str) -> Result<HomeEntry> {
+#[derive(Clone, Copy, PartialEq)]
+enum NoticeStatus {
+    /// It concerns an edit of this computer, and nobody here has dismissed it.
+    Open,
+    Seen,
+    /// The dropped values were signed after all.
+    Taken,
+}
+
+impl NoticeStatus {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Open => "open",
+            Self::Seen => "seen",
+            Self::Taken => "taken",
+        }
+    }
+}
+
+fn entry(workspace: &Workspace, record: &Hash, notice: &Notice, status: NoticeStatus) -> Result<HomeEntry> {
     let fields = [json!(notice.fields)];
     let late = notice.editors.last();
     let earlier = notice.editors.iter().filter(|key| Some(*key) != late);
@@ -112,8 +131,11 @@ fn entry(workspace: &Workspace, record: &Hash, notice: &Notice, status: &str) ->
         ),
         ("kept_by", clerks::holders(workspace, earlier)?),
         ("dropped_by", clerks::holders(workspace, late)?),
-        ("status", status.to_owned()),
-        ("can_take", (notice.reversal.is_some() && status != "taken").to_string()),
+        ("status", status.name().to_owned()),
+        (
+            "can_take",
+            (notice.reversal.is_some() && status != NoticeStatus::Taken).to_string(),
+        ),
     ];
     let row = names::row(workspace, &notice.about)?;
     let time = notice.at.as_ref().map(Time::to_string);
@@ -137,11 +159,11 @@ pub(super) fn entries(workspace: &Workspace, about: Option<&Subject>) -> Result<
     for (record, notice) in notices.iter().rev() {
         let is_ours = our_keys.values().any(|key| notice.editors.contains(key));
         let status = match () {
-            () if taken.contains(&(notice.at, notice.about.clone())) => "taken",
-            () if is_ours && workspace.local_store.get(SEEN, &record.to_string())?.is_none() => "open",
-            () => "seen",
+            () if taken.contains(&(notice.at, notice.about.clone())) => NoticeStatus::Taken,
+            () if is_ours && workspace.local_store.get(SEEN, &record.to_string())?.is_none() => NoticeStatus::Open,
+            () => NoticeStatus::Seen,
         };
-        if about.map_or(status == "open", |about| *about == notice.about) {
+        if about.map_or(status == NoticeStatus::Open, |about| *about == notice.about) {
             found.push(entry(workspace, record, notice, status)?);
         }
     }

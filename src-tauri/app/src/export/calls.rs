@@ -5,6 +5,7 @@
 use super::types::{AudienceChoices, ExportReply};
 use super::{audience, paper};
 use base::error::Result;
+use ledger::Subject;
 use trade::papers::types::{PaperChoice, PaperFormat, PdfKind};
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -34,7 +35,7 @@ calls!(
         /// An order, an invoice, a shipment, or the id or number of a recall.
         about: String,
         /// The partner's subject.
-        partner: String,
+        partner: Subject,
         /// Only the evidence, without the document around it.
         #[ts(optional)]
         bare: Option<bool>,
@@ -47,12 +48,12 @@ calls!(
         workspace: &Workspace,
         /// The subject.
         #[ts(optional)]
-        subject: Option<String>,
+        subject: Option<Subject>,
         /// Or one record.
         #[ts(optional)]
         record: Option<String>,
     ) -> Result<AudienceChoices> {
-        let subject = super::subject_of(workspace, subject.as_deref(), record.as_deref())?;
+        let subject = super::subject_of(workspace, subject, record.as_deref())?;
         audience::choices(workspace, &subject)
     }
 
@@ -62,7 +63,7 @@ calls!(
         /// The type of document.
         paper: PdfKind,
         /// The subject it describes.
-        subject: String,
+        subject: Subject,
         /// Its language: `en`, `zh`, `de`; for a trade document also two of them, as in `en+zh`.
         language: String,
         /// Embed the evidence for the document's addressee in the PDF.

@@ -11,6 +11,7 @@ use print::letterhead::Letterhead;
 use quick_xml::escape::escape;
 use shipping::waybills::render::model::Waybill;
 use systems::logistics::records::Leg;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::MovementView;
 use systems::shared::goods::{Mode, Place};
 use workspace::query::plan_fields::{Measures, PackedContainer};
@@ -54,7 +55,10 @@ pub(super) fn consignment(waybill: &Waybill) -> Result<String> {
             "carrier",
             [wrapped("name", waybill.carrier.as_deref().unwrap_or_default(), 70)],
         ),
-        actual("carrierAcceptanceDateTime", moved(waybill, "departed", &first.from)),
+        actual(
+            "carrierAcceptanceDateTime",
+            moved(waybill, MovementKind::Departed, &first.from),
+        ),
         location("carrierAcceptanceLocation", &first.from),
         party("consignee", &waybill.consignee),
         location("consigneeReceiptLocation", &last.to),
@@ -154,7 +158,7 @@ fn actual(name: &str, moved: Option<&MovementView>) -> String {
         .unwrap_or_default()
 }
 
-fn moved<'a>(waybill: &'a Waybill, event: &str, place: &Place) -> Option<&'a MovementView> {
+fn moved<'a>(waybill: &'a Waybill, event: MovementKind, place: &Place) -> Option<&'a MovementView> {
     let is_there = |other: &Place| other.name == place.name || (place.locode.is_some() && other.locode == place.locode);
     let mut movements = waybill.view.movements.iter();
     movements.find(|moved| moved.event == event && is_there(&moved.place))
@@ -196,7 +200,7 @@ fn movement(waybill: &Waybill, leg: &Leg, number: u32) -> String {
             ],
         )
     };
-    let departed = moved(waybill, "departed", &leg.from);
+    let departed = moved(waybill, MovementKind::Departed, &leg.from);
     // The plan names the conveyance of the main carriage, which need not be this leg's.
     let is_one_mode = waybill.view.legs.iter().all(|other| other.mode == leg.mode);
     let means = departed.and_then(|departed| departed.conveyance.as_deref());
@@ -213,7 +217,12 @@ fn movement(waybill: &Waybill, leg: &Leg, number: u32) -> String {
     };
     let name: String = means.chars().take(70).collect();
     let children = [
-        event("arrivalEvent", moved(waybill, "arrived", &leg.to), &leg.to, leg.arrives),
+        event(
+            "arrivalEvent",
+            moved(waybill, MovementKind::Arrived, &leg.to),
+            &leg.to,
+            leg.arrives,
+        ),
         event("departureEvent", departed, &leg.from, leg.departs),
         leaf("modeCode", mode),
         leaf("sequenceNumber", &number.to_string()),

@@ -59,7 +59,8 @@ pub(crate) fn export(
     let mut audience = None;
     let mut made_for = None;
     if has_audience {
-        let about = subject_of(workspace, subject.as_deref(), record.as_deref())?;
+        let named = subject.as_deref().map(parse_subject).transpose()?;
+        let about = subject_of(workspace, named, record.as_deref())?;
         if workspace.node.only_forwards(&workspace.party(), &about)? {
             return Err(ErrorCode::ExportForwarded.at("as").with("value", kind));
         }
@@ -86,9 +87,9 @@ pub(crate) fn export(
 }
 
 /// The subject that is named, or that of the record.
-fn subject_of(workspace: &Workspace, subject: Option<&str>, record: Option<&str>) -> Result<Subject> {
+fn subject_of(workspace: &Workspace, subject: Option<Subject>, record: Option<&str>) -> Result<Subject> {
     match (subject, record) {
-        (Some(subject), None) => parse_subject(subject),
+        (Some(subject), None) => Ok(subject),
         (None, Some(record)) => {
             let record = verified_record(workspace, record)?.stored.record;
             Ok(display_subject(&record).cloned().ok_or(ErrorCode::BadRecord)?)
@@ -248,7 +249,9 @@ fn build_file(
                 credential::for_subject(workspace, &subject)?,
             )
         }
-        ("customs-data", filing, None) => customs::cases::eu_data_elements(workspace, &filing.unwrap_or_default())?,
+        ("customs-data", filing, None) => {
+            customs::cases::eu_data_elements(workspace, &parse_subject(&filing.unwrap_or_default())?)?
+        }
         ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
             return Err(ErrorCode::ExportOne.at("subject"));
         }

@@ -4,7 +4,6 @@ use super::disclosure::DisclosureScan;
 use super::export_reply;
 use super::pdf::{EmbeddedEvidence, export_pdf};
 use super::types::ExportReply;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::platform::file_name;
 use ledger::Subject;
@@ -19,7 +18,7 @@ use workspace::open_ledger::Workspace;
 pub(crate) fn print(
     workspace: &Workspace,
     choice: &PaperChoice,
-    subject: &str,
+    subject: &Subject,
     language: &str,
     (format, embed): (PaperFormat, bool),
     revision: Option<&str>,
@@ -39,7 +38,6 @@ pub(crate) fn print(
         }
         return export_pdf(workspace, choice.paper, subject, language, embed);
     }
-    let subject = parse_subject(subject)?;
     let languages = Languages::parse(language)?;
     let papers = [(choice.clone(), subject.clone())];
     let (reply, printing) = issued::print(
@@ -52,13 +50,7 @@ pub(crate) fn print(
             language::remember(workspace, &document.consignment, language);
             Ok(ExportReply {
                 revision: document.marks.revision.clone(),
-                ..write(
-                    workspace,
-                    (choice.paper, &subject),
-                    document,
-                    languages,
-                    (format, embed),
-                )?
+                ..write(workspace, (choice.paper, subject), document, languages, (format, embed))?
             })
         },
     )?;

@@ -1,7 +1,6 @@
 //! Makes the file for a partner on another ledger: a document with the evidence of a signed advice, or that alone.
 
 use super::types::SentFile;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
@@ -39,7 +38,7 @@ fn document(
     paper: PdfKind,
     evidence: &[u8],
 ) -> Result<Option<GeneratedFile>> {
-    let options = trade::papers::options::options(workspace, subject.as_str())?;
+    let options = trade::papers::options::options(workspace, subject)?;
     let Some(choice) = options.papers.into_iter().find(|choice| choice.paper == paper) else {
         return Ok(None);
     };
@@ -81,8 +80,8 @@ fn recall_file(workspace: &Workspace, mut outgoing: Outgoing<'_>, about: &str, i
 }
 
 /// `about` is an order, an invoice, a shipment, or the id or number of a recall.
-pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: bool) -> Result<SentFile> {
-    let mut outgoing = Outgoing::by_person(workspace, &parse_subject(partner)?)?;
+pub(super) fn make(workspace: &Workspace, about: &str, partner: &Subject, is_bare: bool) -> Result<SentFile> {
+    let mut outgoing = Outgoing::by_person(workspace, partner)?;
     let Ok(subject) = about.parse::<Subject>() else {
         return Ok(SentFile {
             file: recall_file(workspace, outgoing, about, is_bare)?,

@@ -5,7 +5,7 @@ use super::audience;
 use super::disclosure::DisclosureScan;
 use super::report::{self, PdfContent, PdfDocument};
 use super::types::ExportReply;
-use base::convert::{parse_language, parse_subject};
+use base::convert::parse_language;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use customs::report::pdf::case_pdf;
@@ -32,28 +32,27 @@ use workspace::records::{pieces, private};
 pub(crate) fn export_pdf(
     workspace: &Workspace,
     kind: PdfKind,
-    subject: &str,
+    subject: &Subject,
     language: &str,
     embed: bool,
 ) -> Result<ExportReply> {
-    let subject = parse_subject(subject)?;
     let language = parse_language(language)?;
-    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
-    let view = views::confirmed_view(workspace, &subject)?.ok_or_else(unknown)?;
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
+    let view = views::confirmed_view(workspace, subject)?.ok_or_else(unknown)?;
     let pdf_data = build_pdf_data(workspace, kind, &view)?;
     let evidence = if embed {
-        EmbeddedEvidence::build(workspace, &subject, &pdf_data.source_records)?
+        EmbeddedEvidence::build(workspace, subject, &pdf_data.source_records)?
     } else {
         EmbeddedEvidence::default()
     };
     if evidence.file.is_none() {
-        evidence::verify_subject(workspace, &subject)?;
+        evidence::verify_subject(workspace, subject)?;
     }
     let mut findings = DisclosureScan::default();
     let document = PdfDocument {
         source: DocumentSource {
             evidence_omitted: evidence.is_omitted,
-            ..source_list(workspace, &subject, &pdf_data, &mut findings)?
+            ..source_list(workspace, subject, &pdf_data, &mut findings)?
         },
         content: pdf_data.content,
     };
@@ -61,7 +60,7 @@ pub(crate) fn export_pdf(
     findings.scan_pdf(&document);
     evidence.file.iter().for_each(|file| findings.scan_json(file));
     let kind = json!(kind);
-    let name = super::file_name(&subject, "pdf");
+    let name = super::file_name(subject, "pdf");
     let name = format!("{}-{name}", kind.as_str().unwrap_or_default());
     Ok(evidence.describe(super::export_reply(workspace, name, &file, findings)?))
 }

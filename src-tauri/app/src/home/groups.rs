@@ -2,7 +2,7 @@
 
 use super::ranking::{self, Rank};
 use super::subjects;
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::Time;
@@ -119,9 +119,10 @@ pub(super) fn join_deliveries(entries: &mut Vec<HomeEntry>) {
 /// Gives stored tasks the current rows of their subjects.
 pub(super) fn add_rows<'a>(workspace: &Workspace, entries: impl Iterator<Item = &'a mut HomeEntry>) -> Result<()> {
     let mut rows = Vec::new();
-    for task in entries.filter(|entry| entry.row.is_none() && entry.subject.is_some()) {
-        let subject = parse_subject(task.subject.as_deref().unwrap_or_default())?;
-        rows.push(task.row.insert(names::row(workspace, &subject)?));
+    for task in entries.filter(|entry| entry.row.is_none()) {
+        if let Some(subject) = &task.subject {
+            rows.push(task.row.insert(names::row(workspace, subject)?));
+        }
     }
     if !rows.is_empty() {
         workspace

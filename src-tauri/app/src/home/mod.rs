@@ -29,7 +29,6 @@ use shipping::freight;
 use shipping::outlook;
 use shipping::tracking::problems;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use workspace::hooks::home_entries::{entry_with_party, home_entry, read_or_mark};
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::local::drafts;
@@ -42,7 +41,7 @@ const MAX_PAGE_ENTRIES: u32 = 500;
 
 /// Builds the three columns of the home page. With a `limit`, it does not wait for a read model that is far behind.
 pub fn home_page(
-    workspace: &Arc<Workspace>,
+    workspace: &Workspace,
     limit: Option<u32>,
     expanded: Option<&GroupPage>,
     arrangement: Arrangement,
@@ -64,7 +63,7 @@ pub fn home_page(
     }
     read_model::current(workspace, &types)?;
     trade::payables::current(workspace)?;
-    read_model::without_collecting(|| add_sections(workspace, &mut home))?;
+    add_sections(&read_model::without_collecting(workspace), &mut home)?;
     groups::arrange(workspace, &mut home, limit.unwrap_or(u32::MAX), expanded, arrangement)?;
     trade::sales::outstanding::mark_recalled_orders(workspace, &mut home);
     let rows = home.entries().flat_map(|entry| {
@@ -76,7 +75,7 @@ pub fn home_page(
 }
 
 /// Adds the entries that are no stored tasks: those of local data, and summaries of many subjects.
-fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
+fn add_sections(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let now = workspace.clock.now();
     let sections = [
         sanctions::add_home_entries(workspace, home),
@@ -172,7 +171,7 @@ fn tour_entry(workspace: &Workspace) -> Result<Option<HomeEntry>> {
 calls!(
     /// The home page. The most urgent groups come first, and within a group the largest overdue amounts and costs.
     fn home(
-        workspace: &Arc<Workspace>,
+        workspace: &Workspace,
         /// Entries of each group, 1–500; all without it. With it, the only entry is `indexing` while a large ledger is read.
         #[ts(optional)]
         limit: Option<u32>,

@@ -4,6 +4,7 @@ use super::groups::{COLUMNS, add_rows, join_deliveries};
 use super::ranking::{self, Rank};
 use base::error::Result;
 use base::sort::IndirectSort;
+use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::{HasSubjectType, SubjectType};
 use workspace::hooks::home_types::{Home, HomeEntry};
@@ -56,18 +57,22 @@ fn topic(entry: &HomeEntry) -> Option<String> {
     let invoice = entry.values.get("invoice");
     match (&entry.subject, invoice.filter(|_| entry.code.starts_with("supplier-"))) {
         (Some(subject), Some(invoice)) => Some(format!("{subject} {invoice}")),
-        (subject, _) => entry.values.get("recall").or(subject.as_ref()).cloned(),
+        (subject, _) => entry
+            .values
+            .get("recall")
+            .cloned()
+            .or_else(|| subject.as_ref().map(Subject::to_string)),
     }
 }
 
 /// The recall of recalled goods and of the lots made from them: the id of its case, or else that of its record.
-fn recalls_by_goods(workspace: &Workspace, matters: &[Matter]) -> Result<BTreeMap<String, String>> {
+fn recalls_by_goods(workspace: &Workspace, matters: &[Matter]) -> Result<BTreeMap<Subject, String>> {
     let entries = || matters.iter().map(|matter| &matter.entry);
     let mut recalls = BTreeMap::new();
     if entries().any(|entry| entry.values.contains_key("recall")) {
         recalls = recall::cases::page::ids_by_goods(workspace)?;
     }
-    let mut by_record = BTreeMap::<&String, Vec<&String>>::new();
+    let mut by_record = BTreeMap::<&String, Vec<&Subject>>::new();
     for entry in entries() {
         if let Some((record, goods)) = entry.values.get("recall_record").zip(entry.subject.as_ref())
             && !record.is_empty()
@@ -86,7 +91,7 @@ fn recalls_by_goods(workspace: &Workspace, matters: &[Matter]) -> Result<BTreeMa
 }
 
 /// The matters of each task.
-fn by_topic(matters: Vec<Matter>, recalls: &BTreeMap<String, String>) -> Vec<Vec<Matter>> {
+fn by_topic(matters: Vec<Matter>, recalls: &BTreeMap<Subject, String>) -> Vec<Vec<Matter>> {
     let mut alone = Vec::new();
     let mut joined = BTreeMap::<String, Vec<Matter>>::new();
     for matter in matters {
@@ -95,7 +100,8 @@ fn by_topic(matters: Vec<Matter>, recalls: &BTreeMap<String, String>) -> Vec<Vec
             continue;
         };
         let goods = matter.entry.values.get("recalled").unwrap_or(&own);
-        let recall = recalls.get(goods).unwrap_or(goods).clone();
+        let recall_of_goods = goods.parse().ok().and_then(|goods: Subject| recalls.get(&goods));
+        let recall = recall_of_goods.unwrap_or(goods).clone();
         let has_room = joined.get(&recall).map_or(0, Vec::len) < MAX_RECALL_MATTERS;
         let key = if has_room { recall } else { own };
         joined.entry(key).or_default().push(matter);

@@ -16,7 +16,7 @@ const MAX_PRODUCTS: u32 = 64;
 
 fn last_changed(workspace: &Workspace, types: &[SubjectType], open: bool, limit: u32) -> Result<Vec<Row>> {
     let query = RowQuery {
-        type_filter: types.iter().copied().map(String::from).collect(),
+        type_filter: types.to_vec(),
         reader: Some(workspace.party()),
         open,
         descending: true,
@@ -46,15 +46,18 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
     // Finished business only gets the room that is left.
     for row in deals(true)?.into_iter().chain(deals(false)?) {
         if !row.has_status(RowStatus::Delivered) && subjects.len() < limit {
-            add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
+            add_with_subscribers(workspace, row.subject, &mut subjects)?;
         }
     }
     subjects.truncate(limit);
     let lots = last_changed(workspace, &[SubjectType::Lot], false, MAX_LOTS)?.into_iter();
     let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
-    subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
-    for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {
-        add_with_subscribers(workspace, Some(product), &mut subjects)?;
+    subjects.extend(in_stock.map(|lot| lot.subject));
+    for product in workspace
+        .node
+        .relevant_subjects(SubjectType::Product.name(), MAX_PRODUCTS)?
+    {
+        add_with_subscribers(workspace, product, &mut subjects)?;
     }
     workspace.node.set_offline_subjects(subjects);
     Ok(())
@@ -62,8 +65,8 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
 
 /// Adds a subject and, transitively, its subscribers. A record on the subject is also written to them, so validating it
 /// needs their states.
-fn add_with_subscribers(workspace: &Workspace, subject: Option<Subject>, subjects: &mut Vec<Subject>) -> Result<()> {
-    let mut queue: Vec<Subject> = subject.into_iter().collect();
+fn add_with_subscribers(workspace: &Workspace, subject: Subject, subjects: &mut Vec<Subject>) -> Result<()> {
+    let mut queue = vec![subject];
     while let Some(next) = queue.pop() {
         if subjects.contains(&next) {
             continue;

@@ -2,7 +2,6 @@
 //! another of its records was refused, or the program stopped in between.
 
 use base::background::BackgroundTask;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Subject;
@@ -42,7 +41,7 @@ pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
 pub fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject>) -> Result<()> {
     let before = std::mem::take(abandoned);
     let query = RowQuery {
-        type_filter: vec![SubjectType::Reservation.into()],
+        type_filter: vec![SubjectType::Reservation],
         by: workspace.party().to_string(),
         chip: "open".to_owned(),
         limit: u32::MAX,
@@ -54,7 +53,7 @@ pub fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject
     }
     let outbox = workspace.node.outbox()?;
     for row in rows {
-        let subject = parse_subject(&row.subject)?;
+        let subject = row.subject;
         let state = workspace.confirmed_state(&subject)?;
         let is_open = matches!(state.as_deref(), Some(State::Reservation(state)) if state.is_open());
         if is_open && !outbox.iter().any(|record| record.subjects().contains(&subject)) {

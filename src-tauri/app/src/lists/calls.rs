@@ -2,9 +2,10 @@
 
 use super::types::{RowChange, RowEdits, RowFigures};
 use super::{MAX_PAGE_ROWS, edit, figures, payables};
-use base::convert::{parse_language, parse_subject};
+use base::convert::parse_language;
 use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use systems::marketplace::view::OfferFilter;
 use trade::payables::types::PayableFilter;
 use workspace::calls;
@@ -83,20 +84,19 @@ calls!(
         /// `orders`, `products`, `parties` or `listings`; the rows of other tables have none.
         table: Table,
         /// At most 500.
-        subjects: Vec<String>,
+        subjects: Vec<Subject>,
     ) -> Result<Vec<RowFigures>> {
         if subjects.len() > MAX_PAGE_ROWS as usize {
             return Err(ErrorCode::ListFilterTooLong.with("most", MAX_PAGE_ROWS));
         }
-        let subjects = subjects.iter().map(|subject| parse_subject(subject));
-        figures::read(workspace, table, &subjects.collect::<Result<Vec<_>>>()?)
+        figures::read(workspace, table, &subjects)
     }
 
     /// Previews one change for several products or partners, and opens its review.
     fn edit_rows(
         workspace: &Workspace,
         /// At most 1,000.
-        subjects: Vec<String>,
+        subjects: Vec<Subject>,
         /// The change.
         change: RowChange,
     ) -> Result<RowEdits> {
@@ -121,7 +121,7 @@ calls!(
         workspace: &Workspace,
         /// The party or partner of one supplier; by default all.
         #[ts(optional)]
-        supplier: Option<String>,
+        supplier: Option<Subject>,
         /// Only those that are not settled, the earliest due first.
         unpaid: bool,
         /// Part of a number or of the supplier's name; empty for all.
@@ -131,7 +131,6 @@ calls!(
         /// The language of its headers: `en`, `zh` or `de`.
         language: String,
     ) -> Result<GeneratedFile> {
-        let supplier = supplier.as_deref().map(parse_subject).transpose()?;
         let filter = PayableFilter {
             supplier: supplier.as_ref(),
             unpaid,

@@ -108,10 +108,10 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
     };
     let mut lines = Vec::new();
     let us = Subject::party(&pending.workspace.party());
-    for row in rows.iter().filter(|row| row.subject != us.as_str()) {
+    for row in rows.iter().filter(|row| row.subject != us) {
         let mut of_row = reader.lines(row)?;
         if with_outstanding {
-            reader.add_outstanding(&parse_subject(&row.subject)?, &mut of_row);
+            reader.add_outstanding(&row.subject, &mut of_row);
         }
         lines.extend(of_row);
     }
@@ -240,7 +240,7 @@ impl Reader<'_> {
     fn row(&self, subject: &Subject) -> Result<Row> {
         let mut rows = [names::row(self.pending.workspace, subject)?];
         // It may be in the outbox.
-        if rows[0].status.is_empty() {
+        if rows[0].status.name().is_empty() {
             let workspace = self.pending.workspace;
             (workspace.node).with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
         }
@@ -312,10 +312,13 @@ impl Reader<'_> {
     /// What the list shows of a row.
     fn listed_values(&self, row: &Row, facts: TradeFacts) -> FieldValues {
         let is_held = row.transport.as_ref().is_some_and(|transport| transport.held);
-        let status = if is_held { "held" } else { &row.status };
+        let status = if is_held { "held" } else { row.status.name() };
         let status = facts.with_rejections.map_or(status, |_| "with-rejections");
         let status = facts.is_part_paid.map_or(status, |_| "part-paid");
-        let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
+        let status = [
+            format!("states.{}.{status}", row.r#type.name()),
+            format!("states.{status}"),
+        ];
         // A lot has its place of production instead.
         let place = row.place.as_ref().filter(|_| !row.is_a(SubjectType::Lot));
         let mut line = field_values::collect(vec![
@@ -351,16 +354,16 @@ impl Reader<'_> {
     }
 
     fn detailed_lines(&self, row: &Row, facts: TradeFacts, mut line: FieldValues) -> Result<Vec<FieldValues>> {
-        let subject = parse_subject(&row.subject)?;
+        let subject = &row.subject;
         let entries = match row.subject_type() {
-            SubjectType::Order => return self.order_lines(&subject, line),
-            SubjectType::Shipment => return self.shipment_lines(row, &subject, line),
-            SubjectType::Product => self.product(&subject, &row.number, &mut line)?,
-            SubjectType::Party | SubjectType::Partner => self.firm(&subject)?,
-            SubjectType::Lot => self.lot(&subject, row)?,
+            SubjectType::Order => return self.order_lines(subject, line),
+            SubjectType::Shipment => return self.shipment_lines(row, subject, line),
+            SubjectType::Product => self.product(subject, &row.number, &mut line)?,
+            SubjectType::Party | SubjectType::Partner => self.firm(subject)?,
+            SubjectType::Lot => self.lot(subject, row)?,
             SubjectType::Listing | SubjectType::Tender => market_entries(row),
             SubjectType::Filing => amounts(facts.amount, None),
-            SubjectType::Invoice => self.invoice(&subject)?,
+            SubjectType::Invoice => self.invoice(subject)?,
             SubjectType::Finance | SubjectType::Loan | SubjectType::Guarantee => {
                 // These have no name of their own, and go by that of a side.
                 if ["other", "owner"]
@@ -369,7 +372,7 @@ impl Reader<'_> {
                 {
                     line.remove("name");
                 }
-                [amounts(facts.amount, facts.balance), self.loan(&subject)?].concat()
+                [amounts(facts.amount, facts.balance), self.loan(subject)?].concat()
             }
             _ => Vec::new(),
         };
@@ -517,7 +520,7 @@ impl Reader<'_> {
             .as_ref()
             .map(|maker| self.row(&names::subject_of(maker)))
             .transpose()?;
-        let product = names::number_of(&parse_subject(&lot.product)?);
+        let product = names::number_of(&lot.product);
         Ok(vec![
             ("number", text(lot.number)),
             ("product", text(product)),

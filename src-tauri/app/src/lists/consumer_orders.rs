@@ -1,6 +1,5 @@
 //! Shows consumers' orders in the list of all orders, by their sealed stage and amounts.
 
-use base::convert::parse_subject;
 use base::error::Result;
 use formats::cell_value::{ImportValue, money_value};
 use import::files::field_values::{self, FieldValues};
@@ -48,11 +47,12 @@ pub(super) fn rows(workspace: &Workspace, mut query: RowQuery, all_chips: bool) 
 /// If the order cannot be read, its facts say so.
 pub(crate) fn show_stage(pending: &PendingView<'_>, row: &mut Row) {
     if row.is_a(SubjectType::Order)
-        && let Ok(subject) = parse_subject(&row.subject)
-        && consumers::is_shop_subject(pending, &subject) == Ok(true)
-        && let Ok(Some(order)) = consumers::read(pending, &subject)
+        && consumers::is_shop_subject(pending, &row.subject) == Ok(true)
+        && let Ok(Some(order)) = consumers::read(pending, &row.subject)
     {
-        (row.status, row.due, row.single_sourced) = (order.stage.name().to_owned(), None, false);
+        row.set_status(order.stage);
+        row.due = None;
+        row.single_sourced = false;
     }
 }
 

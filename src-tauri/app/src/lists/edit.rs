@@ -1,7 +1,6 @@
 //! Prepares one change for several products or partners, as an ordinary amendment of each.
 
 use super::types::{RowChange, RowEdit, RowEdits};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +27,7 @@ enum Outcome {
 }
 
 /// Previews a change and opens the review that signs it. A value that breaks a rule is the error.
-pub(crate) fn review(workspace: &Workspace, subjects: &[String], change: &RowChange) -> Result<RowEdits> {
+pub(crate) fn review(workspace: &Workspace, subjects: &[Subject], change: &RowChange) -> Result<RowEdits> {
     if subjects.len() > MAX_ROWS {
         let error = ErrorCode::ReviewSize.with("expected", MAX_ROWS);
         return Err(error.with("value", subjects.len()));
@@ -45,8 +44,7 @@ pub(crate) fn review(workspace: &Workspace, subjects: &[String], change: &RowCha
         return Err(violation.into());
     }
     let mut seen = BTreeSet::new();
-    let distinct = subjects.iter().filter(|subject| seen.insert(*subject));
-    let subjects: Vec<Subject> = distinct.map(|subject| parse_subject(subject)).collect::<Result<_>>()?;
+    let subjects: Vec<&Subject> = subjects.iter().filter(|subject| seen.insert(*subject)).collect();
     let rows = subjects.iter().map(|subject| names::row(workspace, subject));
     let mut rows = rows.collect::<Result<Vec<_>>>()?;
     (workspace.node).with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;

@@ -13,7 +13,7 @@ mod ratings;
 mod shipment_lines;
 pub(crate) mod types;
 
-use base::convert::{check_limit, parse_language, saturating_u32};
+use base::convert::{check_limit, parse_language, parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
 use chrono::{Datelike as _, NaiveDate};
@@ -48,7 +48,7 @@ const MAX_FILE_ROWS: u32 = 200_000;
 /// Pasted numbers, or selected subjects, in one filter.
 const MAX_FILTER_ENTRIES: usize = 5_000;
 
-fn subject_types(table: Table) -> Vec<String> {
+fn subject_types(table: Table) -> Vec<SubjectType> {
     let types: &[SubjectType] = match table {
         Table::Products => &[SubjectType::Product],
         Table::Lots => &[SubjectType::Lot],
@@ -68,12 +68,14 @@ fn subject_types(table: Table) -> Vec<String> {
         Table::Finance => &[SubjectType::Finance],
         Table::Loans => &[SubjectType::Loan],
     };
-    types.iter().copied().map(String::from).collect()
+    types.to_vec()
 }
 
 fn check_filter(list: &ListQuery) -> Result<()> {
-    let lists = list.filter.iter().flat_map(|one| [&one.numbers, &one.subjects]);
-    if lists.flatten().any(|texts| texts.len() > MAX_FILTER_ENTRIES) {
+    let filter = list.filter.as_deref();
+    let numbers = filter.and_then(|filter| filter.numbers.as_ref()).map_or(0, Vec::len);
+    let subjects = filter.and_then(|filter| filter.subjects.as_ref()).map_or(0, Vec::len);
+    if numbers.max(subjects) > MAX_FILTER_ENTRIES {
         Err(ErrorCode::ListFilterTooLong.with("most", MAX_FILTER_ENTRIES))
     } else {
         Ok(())
@@ -141,7 +143,13 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
     };
     check_filter(list)?;
     if let Some(topic) = query.offers.certified {
-        query.among = Some(goods::badges::listings::certified(workspace, topic)?);
+        let listings = goods::badges::listings::certified(workspace, topic)?;
+        query.among = Some(
+            listings
+                .iter()
+                .map(|listing| parse_subject(listing))
+                .collect::<Result<_>>()?,
+        );
     }
     include_linked_partners(workspace, &mut query)?;
     twins::hide(workspace, &mut query)?;
@@ -159,7 +167,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
             }
         };
         query.days = Some([days.start(), days.end()].map(text));
-    } else if DOCUMENT_TYPES.contains(&SubjectType::named(&query.type_filter[0])) {
+    } else if DOCUMENT_TYPES.contains(&query.type_filter[0]) {
         query.documents.days = days;
     } else if let Some(days) = days {
         // Beyond the years that a time can have, the nearest one stands in.

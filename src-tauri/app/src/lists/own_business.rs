@@ -1,15 +1,17 @@
 //! Keeps the lists of a firm that validates to what it would see as an ordinary member.
 
 use base::error::Result;
+use ledger::Subject;
 use node::RowQuery;
 use parking_lot::Mutex;
 use std::collections::BTreeSet;
+use systems::HasSubjectType;
 use systems::access::Reading;
 use workspace::open_ledger::Workspace;
 
 /// The other firms' subjects that we may read, as of a height.
 #[derive(Default)]
-struct Readable(Mutex<(u64, BTreeSet<String>)>);
+struct Readable(Mutex<(u64, BTreeSet<Subject>)>);
 
 /// Leaves out the business of others, unless the query names its subjects or their creator.
 pub(super) fn restrict(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
@@ -23,14 +25,14 @@ pub(super) fn restrict(workspace: &Workspace, query: &mut RowQuery) -> Result<()
     if *known_height != height {
         for (subject, reading) in workspace.node.stakes_changed_above(&workspace.party(), *known_height)? {
             if reading >= Reading::Disclosure {
-                subjects.insert(subject.to_string());
+                subjects.insert(subject);
             } else {
-                subjects.remove(subject.as_str());
+                subjects.remove(&subject);
             }
         }
         *known_height = height;
     }
-    let is_listed = |subject: &&String| query.type_filter.iter().any(|of| subject.starts_with(of.as_str()));
+    let is_listed = |subject: &&Subject| query.type_filter.contains(&subject.subject_type());
     query.of_others = Some(subjects.iter().filter(is_listed).cloned().collect());
     Ok(())
 }

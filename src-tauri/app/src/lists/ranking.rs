@@ -3,6 +3,7 @@
 use base::error::Result;
 use finance::account::firm_totals::{FirmTotals, by_firm};
 use goods::supply_chain::inventory::stock_totals::all_on_hand;
+use ledger::Subject;
 use node::RowQuery;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +15,7 @@ use workspace::query::list_types::Table;
 
 /// One of a row's sums; never zero.
 struct Sum {
-    subject: String,
+    subject: Subject,
     /// Its currency or unit. Only sums of the same measure are compared.
     measure: String,
     amount: i64,
@@ -39,7 +40,7 @@ fn stocks(workspace: &Workspace) -> Result<Vec<Sum>> {
         for quantity in quantities {
             let unit = quantity.unit.grams().map_or(quantity.unit, |_| Unit::KGM);
             sums.push(Sum {
-                subject: product.to_string(),
+                subject: product.clone(),
                 measure: format!("{unit:?}"),
                 amount: quantity.millionths_in(unit),
             });
@@ -52,7 +53,7 @@ fn accounts(workspace: &Workspace, side: AccountSide, figure: fn(&FirmTotals) ->
     let mut sums = Vec::new();
     for (firm, totals) in by_firm(workspace, side)? {
         sums.extend(figure(&totals).into_iter().map(|money| Sum {
-            subject: firm.to_string(),
+            subject: firm.clone(),
             measure: money.currency,
             amount: money.amount,
         }));
@@ -107,7 +108,7 @@ mod tests {
                 ("d", "USD", -3),
             ];
             let sums = sums.map(|(subject, measure, amount)| Sum {
-                subject: subject.to_owned(),
+                subject: Subject::code("tracking", subject).unwrap(),
                 measure: measure.to_owned(),
                 amount,
             });
@@ -116,7 +117,8 @@ mod tests {
                 ..RowQuery::default()
             };
             rank(sums.into(), &mut query);
-            [query.leading.concat(), query.trailing.concat()]
+            [query.leading, query.trailing]
+                .map(|all| String::from_iter(all.iter().map(Subject::as_str)).replace("tracking:", ""))
         };
         assert_eq!(ranked(true), ["cba", "d"]);
         assert_eq!(ranked(false), ["d", "abc"]);

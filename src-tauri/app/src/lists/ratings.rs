@@ -14,7 +14,7 @@ pub(super) fn apply(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     let mut rated = RatingReader::new(workspace)?.of_all()?;
     if let Some(stars) = query.offers.stars {
         rated.retain(|(_, ratings)| ratings.reaches(stars));
-        let passed = BTreeSet::from_iter(rated.iter().map(|(listing, _)| listing.to_string()));
+        let passed = BTreeSet::from_iter(rated.iter().map(|(listing, _)| listing.clone()));
         match &mut query.among {
             Some(among) => among.retain(|listing| passed.contains(listing)),
             None => query.among = Some(Vec::from_iter(passed)),
@@ -25,7 +25,7 @@ pub(super) fn apply(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
         if query.descending {
             rated.reverse();
         }
-        query.leading = rated.iter().map(|(listing, _)| listing.to_string()).collect();
+        query.leading = rated.iter().map(|(listing, _)| listing.clone()).collect();
     }
     Ok(())
 }

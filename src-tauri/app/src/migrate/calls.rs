@@ -2,6 +2,7 @@
 
 use super::types::{MigrationPreview, MigrationResult};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -24,11 +25,11 @@ calls!(
         /// As in `bring-look`.
         folder: String,
         /// Subjects of the source ledger; empty: all eligible ones.
-        subjects: Vec<String>,
+        subjects: Vec<Subject>,
         /// The source ledger's passphrase.
         #[ts(optional)]
         passphrase: Option<String>,
     ) -> Result<MigrationResult> {
-        super::migrate(workspace, &folder, &subjects, passphrase)
+        super::migrate(workspace, &folder, subjects, passphrase)
     }
 );

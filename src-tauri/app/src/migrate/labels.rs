@@ -3,7 +3,6 @@
 use super::source::SourceLedger;
 use super::types::MigrationRefusal;
 use super::{BATCH_SIZE, is_migrated, migration_refusal, rewrite};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::runs_of;
 use goods::data_sheets::travel;
@@ -301,12 +300,12 @@ pub(super) fn carry_over(
     let known = former_pages::load(workspace)?;
     let mut left = Pages::new();
     for row in &source.rows {
-        let old = parse_subject(&row.subject)?;
-        let missing = leave_behind(workspace, source, &old, &known, &mut left)
-            .and_then(|()| Missing::of(workspace, source, &old));
+        let old = &row.subject;
+        let missing =
+            leave_behind(workspace, source, old, &known, &mut left).and_then(|()| Missing::of(workspace, source, old));
         match missing.and_then(|missing| missing.map_or(Ok(0), Missing::sign)) {
             Ok(signed) => count += signed,
-            Err(why) => refused.push(migration_refusal(&old, why)),
+            Err(why) => refused.push(migration_refusal(old, why)),
         }
     }
     Ok(count + former_pages::save(workspace, &source.ledger, left)?)

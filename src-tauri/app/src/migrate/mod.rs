@@ -8,7 +8,7 @@ mod rewrite;
 pub(crate) mod source;
 mod types;
 
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use goods::passport::moved;
 use ledger::{Record, Subject};
@@ -45,27 +45,27 @@ pub(crate) fn preview(workspace: &Workspace, folder: &str, passphrase: Option<St
 fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {
     let mut lines = Vec::with_capacity(source.rows.len());
     for row in &source.rows {
-        let old = parse_subject(&row.subject)?;
-        let migrated = is_migrated(workspace, source, &old)?;
+        let old = &row.subject;
+        let migrated = is_migrated(workspace, source, old)?;
         let skip_reason = if migrated {
             Some("here")
         } else {
-            source.skip_reason(&old)
+            source.skip_reason(old)
         };
         let dependencies = match skip_reason {
-            None => source.records_to_migrate(std::slice::from_ref(&old)),
+            None => source.records_to_migrate(std::slice::from_ref(old)),
             Some(_) => Vec::new(),
         };
         let others = dependencies
             .iter()
             .flat_map(|creation| &creation.created)
-            .filter(|one| **one != old);
+            .filter(|one| *one != old);
         let others = others.filter(|one| source.skip_reason(one).is_none() || !source.lots.contains_key(*one));
-        let amount = source.lots.get(&old).zip(source.amounts.get(&old));
+        let amount = source.lots.get(old).zip(source.amounts.get(old));
         lines.push(MigrationLine {
             row: row.clone(),
             state: skip_reason.unwrap_or("ready").to_owned(),
-            labels: labels::state(workspace, source, &old, skip_reason)?.map(str::to_owned),
+            labels: labels::state(workspace, source, old, skip_reason)?.map(str::to_owned),
             amount: amount.map(|(lot, amount)| Quantity::from_millionths(*amount, lot.unit)),
             along: others
                 .map(|other| match source.partners.get(other) {
@@ -93,7 +93,7 @@ fn is_migrated(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> R
 pub(crate) fn migrate(
     workspace: &Workspace,
     folder: &str,
-    subjects: &[String],
+    mut chosen: Vec<Subject>,
     passphrase: Option<String>,
 ) -> Result<MigrationResult> {
     require_alliance(workspace)?;
@@ -101,14 +101,9 @@ pub(crate) fn migrate(
         return Err(UserError::new(ErrorCode::Locked));
     }
     let source = SourceLedger::open(folder, passphrase)?;
-    let all = source.rows.iter().map(|row| &row.subject);
-    let chosen: Vec<&String> = if subjects.is_empty() {
-        all.collect()
-    } else {
-        subjects.iter().collect()
-    };
-    let chosen = chosen.into_iter().map(|text| parse_subject(text));
-    let chosen = chosen.collect::<Result<Vec<Subject>, _>>()?;
+    if chosen.is_empty() {
+        chosen.extend(source.rows.iter().map(|row| row.subject.clone()));
+    }
     // An earlier migration may have left no mark.
     mark_moved(workspace, &source, source.creations.iter())?;
     let mut done = Vec::new();

@@ -1,7 +1,6 @@
 //! Reads the goods of a solo ledger and calculates how much of them can be migrated.
 
 use crate::business_systems::SYSTEMS;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::receipts;
 use goods::supply_chain::stocks::Stock;
@@ -136,7 +135,7 @@ impl SourceLedger {
     fn load_goods(&mut self) -> Result<()> {
         loop {
             let query = RowQuery {
-                type_filter: vec![SubjectType::Product.into(), SubjectType::Lot.into()],
+                type_filter: vec![SubjectType::Product, SubjectType::Lot],
                 sort: "number".to_owned(),
                 offset: u32::try_from(self.rows.len()).unwrap_or(u32::MAX),
                 limit: PAGE_SIZE,
@@ -149,10 +148,7 @@ impl SourceLedger {
                 break;
             }
         }
-        let mut open = Vec::new();
-        for row in &self.rows {
-            open.push(parse_subject(&row.subject)?);
-        }
+        let mut open: Vec<Subject> = self.rows.iter().map(|row| row.subject.clone()).collect();
         let mut found = BTreeMap::new();
         let mut seen = BTreeSet::new();
         while let Some(subject) = open.pop() {
@@ -349,10 +345,9 @@ impl SourceLedger {
             let entry = self.ledger.node.entry(subject)?;
             let is_recalled = entry.is_some_and(|entry| match &*entry.state {
                 State::Product(product) => !product.standing.recalls.is_empty(),
-                State::Lot(lot) if lot.found_with.is_some() => self
-                    .rows
-                    .iter()
-                    .any(|row| row.recalled && row.subject == subject.as_str()),
+                State::Lot(lot) if lot.found_with.is_some() => {
+                    self.rows.iter().any(|row| row.recalled && row.subject == *subject)
+                }
                 State::Lot(lot) => !lot.standing.recalls.is_empty(),
                 _ => false,
             });

@@ -46,7 +46,7 @@ fn pages(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<WebsitePage>
     let mut pages = Vec::new();
     for subject in subjects {
         pages.push(WebsitePage {
-            subject: subject.to_string(),
+            subject: subject.clone(),
             state: state(&pending, subject)?,
         });
     }

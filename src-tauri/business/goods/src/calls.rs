@@ -10,9 +10,9 @@ use crate::supply_chain::production::{self, LotMaterial};
 use crate::supply_chain::products::catalog::{self, CatalogProduct};
 use crate::supply_chain::stock_books::loss::{self, LostCargo};
 use crate::supply_chain::stocks::Stock;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use systems::supply_chain::records::AdjustmentReason;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -24,9 +24,9 @@ calls!(
     fn last_lot(
         workspace: &Workspace,
         /// The product.
-        product: String,
+        product: Subject,
     ) -> Result<Option<LastLot>> {
-        last_lot::of_product(workspace, &parse_subject(&product)?)
+        last_lot::of_product(workspace, &product)
     }
 
     /// Review a lot with the materials that it was made from, and its files.
@@ -66,14 +66,14 @@ calls!(
     fn review_lot_correction(
         workspace: &Workspace,
         /// One of our lots.
-        lot: String,
+        lot: Subject,
         /// What is true of it.
         details: Box<LotDetails>,
         /// Why it was wrong.
         #[ts(optional)]
         reason: Option<String>,
     ) -> Result<Review> {
-        details::review(workspace, &parse_subject(&lot)?, *details, reason)
+        details::review(workspace, &lot, *details, reason)
     }
 
     /// Review a stock count, or scrap.
@@ -101,19 +101,14 @@ calls!(
     fn review_count_settlement(
         workspace: &Workspace,
         /// The subject of that entry.
-        lot: String,
+        lot: Subject,
         /// Its value of this name.
         #[ts(optional)]
-        received_in: Option<String>,
+        received_in: Option<Subject>,
         /// True if the count included that paperwork; false if the books are right.
         count_holds: bool,
     ) -> Result<Review> {
-        let received_in = received_in.as_deref().map(parse_subject).transpose()?;
-        overturned::review(
-            workspace,
-            &Stock::new(&parse_subject(&lot)?, received_in.as_ref()),
-            count_holds,
-        )
+        overturned::review(workspace, &Stock::new(&lot, received_in.as_ref()), count_holds)
     }
 
     /// Review settling the lots whose origin contradicts their product: `origins-differ` on Home. At most 500 records.
@@ -129,7 +124,7 @@ calls!(
     fn review_cargo_loss(
         workspace: &Workspace,
         /// A shipment that is packed and not delivered. A parcel is lost by its status.
-        shipment: String,
+        shipment: Subject,
         /// When it was lost; needed unless it is found.
         #[ts(optional)]
         day: Option<String>,
@@ -144,16 +139,16 @@ calls!(
         let day = is_lost
             .then(|| parse_day(&day.unwrap_or_default(), "day"))
             .transpose()?;
-        loss::review(workspace, &parse_subject(&shipment)?, day, &reason.unwrap_or_default())
+        loss::review(workspace, &shipment, day, &reason.unwrap_or_default())
     }
 
     /// The loss of a shipment's cargo; null unless it is lost.
     fn cargo_loss(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<Option<LostCargo>> {
-        loss::read(workspace, &parse_subject(&shipment)?)
+        loss::read(workspace, &shipment)
     }
 
     /// The stock of 20 products by lot.
@@ -164,7 +159,7 @@ calls!(
         day: Option<String>,
         /// Only this product or lot.
         #[ts(optional)]
-        subject: Option<String>,
+        subject: Option<Subject>,
         /// Also the lots of that product of which nothing is left.
         #[ts(optional)]
         with_spent: Option<bool>,
@@ -177,7 +172,7 @@ calls!(
     ) -> Result<StockList> {
         let selection = Selection {
             day: parse_stock_day(workspace, day.as_deref())?,
-            goods: subject.as_deref().map(parse_subject).transpose()?,
+            goods: subject,
             with_spent: with_spent.unwrap_or_default(),
             search: search.unwrap_or_default().trim().to_lowercase(),
         };
@@ -188,7 +183,7 @@ calls!(
     fn stock_on_hand(
         workspace: &Workspace,
         /// A product or lot.
-        subject: String,
+        subject: Subject,
         /// A part of the lot number.
         #[ts(optional)]
         search: Option<String>,
@@ -197,30 +192,30 @@ calls!(
         offset: Option<u32>,
     ) -> Result<StockOnHand> {
         let (search, offset) = (search.unwrap_or_default(), offset.unwrap_or_default());
-        movements::on_hand(workspace, &parse_subject(&subject)?, &search, offset)
+        movements::on_hand(workspace, &subject, &search, offset)
     }
 
     /// 20 movements of stock with their balances, newest first.
     fn stock_movements(
         workspace: &Workspace,
         /// A product or lot.
-        subject: String,
+        subject: Subject,
         /// Movements to skip.
         #[ts(optional)]
         offset: Option<u32>,
     ) -> Result<StockMovements> {
-        movements::page(workspace, &parse_subject(&subject)?, offset.unwrap_or_default())
+        movements::page(workspace, &subject, offset.unwrap_or_default())
     }
 
     /// All movements of stock as a spreadsheet.
     fn stock_export(
         workspace: &Workspace,
         /// A product or lot.
-        subject: String,
+        subject: Subject,
         /// `en`, `zh` or `de`.
         language: String,
     ) -> Result<GeneratedFile> {
-        movements::export(workspace, &parse_subject(&subject)?, &language)
+        movements::export(workspace, &subject, &language)
     }
 
     /// The products that lines can name.

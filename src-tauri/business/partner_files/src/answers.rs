@@ -1,7 +1,7 @@
 //! Stores a customer's answer to one of our recalls.
 
 use super::intake::Intake;
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use base::logging::warn_on_error;
 use goods::supply_chain::recalls::recall_cases::{self, FiledAnswer};
@@ -35,7 +35,7 @@ pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
             .add(vec![recall_cases::change(intake.plan.after(), &answer)?])?;
     }
     intake.report.entries.push(PartnerFileEntry {
-        kind: "answer".to_owned(),
+        kind: EntryKind::Answer,
         id: answer.recall,
         number: case.details.number,
         outcome,
@@ -75,7 +75,7 @@ pub(super) fn take_report(intake: &mut Intake<'_>, recall: &BuyerRecall) -> Resu
             .add(vec![recall_cases::change(intake.plan.after(), &report)?])?;
     }
     intake.report.entries.push(PartnerFileEntry {
-        kind: "report".to_owned(),
+        kind: EntryKind::Report,
         id: recall.recall.clone(),
         number: recall.number.clone(),
         outcome,

@@ -18,12 +18,13 @@ use std::sync::Arc;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Cargo, Package};
 use systems::marketplace::records::Change;
+use systems::marketplace::state::OrderStage;
 use systems::projection::{AttestedEvent, AttestedFacts, AttestedGoods, AttestedPlace, AttestedShipment, NoticeKind};
 use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::money::Prices;
 use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
-use systems::{HasSubjectType, Payload, State, SubjectType};
+use systems::{HasSubjectType, Payload, State, Status, SubjectType};
 use trade::orders::query::TERMS_FIELD;
 use trade::orders::types::OrderTerms;
 use trade::pricing::{CommercialLine, Pricing};
@@ -232,7 +233,7 @@ impl Reader<'_> {
             ids: Ids::of(about),
             thread: Some(Hash::of(about.as_str().as_bytes())),
             sender_sells,
-            cancelled: stage != Some("agreed"),
+            cancelled: stage != Some(OrderStage::Agreed.status_name().as_str()),
             pricing: stated.unwrap_or_else(|| Pricing::plain(currency, lines.collect(), freight)),
             delivery: order.delivery,
             invoices: None,

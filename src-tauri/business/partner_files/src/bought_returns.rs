@@ -2,7 +2,6 @@
 
 use super::links::{Link, Links};
 use super::returns::{Claim, held_of, is_claimed, sold_under, typed_returns};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::links::product_of;
 use goods::supply_chain::lot_identity::may_have_come_back;
@@ -57,13 +56,12 @@ fn doubtful_lots(pending: &PendingView<'_>, partner: &Subject, link: &Link) -> R
 
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     for (partner, link) in links.by.iter().filter(|(_, link)| !link.lots.is_empty()) {
-        let partner = parse_subject(partner)?;
-        let bought = doubtful_lots(derivation.pending, &partner, link)?;
+        let bought = doubtful_lots(derivation.pending, partner, link)?;
         if !bought.is_empty() {
             let lots = Vec::from_iter(bought.into_iter().map(|one| one.number)).join(", ");
             let since = link.as_of.map(|time| time.to_string());
             let mut entry = home_entry("bought-return", None, since, &[("lots", lots)]);
-            let name = names::display_name(derivation.workspace, &PartyRef::Partner(partner))?;
+            let name = names::display_name(derivation.workspace, &PartyRef::Partner(partner.clone()))?;
             entry.names.insert("party".to_owned(), name);
             derivation.add_task(HomeColumn::Now, entry);
         }
@@ -193,10 +191,10 @@ fn put_right(
         let unit = claim.quantity.unit;
         let before = link
             .returned
-            .get(one.theirs.as_str())
+            .get(&one.theirs)
             .map_or(0, |known| known.millionths_in(unit));
         let all = Quantity::from_millionths(before.saturating_add(claim.quantity.millionths_in(unit)), unit);
-        link.returned.insert(one.theirs.to_string(), all);
+        link.returned.insert(one.theirs.clone(), all);
     }
     for step in &taking {
         enter_again(steps, step, &stocks)?;
@@ -211,11 +209,10 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: boo
     let before = links.clone();
     let mut steps = Plan::new(workspace);
     for (partner, link) in &mut links.by {
-        let partner = parse_subject(partner)?;
-        let bought = doubtful_lots(&steps.after().pending(), &partner, link)?;
+        let bought = doubtful_lots(&steps.after().pending(), partner, link)?;
         match is_returned {
             _ if bought.is_empty() => {}
-            true => put_right(&mut steps, shipment, &partner, link, &bought)?,
+            true => put_right(&mut steps, shipment, partner, link, &bought)?,
             false => link.is_purchase = true,
         }
     }

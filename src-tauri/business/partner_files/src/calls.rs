@@ -3,6 +3,7 @@
 use super::types::{PartnerFileChoices, PartnerFileReport};
 use base::convert::decode_base64;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::Review;
@@ -45,8 +46,7 @@ calls!(
     fn review_bought_return(
         workspace: &Workspace,
         /// The shipment.
-        #[ts(type = "string")]
-        shipment: ledger::Subject,
+        shipment: Subject,
         /// True if they are our goods that came back, false if they were bought.
         returned: bool,
     ) -> Result<Review> {

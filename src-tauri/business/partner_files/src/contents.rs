@@ -40,7 +40,7 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
             let links = if_here(Links::read(workspace, &lot))?.unwrap_or_default();
             let runs = links.by.values().flat_map(|link| &link.serials);
             found.push(BoughtInLot {
-                lot: lot.to_string(),
+                lot: lot.clone(),
                 number: carton_number(&workspace.pending(), &lot)?,
                 article: product.map(number_of).unwrap_or_default(),
                 advised: Quantity::from_millionths(state.made, state.unit),

@@ -201,7 +201,7 @@ impl<'a> Outgoing<'a> {
         }
         link.sent_as = sent_as.or(link.sent_as);
         if known != Some(&link) {
-            links.by.insert(self.key.to_string(), link);
+            links.by.insert(self.key.clone(), link);
             self.changes.push(details::change(self.workspace, ours, &links)?);
         }
         Ok(())

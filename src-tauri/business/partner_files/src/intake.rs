@@ -4,7 +4,7 @@ use super::advice::{Ids, Lot, Order, Side};
 use super::file::{PartnerFile, sender_code};
 use super::late_orders::{self, LateOrder};
 use super::links::{Link, Links, Target};
-use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
+use super::types::{EntryKind, PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
 use super::{answers, documents, lots, notices, orders, products, senders, shipments};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -42,9 +42,9 @@ pub(super) struct Intake<'a> {
     pub report: PartnerFileReport,
 }
 
-pub(super) fn entry(kind: &str, ours: &Subject, outcome: PartnerFileOutcome) -> PartnerFileEntry {
+pub(super) fn entry(kind: EntryKind, ours: &Subject, outcome: PartnerFileOutcome) -> PartnerFileEntry {
     PartnerFileEntry {
-        kind: kind.to_owned(),
+        kind,
         id: ours.to_string(),
         number: names::number_of(ours),
         outcome,
@@ -123,7 +123,12 @@ impl<'a> Intake<'a> {
             intake.report.conflict.get_or_insert(conflict);
         }
         // A file has one order.
-        if let Some(invoice) = intake.report.entries.iter().find(|entry| entry.kind == "invoice") {
+        if let Some(invoice) = intake
+            .report
+            .entries
+            .iter()
+            .find(|entry| entry.kind == EntryKind::Invoice)
+        {
             intake.report.invoice_differences =
                 invoice_match::warnings(intake.plan.after(), &parse_subject(&invoice.id)?)?;
         }
@@ -231,7 +236,7 @@ impl<'a> Intake<'a> {
         if links.of(&self.partner) == Some(&link) {
             return Ok(());
         }
-        links.by.insert(self.partner.to_string(), link);
+        links.by.insert(self.partner.clone(), link);
         links.thread = links.thread.or(thread);
         self.store(ours, &links)
     }

@@ -3,7 +3,7 @@
 use super::advice::Order;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -118,7 +118,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link:
                 amount: invoice.total,
                 currency: invoice.currency.clone(),
             }),
-            ..entry("invoice", ours, outcome)
+            ..entry(EntryKind::Invoice, ours, outcome)
         });
     };
     for known in &link.invoices {

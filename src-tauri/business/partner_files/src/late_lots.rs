@@ -5,7 +5,7 @@
 use super::advice::Lot;
 use super::intake::{Intake, entry};
 use super::links::{LateLots, Link};
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::expiry;
 use goods::supply_chain::foreign_keys::foreign_key;
@@ -240,7 +240,7 @@ fn adopt(
         number: carton_number(&intake.plan.after().pending(), &ours.lot)?,
         goods: vec![(number_of(&ours.product), ours.quantity.clone())],
         advised: advised_otherwise(ours, inside),
-        ..entry("lot", &ours.lot, outcome)
+        ..entry(EntryKind::Lot, &ours.lot, outcome)
     });
     if let ([theirs], 1) = (inside, numbers.len()) {
         let mut link = intake.stored_link(&ours.lot)?;

@@ -5,7 +5,6 @@ use super::intake::Intake;
 use super::late_lots::{beyond, is_unnumbered, total};
 use super::links::{Link, Links};
 use super::types::{EnteredShipment, ShipmentMatch};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::DateTime;
@@ -133,7 +132,7 @@ impl<'a> Stated<'a> {
                 let unit = line.ordered.unit;
                 let accepted = line.received.millionths_in(unit) - line.rejected.millionths_in(unit);
                 let rest = (line.ordered.millionths_in(unit) - accepted).max(0);
-                open.push((parse_subject(&line.product)?, Quantity::from_millionths(rest, unit)));
+                open.push((line.product.clone(), Quantity::from_millionths(rest, unit)));
             }
         }
         Ok(open
@@ -236,7 +235,7 @@ fn compare(
         Likeness::Unlikely
     };
     let shown = EnteredShipment {
-        shipment: ours.to_string(),
+        shipment: ours.clone(),
         number: number_of(ours),
         orders: orders.into_iter().map(number_of).collect(),
         delivered: delivered.map(|time| day_of(time).to_string()),
@@ -331,7 +330,7 @@ fn choose<'a>(candidates: &'a [Candidate], choice: &str) -> Result<Vec<&'a Candi
     let find = |named: &str| {
         candidates
             .iter()
-            .find(|one| one.shown.shipment == named || one.shown.number == named)
+            .find(|one| one.shown.shipment.as_str() == named || one.shown.number == named)
     };
     if let Some(only) = find(choice) {
         return Ok(vec![only]);
@@ -374,5 +373,5 @@ pub(super) fn find(
             candidates: candidates.into_iter().map(|one| one.shown).collect(),
         });
     }
-    chosen.iter().map(|one| parse_subject(one)).collect()
+    Ok(chosen)
 }

@@ -79,7 +79,7 @@ pub(super) struct Link {
     pub is_purchase: bool,
     /// How much of each of the partner's lots is our own goods that come back.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub returned: BTreeMap<String, Quantity>,
+    pub returned: BTreeMap<Subject, Quantity>,
     /// The packing of `lots`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub packing: Option<AdvisedPacking>,
@@ -185,14 +185,14 @@ impl Link {
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Links {
     pub thread: Option<Hash>,
-    /// By our partner's subject.
-    pub by: BTreeMap<String, Link>,
+    /// By our partner.
+    pub by: BTreeMap<Subject, Link>,
     /// Our shipment whose link has this one among its `parts`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub part_of: Option<Subject>,
     /// By our order, the receipt that a file has entered for this shipment.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub receipts: BTreeMap<String, ImportedReceipt>,
+    pub receipts: BTreeMap<Subject, ImportedReceipt>,
 }
 
 /// Tells a receipt that came from a file from those that we have typed.
@@ -237,7 +237,7 @@ impl Links {
     }
 
     pub fn of(&self, partner: &Subject) -> Option<&Link> {
-        self.by.get(partner.as_str())
+        self.by.get(partner)
     }
 }
 
@@ -259,8 +259,8 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
     ) {
         return Ok(Vec::new());
     }
-    let copy = |(partner, link): (String, Link)| {
-        let who = PartyRef::Partner(base::convert::parse_subject(&partner)?);
+    let copy = |(partner, link): (Subject, Link)| {
+        let who = PartyRef::Partner(partner.clone());
         let member = match names::resolve(workspace, &who)? {
             PartyRef::Party(member) => twins::partner_of(workspace, &member)?.map(|_| member),
             PartyRef::Partner(_) => None,
@@ -271,7 +271,7 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
             .and_then(|(member, theirs)| Subject::owned(theirs.type_name(), &member, &names::number_of(theirs)).ok());
         Ok(PartnerCopy {
             is_member: member.is_some(),
-            twin: twin.as_ref().map(Subject::to_string),
+            twin,
             name: names::display_name(workspace, &who)?,
             partner,
             number: link.theirs.as_ref().map(names::number_of),

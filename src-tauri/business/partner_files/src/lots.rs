@@ -5,7 +5,7 @@ use super::intake::{Intake, entry};
 use super::late_lots::{keep_statement, set_delivery};
 use super::links::{LateLots, Link, Links};
 use super::numbers;
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::corrections::restate_lot;
 use goods::supply_chain::expiry;
@@ -251,7 +251,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     intake.report.entries.push(PartnerFileEntry {
         number: carton_number(&intake.plan.after().pending(), &ours)?,
         goods,
-        ..entry("lot", &ours, outcome)
+        ..entry(EntryKind::Lot, &ours, outcome)
     });
     intake.save_link(&ours, &lot.id, link, None)
 }
@@ -341,7 +341,10 @@ fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<
         {
             intake.plan.take_back(&state.founded)?;
             intake.store(&key, &deliveries)?;
-            intake.report.entries.push(entry("lot", &ours, Outcome::Cancelled));
+            intake
+                .report
+                .entries
+                .push(entry(EntryKind::Lot, &ours, Outcome::Cancelled));
         }
         Some(State::Lot(state)) if relink(intake, &ours, state)?.is_some() => intake.store(&key, &deliveries)?,
         _ => intake

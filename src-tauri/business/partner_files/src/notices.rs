@@ -1,7 +1,7 @@
 //! Stores the sender's recalls as notices, which our firm then passes on as a recall of its own.
 
 use super::intake::Intake;
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
@@ -85,7 +85,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
     }
     if unknown.len() < notice.recall.lots.len() {
         let entry = PartnerFileEntry {
-            kind: "recall".to_owned(),
+            kind: EntryKind::Recall,
             id: notice.id(),
             number,
             outcome,

@@ -4,7 +4,7 @@ use super::advice::{Order, shared_terms};
 use super::describe::pricing_of;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links};
-use super::types::{OrderVersion, PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, OrderVersion, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use super::{invoices, numbers, order_threads};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::foreign_keys::own_subject;
@@ -284,11 +284,16 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
         outcome = Outcome::Accepted;
     }
     let after = version_of(order_sheet(intake.plan.after(), &ours)?);
+    let kind = if order.sender_sells {
+        EntryKind::Purchase
+    } else {
+        EntryKind::Sale
+    };
     intake.report.entries.push(PartnerFileEntry {
         goods: after.goods.clone(),
         total: after.total.clone(),
         versions: (outcome == Outcome::Changed).then(|| [version_of(before), after]),
-        ..entry(if order.sender_sells { "purchase" } else { "sale" }, &ours, outcome)
+        ..entry(kind, &ours, outcome)
     });
     invoices::take(intake, &ours, order, &mut link)?;
     order_threads::take(intake, &ours, order.thread, &mut link)?;

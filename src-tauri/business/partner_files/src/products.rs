@@ -71,7 +71,7 @@ pub(super) fn take(
 ) -> Result<()> {
     let file = intake.file;
     let prefix = format!("product:{}:", intake.plan.after().party());
-    ours.retain(|product| product.subject.starts_with(&prefix));
+    ours.retain(|product| product.subject.as_str().starts_with(&prefix));
     let catalog = Catalog::new(&ours);
     let mut defined = BTreeMap::new();
     let before = BTreeMap::from_iter(Articles::read(intake.plan.after(), &intake.partner)?.0);

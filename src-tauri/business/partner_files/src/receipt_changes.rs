@@ -7,7 +7,6 @@ use super::late_lots::{self, Cause};
 use super::links::{Link, Links};
 use super::types::PartnerFileReport;
 use super::{lots, notices, receipts};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use ledger::disclosure::Audience;
@@ -34,7 +33,7 @@ impl CorrectionHooks for LateFiles {
             let shipment = links.part_of.unwrap_or(changed);
             for (partner, link) in Links::read(correction.after(), &shipment)?.by {
                 if link.with_further().any(|one| one.late.statement.is_some()) {
-                    apply_again(correction, &shipment, parse_subject(&partner)?, link)?;
+                    apply_again(correction, &shipment, partner, link)?;
                 }
             }
         }

@@ -143,10 +143,10 @@ fn digits(quantity: &Quantity) -> String {
 
 /// What a shipment holds of a product of an order, in millionths of `unit`.
 fn packed(view: &OrderView, shipment: &Subject, product: &Subject, unit: Unit) -> i64 {
-    let sent = view.shipments.iter().filter(|one| one.subject == shipment.as_str());
+    let sent = view.shipments.iter().filter(|one| one.subject == *shipment);
     let mut lines = view.lines.iter().zip(sent.flat_map(|one| &one.holds));
     lines
-        .find(|(ordered, _)| ordered.product == product.as_str())
+        .find(|(ordered, _)| ordered.product == *product)
         .map_or(0, |(_, held)| held.millionths_in(unit))
 }
 
@@ -206,20 +206,20 @@ fn as_ours(
     }
     lines.order_by(|one, other| one.product.cmp(&other.product));
     for ordered in &view.lines {
-        let product = base::convert::parse_subject(&ordered.product)?;
+        let product = &ordered.product;
         let unit = ordered.ordered.unit;
         let sent = shipments
             .iter()
-            .map(|one| packed(&view, one, &product, unit))
+            .map(|one| packed(&view, one, product, unit))
             .fold(0, i64::saturating_add);
-        let accepted = lines.iter().find(|line| line.product == product).map_or(0, |line| {
+        let accepted = lines.iter().find(|line| line.product == *product).map_or(0, |line| {
             let rejected = line.rejected.as_ref().map_or(0, |one| one.millionths_in(unit));
             line.received.millionths_in(unit).saturating_sub(rejected)
         });
         if accepted < sent {
             let accepted = digits(&Quantity::from_millionths(accepted, unit));
             let sent = digits(&Quantity::from_millionths(sent, unit));
-            short.push(format!("{} {accepted}/{sent}", number_of(&product)));
+            short.push(format!("{} {accepted}/{sent}", number_of(product)));
         }
     }
     let receipts = divide(&view, shipments, lines)
@@ -302,7 +302,7 @@ fn imported<'a>(links: &'a Links, standing: &[(Hash, Received)]) -> Option<&'a I
     };
     links
         .receipts
-        .get(only.order.as_str())
+        .get(&only.order)
         .filter(|noted| noted.digest == digest(only))
 }
 
@@ -337,7 +337,7 @@ fn withdraw(
             parts: None,
         }))?;
     }
-    links.receipts.remove(order.as_str());
+    links.receipts.remove(order);
     intake.store(shipment, &links)?;
     Ok(!typed.is_empty())
 }
@@ -451,7 +451,7 @@ pub(super) fn sign(workspace: &Workspace, receipt: Received) -> Result<()> {
         digest: digest(&receipt),
         replaced,
     };
-    links.receipts.insert(receipt.order.to_string(), noted);
+    links.receipts.insert(receipt.order.clone(), noted);
     plan.add(vec![details::change(plan.after(), &receipt.shipment, &links)?])?;
     plan.add(vec![(Payload::GoodsReceived(receipt), PrivateValues::new())])?;
     plan.sign()?;

@@ -1,7 +1,6 @@
 //! Moves the links of a lot or shipment to the one that replaces it under a new number.
 
 use super::links::{Links, Target};
-use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use goods::supply_chain::receiving::inbound::ArrivesIn;
@@ -65,7 +64,7 @@ fn move_lot(workspace: &Workspace, old: &Subject, new: &Subject, links: &Links) 
     }
     for (partner, link) in &links.by {
         let Some(theirs) = &link.theirs else { continue };
-        let (key, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, theirs)?;
+        let (key, mut deliveries) = Deliveries::read(workspace, partner, theirs)?;
         for ours in deliveries.0.values_mut().filter(|ours| **ours == *old) {
             ours.clone_from(new);
         }

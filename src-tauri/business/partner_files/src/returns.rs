@@ -5,7 +5,7 @@ use super::intake::{Intake, entry};
 use super::late_shipments::{NEW, TOLERANCE_MILLIS};
 use super::links::{Link, Links};
 use super::types::{
-    EnteredShipment, PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome as Outcome, ShipmentMatch,
+    EnteredShipment, EntryKind, PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome as Outcome, ShipmentMatch,
 };
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -227,14 +227,14 @@ fn match_typed(
     for one in &all {
         let goods = one.goods.iter().map(|goods| by_article(intake.plan.after(), goods));
         candidates.push(EnteredShipment {
-            shipment: one.shipment.to_string(),
+            shipment: one.shipment.clone(),
             number: number_of(&one.shipment),
             orders: Vec::new(),
             delivered: one.last_event.map(|time| day_of(time).to_string()),
             goods: goods.collect::<Result<_>>()?,
         });
     }
-    let mut subjects = chosen.iter().map(|one| one.shipment.to_string());
+    let mut subjects = chosen.iter().map(|one| one.shipment.clone());
     intake.report.shipment = Some(ShipmentMatch {
         chosen: subjects.next(),
         parts: Some(Vec::from_iter(subjects)).filter(|parts| !parts.is_empty()),
@@ -258,7 +258,7 @@ pub(super) struct Returned {
     is_purchase: bool,
     claims: Vec<Claim>,
     /// Like [`Link::returned`].
-    quantities: BTreeMap<String, Quantity>,
+    quantities: BTreeMap<Subject, Quantity>,
     goods: Vec<Content>,
 }
 
@@ -272,7 +272,7 @@ fn claims(intake: &Intake<'_>, link: &Link) -> Result<Vec<Claim>> {
     intake.plan.after().node.wait_for_views();
     for lot in &advice.lots {
         let is_bought = link.lots.contains(&lot.id) || link.late.lots.contains(&lot.id);
-        if !is_bought || link.returned.contains_key(lot.id.as_str()) {
+        if !is_bought || link.returned.contains_key(&lot.id) {
             found.extend(Claim::read(intake, lot)?);
         }
     }
@@ -312,7 +312,7 @@ pub(super) fn divide(
         if returned.is_counted {
             excess.value = 0;
         }
-        let was_returned = link.returned.contains_key(claim.theirs.as_str());
+        let was_returned = link.returned.contains_key(&claim.theirs);
         let is_likely = claim.is_named || was_returned || returned.is_counted;
         let is_certain = is_likely && (excess.value == 0 || link.lots.contains(&claim.theirs));
         if !is_certain {
@@ -349,7 +349,7 @@ impl Returned {
         }
         let amount = claim.quantity.millionths_in(unit) - excess.millionths_in(unit);
         self.quantities
-            .insert(claim.theirs.to_string(), Quantity::from_millionths(amount, unit));
+            .insert(claim.theirs.clone(), Quantity::from_millionths(amount, unit));
         for goods in taken {
             add_goods(&mut self.goods, goods);
         }
@@ -404,7 +404,7 @@ impl Returned {
                 advised: stated
                     .map(|claim| (claim.number.clone(), claim.quantity.clone()))
                     .collect(),
-                ..entry("return", &goods.subject, outcome)
+                ..entry(EntryKind::Return, &goods.subject, outcome)
             });
         }
         Ok(())

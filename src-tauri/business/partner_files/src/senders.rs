@@ -162,7 +162,7 @@ pub(super) fn identify(
         (.., Some(named)) if is_our_partner(plan.after(), named)? => Some(named.clone()),
         _ => namesake,
     };
-    report.partner = known.as_ref().map(Subject::to_string);
+    report.partner.clone_from(&known);
     let (of_partner, partner) = match known {
         Some(partner) => (
             Pin::of_partner(plan.after(), &PartyRef::Partner(partner.clone()))?,

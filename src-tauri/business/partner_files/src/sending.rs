@@ -2,7 +2,6 @@
 
 use crate::advice::{Advice, HEAD_FIELD};
 use crate::describe::Outgoing;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use goods::supply_chain::foreign_keys::own_subject;
@@ -116,7 +115,8 @@ fn add_recalls(workspace: &Workspace, advice: &mut Advice, partner: &Subject) ->
 /// An invoice travels with its first order.
 pub(crate) fn order_of(workspace: &Workspace, invoice: &Subject) -> Result<Subject> {
     let invoice = read_invoice(&workspace.pending(), invoice)?;
-    parse_subject(invoice.orders().next().ok_or(ErrorCode::PartnerFileNoOrder)?)
+    let first_order = invoice.orders().next().ok_or(ErrorCode::PartnerFileNoOrder)?;
+    Ok(first_order.clone())
 }
 
 /// Writes the advice about an order, an invoice or a shipment.

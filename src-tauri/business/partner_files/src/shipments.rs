@@ -8,7 +8,7 @@ use super::late_lots::Cause;
 use super::links::{Link, Links, Standing, Target, is_among};
 use super::plans::{self, Adopted};
 use super::returns::{self, Returned};
-use super::types::{PartnerFileChoices, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome as Outcome};
 use super::{late_lots, late_orders, late_shipments, lots, numbers, order_threads, receipts, third_firms};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
@@ -20,6 +20,7 @@ use serde_json::{Map, Value, json};
 use shipping::journey::types::StatusEvent;
 use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
+use systems::logistics::view::MovementKind;
 use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
 use systems::view::Stage;
@@ -214,7 +215,10 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
 /// A delivery can only be voided, which no status does. One that we have counted ourselves stays.
 fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
     let view = shipments::shipment_view(&intake.plan.after().pending(), ours)?;
-    let delivery = view.movements.iter().find(|moved| moved.event == "delivered");
+    let delivery = view
+        .movements
+        .iter()
+        .find(|moved| moved.event == MovementKind::Delivered);
     if let Some(record) = delivery.and_then(|moved| moved.record.parse().ok())
         && shipping::receiving::outcome::own_receipt(intake.plan.after(), ours)?.is_none()
     {
@@ -315,7 +319,10 @@ fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut l
     }
     further.theirs = Some(theirs.clone());
     further.as_of = Some(intake.file.as_of);
-    intake.report.entries.push(entry("shipment", ours, Outcome::Same));
+    intake
+        .report
+        .entries
+        .push(entry(EntryKind::Shipment, ours, Outcome::Same));
     lots::follow_contents(intake, &mut further, theirs, received.as_ref())?;
     link.further.retain(|one| one.theirs != further.theirs);
     link.further.push(further);
@@ -435,7 +442,7 @@ fn follow(
     } else {
         outcome
     };
-    intake.report.entries.push(entry("shipment", &ours, outcome));
+    intake.report.entries.push(entry(EntryKind::Shipment, &ours, outcome));
     returned.book(intake, shipment, &ours, &mut link)?;
     lots::follow_shipment(intake, &link, &shipment.ids.id)?;
     lots::follow_contents(intake, &mut link, &shipment.ids.id, received.as_ref())?;

@@ -21,7 +21,6 @@ pub struct PartnerFileChoices {
     /// Or the anchor of its network, base64.
     pub anchor: Option<String>,
     /// Our partner that the sender is; none: the one of its name, or a new one.
-    #[ts(optional, type = "string")]
     pub partner: Option<Subject>,
     /// Go on despite the preview's `conflict`.
     pub replace: Option<bool>,
@@ -48,7 +47,7 @@ pub struct PartnerFileReport {
     /// The sender was confirmed before.
     pub pinned: bool,
     /// Our partner for the sender; null if one is added.
-    pub partner: Option<String>,
+    pub partner: Option<Subject>,
     /// What contradicts an earlier confirmation, or a document that the sender has sent before.
     pub conflict: Option<UserError>,
     /// The time up to which it shows the sender's ledger.
@@ -83,11 +82,11 @@ pub struct PartnerFileReport {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct ShipmentMatch {
     /// Null if a new one is entered.
-    pub chosen: Option<String>,
+    pub chosen: Option<Subject>,
     /// The others, if it was received in parts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub parts: Option<Vec<String>>,
+    pub parts: Option<Vec<Subject>>,
     /// The likeliest first.
     pub candidates: Vec<EnteredShipment>,
 }
@@ -96,7 +95,7 @@ pub struct ShipmentMatch {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct EnteredShipment {
     /// Its subject.
-    pub shipment: String,
+    pub shipment: Subject,
     /// Its number.
     pub number: String,
     /// The numbers of its purchases.
@@ -111,7 +110,8 @@ pub struct EnteredShipment {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct PartnerFileEntry {
     /// `purchase`, `sale`, `invoice`, `shipment`, `lot`, the `return` of our lot, `recall`, or the `answer` to our recall.
-    pub kind: String,
+    #[ts(as = "String")]
+    pub kind: EntryKind,
     /// Our subject, the purchase of an invoice, or the id of a notice.
     pub id: String,
     /// Its number.
@@ -130,6 +130,24 @@ pub struct PartnerFileEntry {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub versions: Option<[OrderVersion; 2]>,
+}
+
+/// What a [`PartnerFileEntry`] is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EntryKind {
+    Purchase,
+    Sale,
+    Invoice,
+    Shipment,
+    Lot,
+    /// Our own lot that comes back.
+    Return,
+    Recall,
+    /// The sender's answer to our recall.
+    Answer,
+    /// A customer's own recall of our goods.
+    Report,
 }
 
 /// The main terms of an order, to compare.
@@ -176,7 +194,7 @@ pub struct PartnerFileProduct {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct PartnerCopy {
     /// Our partner's subject.
-    pub partner: String,
+    pub partner: Subject,
     /// Its name.
     pub name: LocalText,
     /// Its number for the subject; null until it has sent a file.
@@ -186,7 +204,7 @@ pub struct PartnerCopy {
     /// The member's copy. That of a purchase has the invoices.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub twin: Option<String>,
+    pub twin: Option<Subject>,
     /// The time of its newest file.
     pub as_of: Option<String>,
     /// The invoices of a purchase that came by file.
@@ -203,7 +221,7 @@ pub struct PartnerCopy {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct BoughtInLot {
     /// Our lot.
-    pub lot: String,
+    pub lot: Subject,
     /// Its number.
     pub number: String,
     /// Our article number.

@@ -1,5 +1,6 @@
 //! What a document lacks before it can be handed over.
 
+use ledger::Subject;
 use serde::Serialize;
 use ts_rs::TS;
 
@@ -9,7 +10,7 @@ pub struct PaperGap {
     /// What it is.
     pub code: PaperGapCode,
     /// The subject at which it is put right.
-    pub subject: String,
+    pub subject: Subject,
 }
 
 /// What documents can lack.

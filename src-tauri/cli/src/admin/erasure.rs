@@ -114,9 +114,9 @@ fn find_subject(client: &Client, partner: Option<&str>) -> Result<String> {
     let found = client.call(json!({ "call": "search", "text": text, "limit": 100 }))?;
     let mut rows = Vec::<Row>::deserialize(&found["rows"]).unwrap_or_default();
     let is_named = |row: &Row| row.number == text || row.name.texts().any(|name| name == text);
-    rows.retain(|row| row.subject.starts_with(&prefix) && is_named(row));
+    rows.retain(|row| row.subject.as_str().starts_with(&prefix) && is_named(row));
     match rows.as_slice() {
-        [only] => Ok(only.subject.clone()),
+        [only] => Ok(only.subject.to_string()),
         _ => Err(ErrorCode::ErasureNoPerson.at("partner").with("value", text)),
     }
 }
@@ -171,7 +171,7 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
 
 fn print_lines(context: &CliContext, lines: &[ErasureLine]) {
     for line in lines {
-        let code = if line.row.subject.starts_with("order:") {
+        let code = if line.row.subject.as_str().starts_with("order:") {
             "after-sale.erasure-title"
         } else if line.contact {
             "erasure.of-contact"

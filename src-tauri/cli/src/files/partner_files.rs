@@ -76,7 +76,8 @@ pub(crate) fn print_report(context: &CliContext, report: &PartnerFileReport, as_
             "partner-file.outcome.{}",
             json!(entry.outcome).as_str().unwrap_or_default()
         );
-        let kind = translate(language, &format!("partner-file.kind.{}", entry.kind), &[]);
+        let kind = format!("partner-file.kind.{}", json!(entry.kind).as_str().unwrap_or_default());
+        let kind = translate(language, &kind, &[]);
         outln!(
             "  {kind}\t{}\t{}\t{}",
             entry.number,

@@ -5,13 +5,14 @@ use crate::client::Client;
 use app::Result;
 use base::convert::in_language;
 use goods::supply_chain::lot_identity::NumberedLot;
+use ledger::Subject;
 use serde_json::json;
 
 /// The subjects of these deliveries; none if the text is not the number of a lot of ours.
 pub(crate) fn deliveries(context: &CliContext, client: &Client, text: &str) -> Result<Vec<String>> {
     let lots: Vec<NumberedLot> = client.call_as(json!({ "call": "lots-numbered", "number": text }))?;
     for other in lots.iter().skip(1) {
-        let subjects = other.deliveries.join(", ");
+        let subjects = Vec::from_iter(other.deliveries.iter().map(Subject::as_str)).join(", ");
         let values = [
             ("number", text),
             ("article", other.article.as_str()),
@@ -20,7 +21,8 @@ pub(crate) fn deliveries(context: &CliContext, client: &Client, text: &str) -> R
         ];
         context.eprint("terminal.other-lot", &values);
     }
-    Ok(lots.into_iter().next().map(|lot| lot.deliveries).unwrap_or_default())
+    let deliveries = lots.iter().take(1).flat_map(|lot| &lot.deliveries);
+    Ok(deliveries.map(Subject::to_string).collect())
 }
 
 /// For a command that works on one delivery: names those that it leaves out.

@@ -10,6 +10,7 @@ use clap::{Args, Subcommand};
 use goods::passport::online::types::{PageState, WebsitePage, WebsiteStatus};
 use goods::passport::storage::types::StorageTest;
 use goods::passport::types::LostRecall;
+use ledger::Subject;
 use serde_json::json;
 use std::time::{Duration, Instant};
 
@@ -151,7 +152,7 @@ fn report(context: &CliContext, client: &Client, status: &WebsiteStatus, as_json
         None => context.print("terminal.website-none", &[]),
     })?;
     if let Some(error) = &status.error {
-        let about = status.error_subject.as_deref().unwrap_or("sealroad");
+        let about = status.error_subject.as_ref().map_or("sealroad", Subject::as_str);
         errln!("{about}: {}", error.message(context.language));
     }
     warn_of_lost_recalls(context, client)?;

@@ -8,7 +8,7 @@ use crate::store::Store;
 use ledger::{Hash, Party, Record, Subject};
 use std::collections::BTreeSet;
 use systems::parties::records::Holder;
-use systems::{Access, Payload, State, Violation};
+use systems::{Access, HasSubjectType, Payload, State, SubjectType, Violation};
 
 /// The subjects that the records added so far create.
 #[derive(Default)]
@@ -29,7 +29,7 @@ impl Creations {
 
     /// One that is the author's own, and that the record writes, reads or annotates.
     fn used_by(&self, record: &Record) -> Option<&Subject> {
-        let is_annotation = record.subjects().iter().any(|subject| subject.type_name() == "notes");
+        let is_annotation = record.subjects().iter().any(|subject| subject.is_a(SubjectType::Notes));
         let payload = is_annotation.then(|| Payload::parse(record.kind(), record.body_json()));
         let about = payload.and_then(|payload| Some(payload.ok()?.annotation()?.about.clone()));
         let named = record.subjects().iter().chain(record.reads()).chain(&about);

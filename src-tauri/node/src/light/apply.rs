@@ -13,7 +13,7 @@ use ledger::light::page::{Page, VerifiedSubject};
 use ledger::{Hash, Header, Party, PublicKey, Record, Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use systems::{Entry, Violation, brought};
+use systems::{Entry, HasSubjectType, SubjectType, Violation, brought};
 
 impl LightClient {
     /// Stores a verified page.
@@ -290,7 +290,7 @@ impl LightClient {
     /// to us. Each is requested again when the next has arrived.
     fn keep_undecided(&mut self, subject: &Subject, records: &[(Record, RecordPosition)]) {
         let reads = records.iter().flat_map(|(record, _)| record.reads());
-        let partners = reads.filter(|read| read.as_str().starts_with("partner:"));
+        let partners = reads.filter(|read| read.is_a(SubjectType::Partner));
         for awaited in partners.chain(billed_orders(subject, records)) {
             if self.undecided_count < MAX_UNDECIDED {
                 let is_new = self
@@ -349,9 +349,9 @@ impl LightClient {
 
 /// The order of an invoice, whose own records need not name the buyer. Empty for other subjects.
 fn billed_orders<'a>(subject: &Subject, records: &'a [(Record, RecordPosition)]) -> Vec<&'a Subject> {
-    let first = records.first().filter(|_| subject.as_str().starts_with("invoice:"));
+    let first = records.first().filter(|_| subject.is_a(SubjectType::Invoice));
     let written = first.into_iter().flat_map(|(record, _)| record.subjects());
-    written.filter(|other| other.as_str().starts_with("order:")).collect()
+    written.filter(|other| other.is_a(SubjectType::Order)).collect()
 }
 
 /// Defers a followed subject until the program is updated.

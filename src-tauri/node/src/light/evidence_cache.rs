@@ -8,6 +8,7 @@ use parking_lot::{Mutex, MutexGuard};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use systems::{HasSubjectType, SubjectType};
 
 /// The cache folder's name.
 const CACHE_DIR: &str = "carried";
@@ -178,7 +179,7 @@ fn record_counts(file: &Evidence) -> Vec<(Subject, u64)> {
     let goods = file
         .subjects
         .iter()
-        .filter(|shown| !shown.subject.as_str().starts_with("party:"));
+        .filter(|shown| !shown.subject.is_a(SubjectType::Party));
     let count = |shown: &ShownSubject| shown.present.as_ref().map_or(0, |(value, _)| value.count);
     goods.map(|shown| (shown.subject.clone(), count(shown))).collect()
 }

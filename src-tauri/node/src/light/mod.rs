@@ -27,7 +27,7 @@ use ledger::{Fork, Genesis, Hash, Header, LightError, Party, PublicKey, Record, 
 use refusals::Refusals;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use systems::{RuleSet, State, brought};
+use systems::{HasSubjectType, RuleSet, State, SubjectType, brought};
 
 /// A followed subject with no update for this long is requested again, in milliseconds, so that another peer can supply
 /// what one withheld.
@@ -373,7 +373,7 @@ impl LightClient {
     /// Whether one of the records names a partner that is linked to us.
     fn names_our_partner(&self, store: &Store, records: &[(Record, RecordPosition)]) -> Result<bool> {
         let reads = records.iter().flat_map(|(record, _)| record.reads());
-        for partner in reads.filter(|read| read.as_str().starts_with("partner:")) {
+        for partner in reads.filter(|read| read.is_a(SubjectType::Partner)) {
             let linked = store.subject(partner)?.and_then(|row| row.entry.state.linked_party());
             if linked.is_some() && linked == self.party {
                 return Ok(true);

@@ -9,8 +9,8 @@ use crate::store::archive::{Archive, ArchivedRecord};
 use ledger::{Hash, Record, Subject};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
-use systems::Violation;
 use systems::brought::is_of_deal;
+use systems::{HasSubjectType, SubjectType, Violation};
 
 /// Copies that are under way at a time.
 const BATCH_RECORDS: usize = 200;
@@ -113,7 +113,7 @@ impl Node {
     pub(crate) fn check_deals(&self, record: &Record) -> Result<Result<(), Violation>> {
         if self.read_archive(|archive, store| Ok(!archive.can_bring(store)?))? {
             for subject in record.subjects().iter().chain(record.reads()) {
-                if subject.type_name() != "notes" && self.is_archived(subject)? {
+                if !subject.is_a(SubjectType::Notes) && self.is_archived(subject)? {
                     return Ok(Err(node_violation("move.archive-closed", "", subject.as_str())));
                 }
             }

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use systems::alliance::vouching::VouchedRole;
 use systems::credit::records::credit_file;
 use systems::credit::score::{MissingRecord, Model, Profile, code_hash};
-use systems::{CommittedRecord, Payload, RuleSet};
+use systems::{CommittedRecord, HasSubjectType, Payload, RuleSet, SubjectType};
 
 /// Records read per page.
 const PAGE_SIZE: u32 = 500;
@@ -199,11 +199,9 @@ impl CreditFile {
 fn holding_subject(committed: &CommittedRecord<'_>) -> Option<Subject> {
     let mut subjects = committed.record.subjects().iter();
     match committed.payload {
-        Payload::SettlementAccepted(_) => subjects
-            .find(|subject| subject.as_str().starts_with("contract:"))
-            .cloned(),
+        Payload::SettlementAccepted(_) => subjects.find(|subject| subject.is_a(SubjectType::Contract)).cloned(),
         _ => {
-            let order = subjects.find(|subject| subject.as_str().starts_with("order:"))?;
+            let order = subjects.find(|subject| subject.is_a(SubjectType::Order))?;
             Some(credit_file(&order.owner()?))
         }
     }

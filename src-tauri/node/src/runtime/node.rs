@@ -1,5 +1,6 @@
 //! [`Node`], the public interface to a ledger: start, stop, submit and read.
 
+use super::readers::PinnedReader;
 use crate::bft::message::{DecidedBlock, PeerMessage};
 use crate::clock::Clock;
 use crate::error::{Halt, NodeError, Result};
@@ -84,8 +85,9 @@ const MAX_BACKLOG: usize = 32_768;
 
 /// A handle onto an open ledger. It can be shared between threads; closing it waits for work in progress.
 pub struct Node {
-    running: Arc<RunningNode>,
-    planned: PlannedRecords,
+    pub(super) running: Arc<RunningNode>,
+    pub(super) planned: PlannedRecords,
+    pub(super) pinned: Option<Arc<PinnedReader>>,
 }
 
 impl Deref for Node {
@@ -219,6 +221,7 @@ impl Node {
         Self {
             running: Arc::clone(&self.running),
             planned,
+            pinned: self.pinned.clone(),
         }
     }
 
@@ -531,6 +534,7 @@ impl From<RunningNode> for Node {
         Self {
             running: Arc::new(running),
             planned: PlannedRecords::default(),
+            pinned: None,
         }
     }
 }

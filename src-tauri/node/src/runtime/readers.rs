@@ -3,27 +3,26 @@
 use crate::error::Result;
 use crate::runtime::node::{Node, RunningNode};
 use crate::store::Store;
-use std::cell::RefCell;
-use std::marker::PhantomData;
+use parking_lot::Mutex;
+use std::sync::Arc;
 
-/// A connection in a read transaction, with the address of its node.
-type Pinned = Option<(usize, Store)>;
-
-thread_local! {
-    static PINNED: RefCell<Pinned> = const { RefCell::new(None) };
+/// A connection in a read transaction. It returns to the pool with the last handle that uses it.
+pub(super) struct PinnedReader {
+    node: Arc<RunningNode>,
+    /// Empty during a read.
+    store: Mutex<Option<Store>>,
 }
 
-/// Returns the connection of [`Node::pin_reader`] to the pool when it is dropped.
-pub struct PinnedReader<'a> {
-    node: &'a Node,
-    outer: Pinned,
-    not_send: PhantomData<*const ()>,
+impl PinnedReader {
+    fn take(&self) -> Option<Store> {
+        self.store.lock().take()
+    }
 }
 
-impl Drop for PinnedReader<'_> {
+impl Drop for PinnedReader {
     fn drop(&mut self) {
         // A connection that cannot end its transaction is closed instead.
-        if let Some((_, store)) = PINNED.replace(self.outer.take())
+        if let Some(store) = self.take()
             && store.unpin().is_ok()
         {
             self.node.return_reader(store);
@@ -32,30 +31,31 @@ impl Drop for PinnedReader<'_> {
 }
 
 impl Node {
-    /// Makes this thread read the ledger on one connection and at one block, until the guard is dropped. It then finds
-    /// what it has parsed before, and no statement locks the file. This delays checkpoints, so it is for a batch of
-    /// reads that waits for nothing.
-    pub fn pin_reader(&self) -> Result<PinnedReader<'_>> {
+    /// A handle for one thread that reads the ledger on one connection and at one block. It finds what it has parsed
+    /// before, and no statement locks the file. This delays checkpoints, so it is for a batch of reads that waits for
+    /// nothing.
+    pub fn pinned(&self) -> Result<Self> {
         let store = self.take_reader()?;
         store.pin()?;
-        Ok(PinnedReader {
-            node: self,
-            outer: PINNED.replace(Some((self.address(), store))),
-            not_send: PhantomData,
+        let reader = PinnedReader {
+            node: Arc::clone(&self.running),
+            store: Mutex::new(Some(store)),
+        };
+        Ok(Self {
+            running: Arc::clone(&self.running),
+            planned: self.planned().clone(),
+            pinned: Some(Arc::new(reader)),
         })
     }
 
-    /// Tells two open ledgers apart.
-    fn address(&self) -> usize {
-        std::ptr::from_ref::<RunningNode>(self).addr()
-    }
-
-    /// Runs a closure on this thread's pinned connection, or else on one of the pool.
+    /// Runs a closure on this handle's pinned connection, or else on one of the pool.
     pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
         // Taken meanwhile, since a read within this one must not inherit its view of the archive.
-        if let Some(pinned) = PINNED.with_borrow_mut(|pinned| pinned.take_if(|(node, _)| *node == self.address())) {
-            let answer = operation(&pinned.1);
-            PINNED.set(Some(pinned));
+        if let Some(pinned) = &self.pinned
+            && let Some(store) = pinned.take()
+        {
+            let answer = operation(&store);
+            *pinned.store.lock() = Some(store);
             return answer;
         }
         let store = self.take_reader()?;
@@ -68,7 +68,9 @@ impl Node {
     pub(crate) fn read_pinned<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
         self.read_with_archive(|store| store.pinned(|| operation(store)))
     }
+}
 
+impl RunningNode {
     pub(super) fn take_reader(&self) -> Result<Store> {
         let store = self.readers.lock().pop();
         store.map_or_else(|| Store::open_pooled(&self.folder, self.reader_hashes.clone()), Ok)

@@ -5,7 +5,7 @@ use crate::error::Result;
 use crate::store::{Sql, Store, from_sql_int};
 use ledger::{Hash, Party, Record, Subject};
 use std::collections::BTreeSet;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 
 impl Archive {
     /// Of the deals that write a subject, or of all, those that are not wholly on the ledger.
@@ -89,7 +89,7 @@ impl Archive {
             .iter()
             .chain(read.filter(|read| systems::brought::is_of_deal(read)))
         {
-            if subject.type_name() != "product" || changes_unit(store, subject, payload.as_ref())? {
+            if !subject.is_a(SubjectType::Product) || changes_unit(store, subject, payload.as_ref())? {
                 deals.extend(self.unbrought_deals(store, Some(subject))?);
             }
         }

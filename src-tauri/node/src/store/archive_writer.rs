@@ -10,7 +10,7 @@ use ledger::{Genesis, Record, Subject};
 use rusqlite::{Connection, params};
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use systems::Entry;
+use systems::{Entry, HasSubjectType, SubjectType};
 
 /// The archive while it is written.
 pub const ARCHIVE_DRAFT_FILE: &str = "archive.part";
@@ -69,7 +69,7 @@ impl ArchiveWriter {
             let next = to_sql_int(self.subjects.len() as u64);
             self.subjects.entry(subject.clone()).or_insert(next);
         }
-        let products = record.reads().iter().filter(|read| read.type_name() == "product");
+        let products = record.reads().iter().filter(|read| read.is_a(SubjectType::Product));
         for subject in written.filter(|subject| subject.owner().is_some()).chain(products) {
             self.file.execute_cached(
                 "INSERT OR IGNORE INTO deals VALUES(?1, ?2)",

@@ -8,8 +8,13 @@ use crate::store::{Sql, from_sql_int};
 use ledger::{DAY_MILLIS, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::view::Row;
-use systems::{HasSubjectType, SubjectType};
+use systems::contracts::view::DisputeStage;
+use systems::credit::state::{FinanceStage, GuaranteeStage, InquiryStage, LoanStage};
+use systems::customs::state::FilingStatus;
+use systems::marketplace::state::OrderStage;
+use systems::marketplace::view::InvoiceStatus;
+use systems::view::{Row, Stage};
+use systems::{HasSubjectType, RowStatus, SubjectType};
 
 /// A shipment in transit is arriving from this long before its ETA: three days.
 const ARRIVING_MILLIS: i64 = 3 * DAY_MILLIS;
@@ -22,9 +27,7 @@ type RowTest = fn(&Row, &str) -> bool;
 /// The chips that a row alone decides. Each is a bit of the column `flags`.
 const FLAGS: [(&str, RowTest); 14] = [
     ("all", |row, _| row.vacant.is_none()),
-    ("active", |row, _| {
-        row.vacant.is_none() && !matches!(&*row.status, "archived" | "cancelled")
-    }),
+    ("active", |row, _| row.vacant.is_none() && !row.is_out_of_use()),
     ("exception", |row, _| row.exceptions > 0),
     ("discrepancy", |row, _| row.discrepancy.is_some()),
     ("single-sourced", |row, _| row.single_sourced),
@@ -33,10 +36,12 @@ const FLAGS: [(&str, RowTest); 14] = [
     ("inherited-recall", |_, recall| recall == "inherited"),
     ("pending", |row, _| row.pending.is_some()),
     ("unpaid", |row, _| {
-        row.is_a(SubjectType::Invoice) && row.status != "settled"
+        row.is_a(SubjectType::Invoice) && !row.has_status(InvoiceStatus::Settled)
     }),
     ("open", |row, _| is_open_shipment(row)),
-    ("departing", |row, _| matches!(&*row.status, "planned" | "packed")),
+    ("departing", |row, _| {
+        row.has_any_status(&[Stage::Planned, Stage::Packed])
+    }),
     ("in-transit", |row, _| is_in_transit(row)),
     ("held", |row, _| row.transport.as_ref().is_some_and(|one| one.held)),
 ];
@@ -57,7 +62,7 @@ const SHIPMENT_CHIPS: [&str; 6] = ["open", "departing", "in-transit", "held", "i
 
 /// Whether a row is a shipment that is neither delivered nor cancelled.
 pub fn is_open_shipment(row: &Row) -> bool {
-    row.is_a(SubjectType::Shipment) && !matches!(&*row.status, "delivered" | "cancelled")
+    row.is_a(SubjectType::Shipment) && !row.has_status(Stage::Delivered) && !row.has_status(RowStatus::Cancelled)
 }
 
 fn is_at_destination(row: &Row) -> bool {
@@ -65,7 +70,7 @@ fn is_at_destination(row: &Row) -> bool {
 }
 
 fn is_in_transit(row: &Row) -> bool {
-    matches!(&*row.status, "under-way" | "at-place") && !is_at_destination(row)
+    row.has_any_status(&[Stage::UnderWay, Stage::AtPlace]) && !is_at_destination(row)
 }
 
 /// The column `flags` of a row.
@@ -90,29 +95,39 @@ pub fn flag(chip: &str) -> Option<u32> {
 pub fn late_after(row: &Row) -> Option<&str> {
     let due = row.due.as_deref();
     let expected = row.expected.as_deref();
-    let deadline = match (row.subject_type(), &*row.status) {
-        _ if is_open_shipment(row) => due.or(expected),
-        (SubjectType::Invoice, _)
-        | (SubjectType::Order, "agreed")
-        | (SubjectType::Filing, "requested")
-        | (SubjectType::Finance, "drawn") => due,
-        (SubjectType::Loan, "running" | "defaulted") => due,
-        _ => None,
-    }?;
+    let deadline = if is_open_shipment(row) {
+        due.or(expected)?
+    } else if has_something_due(row) {
+        due?
+    } else {
+        return None;
+    };
     Some(if expected > Some(deadline) { ALREADY } else { deadline })
+}
+
+/// Whether goods, money or an answer are owed by the row's due date.
+fn has_something_due(row: &Row) -> bool {
+    match row.subject_type() {
+        SubjectType::Invoice => true,
+        SubjectType::Order => row.has_status(OrderStage::Agreed),
+        SubjectType::Filing => row.has_status(FilingStatus::Requested),
+        SubjectType::Finance => row.has_status(FinanceStage::Drawn),
+        SubjectType::Loan => row.has_any_status(&[LoanStage::Running, LoanStage::Defaulted]),
+        _ => false,
+    }
 }
 
 /// The time after which a row lapses.
 pub fn expired_after(row: &Row) -> Option<&str> {
-    let lapses = matches!(
-        (row.subject_type(), &*row.status),
-        (SubjectType::Certificate, "ok")
-            | (SubjectType::Guarantee, "offered" | "standing")
-            | (SubjectType::Inquiry, "asked")
-            | (SubjectType::Loan, "proposed")
-            | (SubjectType::Tender, "seeking" | "gathering")
-            | (SubjectType::Dispute, "referred")
-    );
+    let lapses = match row.subject_type() {
+        SubjectType::Certificate => row.has_status(RowStatus::Ok),
+        SubjectType::Guarantee => row.has_any_status(&[GuaranteeStage::Offered, GuaranteeStage::Standing]),
+        SubjectType::Inquiry => row.has_status(InquiryStage::Asked),
+        SubjectType::Loan => row.has_status(LoanStage::Proposed),
+        SubjectType::Tender => row.has_any_status(&[RowStatus::Seeking, RowStatus::Gathering]),
+        SubjectType::Dispute => row.has_status(DisputeStage::Referred),
+        _ => false,
+    };
     row.due.as_deref().filter(|_| lapses)
 }
 

@@ -6,6 +6,7 @@ use crate::store::Sql;
 use chrono::{Datelike as _, NaiveDate};
 use rusqlite::{Connection, params};
 use std::ops::RangeInclusive;
+use systems::SubjectType;
 
 /// The id in `rows` of `model.id`, or 0. An unconfirmed subject has one only while the outbox is applied.
 pub(super) const ROW_ID: &str = "iif(model.id > 0, model.id, coalesce(
@@ -92,7 +93,7 @@ pub struct DocumentFilter {
 
 impl DocumentFilter {
     /// The rows that pass each filter; some may be of other types.
-    pub(super) fn matches(&self, views: &Connection, types: &[String]) -> Result<Vec<IdSet>> {
+    pub(super) fn matches(&self, views: &Connection, types: &[SubjectType]) -> Result<Vec<IdSet>> {
         let select = format!("SELECT {ROW_ID} FROM documents AS model WHERE type IN (SELECT value FROM json_each(?1))");
         let types = serde_json::json!(types).to_string();
         let mut sets = Vec::new();

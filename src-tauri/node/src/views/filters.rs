@@ -11,6 +11,7 @@ use crate::store::Sql;
 use ledger::{DAY_MILLIS, Party, Subject, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params, params_from_iter};
+use systems::SubjectType;
 use systems::access;
 use systems::marketplace::view::OfferFilter;
 
@@ -118,16 +119,20 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
 }
 
 /// The rows that name a firm, or one of its aliases.
-fn ids_with_party(views: &Connection, query: &RowQuery, party: &str) -> Result<IdSet> {
-    let firms = query.party_aliases.iter().map(String::as_str).chain([party]);
-    let keys = Vec::from_iter(firms.map(|firm| Value::from(shipments::party_key(firm))));
+fn ids_with_party(views: &Connection, query: &RowQuery, party: &Subject) -> Result<IdSet> {
+    let firms = query.party_aliases.iter().chain([party]);
+    let keys = Vec::from_iter(firms.map(|firm| Value::from(shipments::party_key(firm.as_str()))));
     let sql = format!(
         "SELECT id FROM keys WHERE key IN ({})",
         vec!["?"; keys.len()].join(", ")
     );
     let mut ids = IdSet::query(views, &sql, rusqlite::params_from_iter(keys))?;
     // A job's customer is a sealed name.
-    if let Some((index, firm)) = query.documents.sealed.zip(super::query::row_by_subject(views, party)?) {
+    if let Some((index, firm)) = query
+        .documents
+        .sealed
+        .zip(super::query::row_by_subject(views, party.as_str())?)
+    {
         for name in firm.name.texts() {
             ids.insert_all(&index.numbered(views, name)?);
         }
@@ -152,13 +157,13 @@ impl Selection<'_> {
     }
 
     /// A subject starts with its type and creator, so those of others are the two ranges around the reader's.
-    fn hide_others(&mut self, query: &RowQuery, kept: &[String]) -> Result<()> {
+    fn hide_others(&mut self, query: &RowQuery, kept: &[Subject]) -> Result<()> {
         let sql = "SELECT rows.id FROM json_each(?) CROSS JOIN rows ON subject = value";
         let kept = IdSet::query(self.views, sql, [serde_json::json!(kept).to_string()])?;
-        for of in query.type_filter.iter().filter(|of| !access::is_public_type(of)) {
+        for of in query.types().into_iter().filter(|of| !access::is_public_type(of)) {
             let sql = "SELECT id FROM rows WHERE subject > ?1 || ':' AND subject < ?2 || ':'
                        UNION ALL SELECT id FROM rows WHERE subject > ?2 || ';' AND subject < ?1 || ';'";
-            let others = IdSet::query(self.views, sql, [of.clone(), format!("{of}:{}", query.reader_did())])?;
+            let others = IdSet::query(self.views, sql, [of.to_owned(), format!("{of}:{}", query.reader_did())])?;
             self.leave_out(&others.without(&kept))?;
         }
         Ok(())
@@ -220,7 +225,7 @@ impl Selection<'_> {
     fn keep_created_by(&mut self, query: &RowQuery) -> Result<()> {
         let ranges = vec!["subject BETWEEN ? AND ?"; query.type_filter.len()].join(" OR ");
         let ends = query.type_filter.iter().flat_map(|of| {
-            let first = format!("{of}:{}:", query.by);
+            let first = format!("{}:{}:", of.name(), query.by);
             [first.clone(), first + "\u{10FFFF}"]
         });
         if ranges.is_empty() {
@@ -258,7 +263,7 @@ impl Selection<'_> {
 
 /// The ids of the rows of the requested types that have a number or code, as it is written or in capitals.
 fn ids_numbered(views: &Connection, query: &RowQuery, number: &str) -> Result<Vec<u32>> {
-    if query.type_filter == ["shipment"] {
+    if query.type_filter == [SubjectType::Shipment] {
         let found = shipments::ids_numbered(views, number)?;
         return Ok(found.into_iter().map(|(_, id)| id).collect());
     }

@@ -1,7 +1,7 @@
 //! Folds a shipment's records into what its row shows of the journey. The fold is stored, so each record is read once.
 
 use crate::calendar::{day_of, day_of_event};
-use ledger::{Hash, Record, Subject, Time};
+use ledger::{Hash, Record, Time};
 use serde::{Deserialize, Serialize};
 use systems::Payload;
 use systems::logistics::plan::plan_of;
@@ -156,7 +156,7 @@ impl Journey {
             conveyance: self.conveyance().cloned(),
             run: self.conveyance().and_then(|name| self.run(name, main)),
             more_containers: plan.more_containers.clone(),
-            orders: (plan.orders.as_ref()).map(|orders| orders.iter().map(Subject::to_string).collect()),
+            orders: plan.orders.clone(),
             date: departed.or(planned).or(self.entered.map(day_of))?.to_string(),
             planned: planned.map(|day| day.to_string()),
             departed: departed.map(|day| day.to_string()),

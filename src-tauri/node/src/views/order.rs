@@ -10,6 +10,7 @@ use crate::error::Result;
 use crate::folding::UMLAUTS;
 use crate::store::Sql;
 use ledger::Hash;
+use ledger::Subject;
 use rusqlite::types::Value;
 use rusqlite::{Connection, params_from_iter};
 use systems::SubjectType;
@@ -88,16 +89,16 @@ impl RowQuery {
         {
             return Some(self.missing_last(&format!("sort_keys ->> '{}'", self.sort)));
         }
-        let key = match (row_type.as_str(), self.sort.as_str()) {
-            (other, _) if !DOCUMENT_TYPES.contains(&SubjectType::named(other)) => return None,
-            ("shipment", "date") => return None,
+        let key = match (*row_type, self.sort.as_str()) {
+            (other, _) if !DOCUMENT_TYPES.contains(&other) => return None,
+            (SubjectType::Shipment, "date") => return None,
             (_, "amount") => return Some(money_key("total")),
             (_, "balance") => return Some(money_key("open")),
             (_, "date") => "day",
             (_, "order") => "orders",
             (_, column @ ("days_late" | "container"))
-            | ("order" | "shipment", column @ "reference")
-            | ("invoice", column @ "bill_of_lading") => column,
+            | (SubjectType::Order | SubjectType::Shipment, column @ "reference")
+            | (SubjectType::Invoice, column @ "bill_of_lading") => column,
             _ => return None,
         };
         Some(key.to_owned())
@@ -114,7 +115,7 @@ impl RowQuery {
                 format!("members ->> '{}'", self.sort)
             }
             "price" => self.missing_last("members ->> 'price'"),
-            "date" if self.type_filter == ["shipment"] => "day".to_owned(),
+            "date" if self.type_filter == [SubjectType::Shipment] => "day".to_owned(),
             "number" | "name" | "status" | "place" | "due" | "expected" | "owner" | "quantity" | "code" => {
                 self.sort.clone()
             }
@@ -154,7 +155,7 @@ impl RowQuery {
                 shipped.computed = Some(SHIPMENT_PLACE.to_owned());
                 vec![shipped, run("rows", " AND shipment = ''", "place")]
             }
-            None if self.sort == "quantity" && self.type_filter == ["lot"] => {
+            None if self.sort == "quantity" && self.type_filter == [SubjectType::Lot] => {
                 let mut lots = run("rows", "", "subject, quantity");
                 lots.computed = Some(self.lot_quantity_key());
                 vec![lots]
@@ -233,7 +234,7 @@ pub(super) fn page_ids(views: &Connection, query: &RowQuery, chosen: &IdSet) -> 
 }
 
 /// The ids of those subjects that are chosen, in the subjects' order.
-fn chosen_ids(views: &Connection, subjects: &[String], chosen: &IdSet) -> Result<Vec<u32>> {
+fn chosen_ids(views: &Connection, subjects: &[Subject], chosen: &IdSet) -> Result<Vec<u32>> {
     let sql =
         "SELECT rows.id FROM json_each(?1) AS listed CROSS JOIN rows ON subject = listed.value ORDER BY listed.key";
     let mut ids: Vec<u32> = views.query_column(sql, [serde_json::json!(subjects).to_string()])?;

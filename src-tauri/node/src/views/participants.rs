@@ -5,9 +5,15 @@ use crate::store::{Sql, hash_prefix};
 use ledger::{Hash, Party, Subject};
 use rusqlite::Connection;
 use std::collections::BTreeSet;
+use systems::contracts::view::{ContractStage, DisputeStage};
+use systems::credit::state::{FinanceStage, GuaranteeStage, InquiryStage, LoanStage};
+use systems::customs::state::FilingStatus;
+use systems::marketplace::records::OpinionStance;
+use systems::marketplace::state::OrderStage;
+use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
-use systems::view::Row;
-use systems::{HasSubjectType, State, SubjectType};
+use systems::view::{Row, Stage};
+use systems::{HasSubjectType, RowStatus, State, SubjectType};
 
 /// The column `party` for a did:key.
 pub fn party_column(did: &str) -> i64 {
@@ -16,19 +22,22 @@ pub fn party_column(did: &str) -> i64 {
 
 /// Whether no party can act on a row any more.
 fn is_closed(row: &Row) -> bool {
-    match (row.subject_type(), row.status.as_str()) {
-        (SubjectType::Order | SubjectType::Contract | SubjectType::Guarantee, "declined")
-        | (SubjectType::Invoice, "settled")
-        | (SubjectType::Filing, "declared")
-        | (SubjectType::Inquiry, "refused" | "read" | "proof-read")
-        | (SubjectType::Guarantee, "released")
-        | (SubjectType::Finance, "repaid" | "ended")
-        | (SubjectType::Shipment, "cancelled")
-        | (SubjectType::Loan, "repaid" | "settled" | "cancelled")
-        | (SubjectType::Tender, "closed") => true,
-        (SubjectType::Opinion, status) => status != "flag",
-        (SubjectType::Dispute, status) => !matches!(status, "referred" | "contested"),
-        (SubjectType::Shipment, "delivered") => row.exceptions == 0 && row.discrepancy.is_none(),
+    match row.subject_type() {
+        SubjectType::Order => row.has_status(OrderStage::Declined),
+        SubjectType::Contract => row.has_status(ContractStage::Declined),
+        SubjectType::Guarantee => row.has_any_status(&[GuaranteeStage::Declined, GuaranteeStage::Released]),
+        SubjectType::Invoice => row.has_status(InvoiceStatus::Settled),
+        SubjectType::Filing => row.has_status(FilingStatus::Declared),
+        SubjectType::Inquiry => {
+            row.has_any_status(&[InquiryStage::Refused, InquiryStage::Read, InquiryStage::ProofRead])
+        }
+        SubjectType::Finance => row.has_any_status(&[FinanceStage::Repaid, FinanceStage::Ended]),
+        SubjectType::Loan => row.has_any_status(&[LoanStage::Repaid, LoanStage::Settled, LoanStage::Cancelled]),
+        SubjectType::Tender => row.has_status(RowStatus::Closed),
+        SubjectType::Opinion => !row.has_status(OpinionStance::Flag),
+        SubjectType::Dispute => !row.has_any_status(&[DisputeStage::Referred, DisputeStage::Contested]),
+        SubjectType::Shipment if row.has_status(Stage::Delivered) => row.exceptions == 0 && row.discrepancy.is_none(),
+        SubjectType::Shipment => row.has_status(RowStatus::Cancelled),
         _ => false,
     }
 }

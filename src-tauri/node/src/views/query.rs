@@ -7,18 +7,18 @@ use super::text_search::TextQuery;
 use super::{filters, hidden, order, shipments};
 use crate::error::Result;
 use crate::store::Sql;
-use ledger::{Party, Time};
+use ledger::{Party, Subject, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use systems::marketplace::view::OfferFilter;
 use systems::view::{Row, RowFilter};
 
 /// A request for one page of a table.
 #[derive(Clone, Debug, Default)]
 pub struct RowQuery {
-    /// Row types: `lot`, `shipment` …
-    pub type_filter: Vec<String>,
+    pub type_filter: Vec<SubjectType>,
     /// Words to filter by; empty for all.
     pub text: String,
     /// Only subjects created by this party (did:key); empty for all.
@@ -30,13 +30,13 @@ pub struct RowQuery {
     /// Of the rows that match, only one open shipment of each train or voyage. The counts are those of all.
     pub one_per_run: bool,
     /// Only these subjects.
-    pub among: Option<Vec<String>>,
+    pub among: Option<Vec<Subject>>,
     /// Of the subjects that other firms than the reader have created and that are not public, only these.
-    pub of_others: Option<Vec<String>>,
+    pub of_others: Option<Vec<Subject>>,
     /// Filters by conveyance, party, number and subject.
     pub filter: RowFilter,
     /// Partners that count as the party of the filter.
-    pub party_aliases: Vec<String>,
+    pub party_aliases: Vec<Subject>,
     /// Leaves out the shipments of partners whose numbers begin like this.
     pub hidden_partners: Option<&'static str>,
     /// Only shipments whose [`date`](systems::view::RowTransport::date) is from the first of these days to the second.
@@ -59,9 +59,9 @@ pub struct RowQuery {
     /// Whether the `quantity` of another firm's lot is what we hold of it, as that of our own lots is.
     pub is_our_stock: bool,
     /// Subjects that precede the sorted rows, in this order. The caller ranks by what no table holds.
-    pub leading: Vec<String>,
+    pub leading: Vec<Subject>,
     /// Other subjects, which follow the sorted rows.
-    pub trailing: Vec<String>,
+    pub trailing: Vec<Subject>,
     /// Largest first.
     pub descending: bool,
     /// First row, from 0.
@@ -74,12 +74,16 @@ pub struct RowQuery {
 
 impl RowQuery {
     pub(super) fn types(&self) -> BTreeSet<&str> {
-        self.type_filter.iter().map(String::as_str).collect()
+        self.type_filter.iter().map(|of| of.name()).collect()
     }
 
     /// The condition for rows of the requested types, and its values.
     pub(super) fn type_condition(&self) -> (String, Vec<Value>) {
-        let types: Vec<Value> = self.type_filter.iter().cloned().map(Value::from).collect();
+        let types: Vec<Value> = self
+            .type_filter
+            .iter()
+            .map(|of| Value::from(of.name().to_owned()))
+            .collect();
         (format!("type IN ({})", vec!["?"; types.len()].join(", ")), types)
     }
 
@@ -123,7 +127,7 @@ pub fn page_ids(views: &Connection, query: &RowQuery) -> Result<(Vec<u32>, RowPa
     let table = Chips {
         now: &query.now,
         reader: query.reader_did(),
-        of_shipments: query.type_filter == ["shipment"],
+        of_shipments: query.type_filter == [SubjectType::Shipment],
         chosen: if query.chip.is_empty() { "all" } else { &query.chip },
     };
     let (mut chips, mut chosen) = table.count(views, &query.types(), passed.as_ref())?;
@@ -185,8 +189,8 @@ fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
     for row in rows {
         let Some(shipment) = &row.shipment else { continue };
         if !places.contains_key(shipment) {
-            let found = as_stored(views, shipment)?.and_then(|row| row.place);
-            places.insert(shipment.clone(), (hidden::contains(views, shipment)?, found));
+            let found = as_stored(views, shipment.as_str())?.and_then(|row| row.place);
+            places.insert(shipment.clone(), (hidden::contains(views, shipment.as_str())?, found));
         }
         match places.get(shipment) {
             Some((true, _)) => {

@@ -153,7 +153,7 @@ fn the_index_follows_changed_texts_in_any_segment() {
 }
 
 fn assert_as_plain_sql(views: &Connection, query: &RowQuery, condition: &str) {
-    let row_type = &query.type_filter[0];
+    let row_type = query.type_filter[0].name();
     let text = text_condition(&query.text);
     let matching = format!("FROM rows WHERE type = '{row_type}' AND {text} AND {condition}");
     let active = format!("flags & {}", flag("active").unwrap());
@@ -189,7 +189,7 @@ fn assert_as_plain_sql(views: &Connection, query: &RowQuery, condition: &str) {
 fn large_tables_give_the_same_rows_as_plain_sql() {
     let views = filled_views();
     let table = |row_type: &str, text: &str| RowQuery {
-        type_filter: vec![row_type.to_owned()],
+        type_filter: vec![systems::SubjectType::named(row_type)],
         text: text.to_owned(),
         reader: Some(firm(0)),
         descending: true,
@@ -253,7 +253,7 @@ fn documents_sort_alike_with_and_without_an_index_and_with_unconfirmed_ones() {
     ] {
         for (descending, is_cancelled) in [(true, false), (true, false), (false, false), (true, true)] {
             let mut query = RowQuery {
-                type_filter: vec!["shipment".to_owned()],
+                type_filter: vec![systems::SubjectType::Shipment],
                 sort: sort.to_owned(),
                 descending,
                 offset: 2,

@@ -215,11 +215,14 @@ impl<'a> RowWriter<'a> {
     }
 
     /// The shipment that a lot was packed into, if there is exactly one.
-    fn containing_shipment(&self, lot: &Subject) -> Result<Option<String>> {
+    fn containing_shipment(&self, lot: &Subject) -> Result<Option<Subject>> {
         let sql =
             "SELECT derived FROM sources WHERE source = ?1 AND derived BETWEEN 'shipment:' AND 'shipment;' LIMIT 2";
         let found: Vec<String> = self.views.query_column(sql, [lot.as_str()])?;
-        Ok(<[String; 1]>::try_from(found).ok().map(|[only]| only))
+        match &found[..] {
+            [only] => Ok(only.parse().ok()),
+            _ => Ok(None),
+        }
     }
 
     fn disclosed(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
@@ -433,7 +436,7 @@ impl<'a> RowWriter<'a> {
         }
         Ok(Some(SearchText {
             row: id,
-            row_type: row.r#type,
+            row_type: row.r#type.name().to_owned(),
             words,
         }))
     }
@@ -510,7 +513,7 @@ impl<'a> RowWriter<'a> {
         self.save_dependencies(subject, id)?;
         Ok(Some(SearchText {
             row: id,
-            row_type: row.r#type,
+            row_type: row.r#type.name().to_owned(),
             words,
         }))
     }
@@ -639,9 +642,10 @@ impl<'a> RowWriter<'a> {
                 None => bodies.extend(self.body_of(&id)?),
             }
         }
-        let counted: Option<Option<u32>> = self
-            .views
-            .query_optional("SELECT packages FROM counts WHERE shipment = ?1", [&row.subject])?;
+        let counted: Option<Option<u32>> = self.views.query_optional(
+            "SELECT packages FROM counts WHERE shipment = ?1",
+            [row.subject.as_str()],
+        )?;
         let open = |body: &mut Payload| sealed_texts::open(body, |token| self.opened_text(token));
         bodies.iter_mut().try_for_each(open)?;
         summary::summarise(row, shipment, &bodies, counted.flatten());
@@ -725,8 +729,8 @@ impl<'a> RowWriter<'a> {
         let (members, packed) = stored_row::columns(row)?;
         let transport = row.transport.as_deref();
         let group = GroupKey {
-            row_type: &row.r#type,
-            status: &row.status,
+            row_type: row.r#type.name(),
+            status: row.status.name(),
             flags: chips::flags(row, recall),
         };
         let sql = if let Some(id) = id {
@@ -747,11 +751,11 @@ impl<'a> RowWriter<'a> {
             sql,
             params![
                 id,
-                row.subject,
-                row.r#type,
+                row.subject.as_str(),
+                row.r#type.name(),
                 row.number,
                 names,
-                row.status,
+                row.status.name(),
                 row.place.as_ref().map(join_languages).unwrap_or_default(),
                 row.at,
                 row.due.as_deref().unwrap_or_default(),
@@ -765,7 +769,7 @@ impl<'a> RowWriter<'a> {
                 row.expected.as_deref().unwrap_or_default(),
                 row.exceptions,
                 row.single_sourced,
-                row.shipment.as_deref().unwrap_or_default(),
+                row.shipment.as_ref().map(Subject::as_str).unwrap_or_default(),
                 row.other.as_ref().map(join_languages).unwrap_or_default(),
                 recall,
                 row.discrepancy.is_some(),

@@ -66,7 +66,7 @@ fn damaged(error: impl std::fmt::Display) -> NodeError {
 /// The columns `members` and `row`.
 pub fn columns(row: &Row) -> Result<(String, Vec<u8>)> {
     let members = serde_json::to_string(&Members(row)).map_err(damaged)?;
-    let dictionary = [USUAL_TEXT, &row.subject, &members].concat();
+    let dictionary = [USUAL_TEXT, row.subject.as_str(), &members].concat();
     let text = serde_json::to_vec(row).map_err(damaged)?;
     Ok((members, compress_prepend_size_with_dict(&text, dictionary.as_bytes())))
 }

@@ -4,6 +4,7 @@
 //! around them. Here that code exists once for all of the thousand structs; everything else is left to `serde_json`.
 
 use crate::error::{ErrorCode, UserError};
+use ledger::Subject;
 use serde::de::value::StrDeserializer;
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Error as _, Expected, Unexpected, Visitor};
 use serde_json::{Error, Map, Result, Value, map};
@@ -18,11 +19,17 @@ pub fn from_value<T: DeserializeOwned>(value: Value) -> Result<T> {
 /// The error for a request that [`from_value`] could not read.
 #[must_use]
 pub fn bad_call(error: Error) -> UserError {
-    UserError {
-        field: member_path::of(&error),
-        ..ErrorCode::BadCall.with("what", error)
-    }
+    let field = member_path::of(&error);
+    let fault = match error.to_string().split_once(NOT_A_SUBJECT) {
+        Some((_, text)) => ErrorCode::BadSubject.with("value", text),
+        None => ErrorCode::BadCall.with("what", error),
+    };
+    UserError { field, ..fault }
 }
+
+/// Precedes a malformed subject in an error, which is only text. Users type and paste subjects, so these have a message
+/// of their own.
+const NOT_A_SUBJECT: &str = "not a subject: ";
 
 struct Reader(Value);
 
@@ -65,6 +72,14 @@ fn wrong_type(value: &Value, expected: &dyn Expected) -> Error {
     Error::invalid_type(found, expected)
 }
 
+/// Puts the text into an error that came of reading it as a subject.
+fn name_bad_subject(error: Error, text: &str) -> Error {
+    match text.parse::<Subject>() {
+        Err(fault) if fault.to_string() == error.to_string() => Error::custom(format!("{NOT_A_SUBJECT}{text}")),
+        _ => error,
+    }
+}
+
 macro_rules! forward_to_value {
     ($($method:ident($($name:ident: $Type:ty),*))+) => {$(
         fn $method<V: Visitor<'de>>(self, $($name: $Type,)* visitor: V) -> Result<V::Value> {
@@ -94,6 +109,13 @@ impl<'de> de::Deserializer<'de> for Reader {
         visitor.visit_seq(items)
     }
 
+    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
+        let Value::String(text) = self.0 else {
+            return self.0.deserialize_str(visitor);
+        };
+        visitor.visit_str(&text).map_err(|error| name_bad_subject(error, &text))
+    }
+
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         if self.0.is_null() {
             visitor.visit_none()
@@ -107,7 +129,7 @@ impl<'de> de::Deserializer<'de> for Reader {
         deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64() deserialize_i128()
         deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64() deserialize_u128()
         deserialize_f32() deserialize_f64()
-        deserialize_char() deserialize_str() deserialize_string() deserialize_bytes() deserialize_byte_buf()
+        deserialize_char() deserialize_string() deserialize_bytes() deserialize_byte_buf()
         deserialize_map()
         deserialize_tuple(length: usize)
         deserialize_unit_struct(name: &'static str)

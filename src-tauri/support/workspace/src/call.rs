@@ -3,6 +3,9 @@
 use crate::call_times;
 use crate::local::trusted_networks::TrustStore;
 use crate::open_ledger::Workspace;
+use crate::read_model::without_waiting;
+use crate::records::checked_openings;
+use crate::records::submit::reporting_stored_records;
 use crate::signing::late_entry;
 use base::error::{ErrorCode, Result, UserError};
 use node::LocalStore;
@@ -21,11 +24,13 @@ pub trait Host: Any {
     fn trust_store(&self) -> TrustStore<'_>;
 }
 
-/// What the caller has answered to the questions that any use case can ask.
+/// What the caller has said beside the members of its call.
 #[derive(Clone, Copy)]
 pub struct Answers {
     /// See [`late_entry`].
     in_count: Option<bool>,
+    /// Whether it waits for a read model that is far behind.
+    waits: bool,
 }
 
 /// What a handler can take as its first parameter. Only a [`Workspace`] carries the answers.
@@ -41,7 +46,16 @@ impl Context for dyn Host {
 
 impl Context for Workspace {
     fn with(host: &dyn Host, answers: Answers, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
-        late_entry::answering(&*host.workspace()?, answers.in_count, handler)
+        let workspace = host.workspace()?;
+        let _kept = checked_openings::keep(&workspace);
+        reporting_stored_records(&workspace, |workspace| {
+            let answer = |workspace: &Self| late_entry::answering(workspace, answers.in_count, handler);
+            if answers.waits {
+                answer(workspace)
+            } else {
+                without_waiting(workspace, answer)
+            }
+        })
     }
 }
 
@@ -81,6 +95,7 @@ pub fn answer<C: Context + ?Sized, Request: DeserializeOwned, Reply: Serialize>(
 ) -> Result<Value> {
     let answers = Answers {
         in_count: take_flag(&mut members, "in_count")?,
+        waits: take_flag(&mut members, "wait")? != Some(false),
     };
     let request = read(members)?;
     C::with(host, answers, |context| {

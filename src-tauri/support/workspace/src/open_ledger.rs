@@ -3,6 +3,9 @@
 use crate::hooks::Systems;
 use crate::listeners::Listeners;
 use crate::local::import_history::Recording;
+use crate::query::outbox::OutboxSnapshot;
+use crate::read_model::Polling;
+use crate::records::checked_openings::CheckedOpenings;
 use crate::records::texts;
 use crate::signing::late_entry::CountQuestion;
 use crate::{keys, shifted_clock};
@@ -19,12 +22,13 @@ use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
 use systems::parties::sealed;
 
 /// A handle onto an open ledger with its keystore, local store and caches.
 ///
 /// Handles are cheap, and differ only in what they carry for the work that they are passed to: the steps of a
-/// [`Plan`](crate::signing::plan::Plan), the caller's answer, and the import under way.
+/// [`Plan`](crate::signing::plan::Plan), and what is [`Carried`].
 #[derive(Clone)]
 pub struct Workspace {
     /// The node that stores the ledger.
@@ -39,11 +43,25 @@ pub struct Workspace {
     pub listeners: Listeners,
     /// The business systems, which live in the crates above this one.
     pub systems: &'static Systems,
-    /// None if there is no caller to ask, as in background work.
-    pub(crate) count_question: Option<Arc<CountQuestion>>,
-    /// The import to which submitted records belong.
-    pub(crate) import: Option<Arc<Mutex<Recording>>>,
+    pub(crate) carried: Carried,
     shared: Arc<Shared>,
+}
+
+/// The values of the work that a handle is passed to. Background work begins with none.
+#[derive(Clone, Default)]
+pub(crate) struct Carried {
+    /// None if there is no caller to ask.
+    pub count_question: Option<Arc<CountQuestion>>,
+    /// The import to which submitted records belong.
+    pub import: Option<Arc<Mutex<Recording>>>,
+    /// Counts the records that the node has stored for this work.
+    pub stored_records: Option<Arc<AtomicUsize>>,
+    /// Set if the caller would rather ask again than wait for the read model.
+    pub polling: Option<Arc<Polling>>,
+    /// Whether the read model was just made current for the page that is being built.
+    pub is_collected: bool,
+    /// The outbox at which all parts of a derivation read.
+    pub derivation_outbox: Option<Arc<OutboxSnapshot>>,
 }
 
 /// What all handles of a workspace share and change.
@@ -51,6 +69,7 @@ struct Shared {
     /// State that higher layers keep while the ledger is open, by type.
     extensions: Mutex<BTreeMap<TypeId, Arc<dyn Any + Send + Sync>>>,
     background: Mutex<Vec<BackgroundTask>>,
+    checked_openings: CheckedOpenings,
     /// None while the ledger is open for reading only.
     keys: Mutex<Option<Keystore>>,
     identity: RwLock<Identity>,
@@ -123,11 +142,11 @@ impl Workspace {
             clock,
             listeners: listeners.clone(),
             systems,
-            count_question: None,
-            import: None,
+            carried: Carried::default(),
             shared: Arc::new(Shared {
                 extensions: Mutex::default(),
                 background: Mutex::default(),
+                checked_openings: CheckedOpenings::default(),
                 keys: Mutex::new(opened.keys),
                 identity: RwLock::new(identity),
                 kind,
@@ -148,9 +167,17 @@ impl Workspace {
         self.with_planned(PlannedRecords::default())
     }
 
-    /// Tells two open ledgers apart.
-    pub(crate) fn address(&self) -> usize {
-        Arc::as_ptr(&self.shared).addr()
+    /// A handle for work that outlasts the present call.
+    #[must_use]
+    pub fn for_background(&self) -> Self {
+        Self {
+            carried: Carried::default(),
+            ..self.without_plan()
+        }
+    }
+
+    pub(crate) fn checked_openings(&self) -> &CheckedOpenings {
+        &self.shared.checked_openings
     }
 
     /// The workspace's one value of this type, such as a cache; created on first use.

@@ -109,17 +109,6 @@ pub fn key_of(subject: &str) -> Option<String> {
     Some(format!("did:key:{multibase}"))
 }
 
-/// The JSON name of a membership status.
-#[must_use]
-pub const fn status_name(status: MemberStatus) -> &'static str {
-    match status {
-        MemberStatus::Proposed => "proposed",
-        MemberStatus::Admitted => "admitted",
-        MemberStatus::Suspended => "suspended",
-        MemberStatus::Authority => "authority",
-    }
-}
-
 /// The view of a member from its state and its records, oldest first.
 #[must_use]
 pub fn member_view(subject: &Subject, entry: &Entry, history: &[CommittedRecord<'_>]) -> Option<MemberView> {

@@ -3,6 +3,7 @@
 mod amendment;
 mod dispute;
 
+use crate::RowStatus;
 pub use amendment::ContractAmendmentView;
 pub(crate) use dispute::fill_dispute_row;
 pub use dispute::{DisputeStage, DisputeView, dispute_view};
@@ -46,14 +47,13 @@ pub enum ContractStage {
 /// A contract.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ContractView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own number.
     pub number: String,
     /// The party that offered it.
     pub owner: String,
     /// Its order.
-    pub order: String,
+    pub order: Subject,
     /// The buyer.
     pub buyer: String,
     /// The seller.
@@ -127,7 +127,7 @@ pub struct ClauseView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ClaimReferralView {
     /// The dispute.
-    pub dispute: String,
+    pub dispute: Subject,
     /// Whether the claim is before the third party now.
     pub pending: bool,
     /// Whether an award has settled the claim.
@@ -230,10 +230,10 @@ pub fn contract_view(
         None => (law.clone(), forum.clone()),
     };
     Some(ContractView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         owner: subject_owner(subject),
-        order: state.order()?.to_string(),
+        order: state.order()?.clone(),
         buyer: state.buyer.to_string(),
         seller: state.seller.to_string(),
         stage: display_stage(state),
@@ -273,7 +273,7 @@ fn referral_view(term: &Term, history: &[CommittedRecord<'_>], at: Time) -> Opti
         _ => false,
     });
     Some(ClaimReferralView {
-        dispute: dispute.to_string(),
+        dispute: dispute.clone(),
         pending: claim.is_referred(at),
         awarded,
     })
@@ -469,13 +469,9 @@ pub(crate) fn fill_row(row: &mut Row, state: &ContractState, lookup: &Lookup<'_>
         .filter_map(|term| state.claim_value(term))
         .map(|worth| worth.disputed)
         .max();
-    row.status = match (disputed, display_stage(state)) {
-        (Some(true), _) => "disputed",
-        (Some(false), _) => "claimed",
-        (None, ContractStage::Offered) => "offered",
-        (None, ContractStage::Binding) => "binding",
-        (None, ContractStage::Declined) => "declined",
-        (None, ContractStage::Cancelled) => "cancelled",
+    match disputed {
+        Some(true) => row.set_status(RowStatus::Disputed),
+        Some(false) => row.set_status(RowStatus::Claimed),
+        None => row.set_status(display_stage(state)),
     }
-    .to_owned();
 }

@@ -280,7 +280,7 @@ fn credit_file_receives_trade_records_and_lists_inquiries() {
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let row = crate::view::row(&inquiry, &world.entries[&inquiry], history[0].record, &lookup);
     let row = row.for_reader(&party("M"));
-    assert_eq!((row.name.en.as_deref(), row.status.as_str()), (Some("B"), "consented"));
+    assert_eq!((row.name.en.as_deref(), row.status.name()), (Some("B"), "consented"));
 
     let seen = |now: Time| view::credit_file_view(&file, &world.entries[&file], &history, now).unwrap();
     let now = World::start_time().plus_millis(8 * DAY_MILLIS);

@@ -2,7 +2,7 @@
 
 use super::records::{CreditAnswered, CreditInquired, Purpose};
 pub use super::state::{FinanceStage, GuaranteeStage, InquiryStage, LoanStage};
-use super::state::{FinanceState, GuaranteeCall, stage_name};
+use super::state::{FinanceState, GuaranteeCall};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
@@ -10,6 +10,7 @@ use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
 use crate::shared::state_parts::{subject_number, subject_of, subject_owner};
 use crate::{Payload, State};
+use crate::{RowStatus, ShownStatus};
 use ledger::{DAY_MILLIS, Subject, Time};
 use serde::Serialize;
 use ts_rs::TS;
@@ -21,8 +22,7 @@ const MAX_DISPLAY_AGE: i64 = 5 * 365 * DAY_MILLIS;
 /// A party's credit file, without its score.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct CreditFileView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The party that it describes.
     pub party: String,
     /// The number of its invoices that both sides confirm as paid.
@@ -36,8 +36,7 @@ pub struct CreditFileView {
 /// An inquiry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct InquiryView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The inquirer's own number.
     pub number: String,
     /// The inquirer.
@@ -65,8 +64,7 @@ pub struct InquiryView {
 /// A guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct GuaranteeView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own number of the guarantor.
     pub number: String,
     /// The guarantor.
@@ -76,7 +74,7 @@ pub struct GuaranteeView {
     /// The beneficiary.
     pub creditor: String,
     /// The contract.
-    pub contract: String,
+    pub contract: Subject,
     /// Its stage.
     pub stage: GuaranteeStage,
     /// Last moment to accept or call it.
@@ -109,14 +107,13 @@ pub struct CallView {
 /// A request to finance an invoice, or the resulting loan.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FinanceView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own number of the seller.
     pub number: String,
     /// The borrower.
     pub seller: String,
     /// The invoice.
-    pub invoice: String,
+    pub invoice: Subject,
     /// The invoice's payer.
     pub payer: Option<PartyRef>,
     /// The invoice's due date, by which the loan must also be repaid.
@@ -159,8 +156,7 @@ pub struct FinanceOfferView {
 /// A loan, without its amounts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct LoanView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own number of the proposer.
     pub number: String,
     /// The side that proposed it.
@@ -192,7 +188,7 @@ pub fn loan_view(subject: &Subject, entry: &Entry, now: Time) -> Option<LoanView
         return None;
     };
     Some(LoanView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         proposer: subject_owner(subject),
         lender: loan.lender.clone(),
@@ -220,7 +216,7 @@ pub fn credit_file_view(
     };
     let first = now.plus_millis(-MAX_DISPLAY_AGE);
     Some(CreditFileView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         party: subject_owner(subject),
         settled: file.settled,
         since: file.since.map(|since| since.to_string()),
@@ -252,13 +248,13 @@ fn inquiry_views<'a>(history: impl Iterator<Item = &'a CommittedRecord<'a>>, now
 }
 
 fn matching_views<'a>(found: &'a mut [InquiryView], inquiry: &Subject) -> impl Iterator<Item = &'a mut InquiryView> {
-    found.iter_mut().filter(|view| view.subject == inquiry.as_str())
+    found.iter_mut().filter(|view| view.subject == *inquiry)
 }
 
 fn new_inquiry_view(history: &CommittedRecord<'_>, record: &CreditInquired, now: Time) -> Option<InquiryView> {
     let by = history.record.party();
     Some(InquiryView {
-        subject: own_subject("inquiry", by, &record.number).ok()?.to_string(),
+        subject: own_subject("inquiry", by, &record.number).ok()?.clone(),
         number: record.number.clone(),
         by: by.to_string(),
         about: record.about.to_string(),
@@ -304,12 +300,12 @@ pub fn guarantee_view(subject: &Subject, entry: &Entry, now: Time, lookup: &Look
         open: open(call).filter(|_| in_force).unwrap_or_default(),
     });
     Some(GuaranteeView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         guarantor: subject_owner(subject),
         debtor: guarantee.debtor.to_string(),
         creditor: guarantee.creditor.to_string(),
-        contract: guarantee.contract.to_string(),
+        contract: guarantee.contract.clone(),
         stage: guarantee.stage,
         until: guarantee.until.to_string(),
         over,
@@ -339,10 +335,10 @@ pub fn finance_view(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup
     let due = invoice.map(|invoice| invoice.due);
     let late = due.filter(|_| finance.stage == FinanceStage::Drawn);
     Some(FinanceView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         seller: subject_owner(subject),
-        invoice: finance.invoice.to_string(),
+        invoice: finance.invoice.clone(),
         payer: invoice.map(|invoice| invoice.payer.clone()),
         due: due.map(|due| due.to_string()),
         received: order.is_some_and(|order| order.received),
@@ -379,20 +375,20 @@ pub(crate) fn fill_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
     let (about, stage, due) = match state {
         State::Inquiry(inquiry) => (
             inquiry.links.first().cloned(),
-            stage_name(inquiry.stage),
+            ShownStatus::from(inquiry.stage),
             Some(inquiry.until),
         ),
         State::Guarantee(guarantee) => {
             let debtor = Subject::party(&guarantee.debtor);
-            (Some(debtor), stage_name(guarantee.stage), Some(guarantee.until))
+            (Some(debtor), guarantee.stage.into(), Some(guarantee.until))
         }
         State::Finance(finance) => {
             let invoice = lookup(&finance.invoice);
             let invoice = invoice.as_deref().and_then(State::invoice);
             let payer = invoice.map(|invoice| subject_of(invoice.payer));
             let stage = match finance.stage {
-                FinanceStage::Asked if finance.declined.len() == finance.lenders.len() => "declined".to_owned(),
-                stage => stage_name(stage),
+                FinanceStage::Asked if finance.declined.len() == finance.lenders.len() => RowStatus::Declined.into(),
+                stage => stage.into(),
             };
             (payer, stage, invoice.map(|invoice| invoice.due))
         }
@@ -403,7 +399,8 @@ pub(crate) fn fill_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
                 LoanStage::Repaid | LoanStage::Settled | LoanStage::Cancelled => None,
             };
             row.set_counterparty(loan.links.clone(), lookup);
-            (row.status, row.due) = (stage_name(loan.stage), due.map(|due| due.to_string()));
+            row.set_status(loan.stage);
+            row.due = due.map(|due| due.to_string());
             return;
         }
         _ => {

@@ -18,14 +18,13 @@ use ts_rs::TS;
 /// A customs filing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FilingView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The declarant's reference.
     pub number: String,
     /// The declarant.
     pub owner: String,
     /// The shipment.
-    pub shipment: String,
+    pub shipment: Subject,
     /// Current status.
     pub status: FilingStatus,
     /// The declaration in force.
@@ -100,7 +99,7 @@ pub struct FilingAnswerView {
     /// Witnessed time.
     pub at: String,
     /// Certificates on this ledger.
-    pub certificates: Vec<String>,
+    pub certificates: Vec<Subject>,
 }
 
 /// A decision.
@@ -178,10 +177,10 @@ pub fn filing_view(
         _ => None,
     });
     Some(FilingView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         owner: subject_owner(subject),
-        shipment: state.shipment.to_string(),
+        shipment: state.shipment.clone(),
         status: state.status(),
         declaration: amended.unwrap_or(&first.declaration).clone(),
         versions: version_views(&committed),
@@ -298,7 +297,7 @@ fn request_views(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<
             Payload::DocumentSupplied(record) if record.request == request => Some(FilingAnswerView {
                 record: committed.record.id().to_string(),
                 at: committed.time.to_string(),
-                certificates: record.certificates.iter().map(ToString::to_string).collect(),
+                certificates: record.certificates.clone(),
             }),
             _ => None,
         })
@@ -418,7 +417,7 @@ impl FilingState {
             scale: 0,
             unit: Unit::H87,
         });
-        row.status = self.status().wire_name();
+        row.set_status(self.status());
         row.due = self
             .requests
             .iter()

@@ -13,8 +13,7 @@ use ts_rs::TS;
 /// The grants of one owner to one reader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct GrantsView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The firm that gave them.
     pub owner: String,
     /// The firm that may read.
@@ -27,7 +26,7 @@ pub struct GrantsView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct GrantView {
     /// The granted subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The firm that gave it.
     pub owner: String,
     /// The firm that may read.
@@ -51,7 +50,7 @@ pub fn grants_view(subject: &Subject, history: &[CommittedRecord<'_>], now: Time
             Payload::GrantGiven(record) => {
                 let until = record.until.map(|until| until.to_string());
                 let view = GrantView {
-                    subject: record.subject.to_string(),
+                    subject: record.subject.clone(),
                     owner: owner.clone(),
                     reader: reader.clone(),
                     given: committed.time.to_string(),
@@ -69,7 +68,7 @@ pub fn grants_view(subject: &Subject, history: &[CommittedRecord<'_>], now: Time
         }
     }
     Some(GrantsView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         owner,
         reader,
         grants: grants.into_values().collect(),

@@ -16,8 +16,7 @@ use ts_rs::TS;
 /// A shipment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ShipmentView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own number.
     pub number: String,
     /// The party that planned it.
@@ -66,9 +65,32 @@ pub struct ShipmentView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ShipmentFilingView {
     /// Subject.
-    pub filing: String,
+    pub filing: Subject,
     /// RecordId of the decision by which customs holds the goods, if it does.
     pub held: Option<String>,
+}
+
+/// What has happened to the goods of a shipment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MovementKind {
+    Packed,
+    Departed,
+    Arrived,
+    Delivered,
+}
+
+impl MovementKind {
+    /// Its name in replies and message keys.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Packed => "packed",
+            Self::Departed => "departed",
+            Self::Arrived => "arrived",
+            Self::Delivered => "delivered",
+        }
+    }
 }
 
 /// A movement.
@@ -77,7 +99,8 @@ pub struct MovementView {
     /// RecordId.
     pub record: String,
     /// `packed`, `departed`, `arrived`, `delivered`.
-    pub event: String,
+    #[ts(as = "String")]
+    pub event: MovementKind,
     /// Where (after corrections).
     pub place: Place,
     /// When (after corrections).
@@ -161,7 +184,7 @@ pub fn shipment_view(subject: &Subject, entry: &Entry, committed: &[CommittedRec
     });
     let corrections = Corrections::among(committed.iter().map(|committed| committed.payload));
     Some(ShipmentView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         owner: subject_owner(subject),
         consignor: state.consignor.clone(),
@@ -186,7 +209,7 @@ pub fn shipment_view(subject: &Subject, entry: &Entry, committed: &[CommittedRec
 
 fn filing_view((filing, held): (&Subject, Option<&Hash>)) -> ShipmentFilingView {
     ShipmentFilingView {
-        filing: filing.to_string(),
+        filing: filing.clone(),
         held: held.map(ToString::to_string),
     }
 }
@@ -204,20 +227,20 @@ fn movement_views(
         };
         let mut view = match &*payload {
             Payload::Packed(record) if record.shipment == *subject => {
-                movement_view(committed, "packed", &record.place, &record.at)
+                movement_view(committed, MovementKind::Packed, &record.place, &record.at)
             }
             Payload::Departed(record) => {
-                let mut view = movement_view(committed, "departed", &record.place, &record.at);
+                let mut view = movement_view(committed, MovementKind::Departed, &record.place, &record.at);
                 view.mode = Some(record.mode);
                 view.conveyance.clone_from(&record.conveyance);
                 view
             }
             Payload::Arrived(record) => {
-                let mut view = movement_view(committed, "arrived", &record.place, &record.at);
+                let mut view = movement_view(committed, MovementKind::Arrived, &record.place, &record.at);
                 view.mode = Some(record.mode);
                 view
             }
-            Payload::Delivered(record) => movement_view(committed, "delivered", &record.place, &record.at),
+            Payload::Delivered(record) => movement_view(committed, MovementKind::Delivered, &record.place, &record.at),
             _ => continue,
         };
         view.author = committed.record.party().to_string();
@@ -225,14 +248,14 @@ fn movement_views(
         found.push(view);
     }
     // Reported movements come in any order, and so does a packing that replaces another.
-    found.sort_by_key(|view| (view.at.time, view.event != "packed"));
+    found.sort_by_key(|view| (view.at.time, view.event != MovementKind::Packed));
     found
 }
 
-fn movement_view(committed: &CommittedRecord<'_>, event: &str, place: &Place, at: &EventTime) -> MovementView {
+fn movement_view(committed: &CommittedRecord<'_>, event: MovementKind, place: &Place, at: &EventTime) -> MovementView {
     MovementView {
         record: committed.record.id().to_string(),
-        event: event.to_owned(),
+        event,
         place: place.clone(),
         at: at.clone(),
         mode: None,

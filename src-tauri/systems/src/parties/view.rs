@@ -13,7 +13,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct PartyView {
     /// `party:…:self` or `partner:…`.
-    pub subject: String,
+    pub subject: Subject,
     /// The did:key, when it has one (for a partner: once linked).
     pub party: Option<String>,
     /// Profile.
@@ -59,7 +59,7 @@ pub fn party_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
     };
     let party = party.map(|party| party.to_string());
     Some(PartyView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         party,
         profile: Profile {
             name: name_or_neutral(&profile.name, subject),

@@ -1,6 +1,7 @@
 //! What a statement says of one product, lot or item, for a reader that has none of its records.
 
 use super::{AttestedFacts, AttestedGoods, AttestedNotice, NoticeKind};
+use crate::RowStatus;
 use crate::State;
 use crate::shared::context::type_of;
 use crate::shared::goods::{LocalText, PartyRef, Place};
@@ -208,7 +209,7 @@ impl DisclosedGoods {
     #[must_use]
     pub fn row(&self) -> Row {
         let mut row = Row {
-            status: "ok".to_owned(),
+            status: RowStatus::Ok.into(),
             owner: self.maker.clone(),
             ..Row::from_subject(&self.subject)
         };

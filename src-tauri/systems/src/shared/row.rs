@@ -1,10 +1,11 @@
 //! The `Row` that represents a subject in tables and search results. Each system's view fills in its own fields.
 
-use super::context::{Lookup, owned_by, type_of};
+use super::context::{Lookup, owned_by};
 use super::goods::{LocalText, Mode, Outcome, Place, Quantity};
 use super::money::Money;
 use super::state_parts::subject_number;
 use super::working_status::WorkingStatus;
+use crate::{HasSubjectType, RowStatus, ShownStatus, SubjectType};
 use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -12,10 +13,9 @@ use ts_rs::TS;
 /// A row of a table or search result: enough to recognise a subject.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct Row {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// `product`, `lot`, `item`, `event`, `shipment`, `party`, `partner`, `code`, `alliance`.
-    pub r#type: String,
+    pub r#type: SubjectType,
     /// Own number; of a party, member or validator its did:key.
     pub number: String,
     /// Name in the languages we have (of the product, the firm, from–to for a shipment, the type of an event).
@@ -33,7 +33,8 @@ pub struct Row {
     /// a code; `proposed`, `admitted`, `suspended` or `authority` for a member; `double-voted` for an equivocating
     /// validator; an order's stage, or `received` once complete; the status of an invoice, contract or customs filing;
     /// otherwise `ok`.
-    pub status: String,
+    #[ts(as = "String")]
+    pub status: ShownStatus,
     /// The current place, or for unshipped goods where they were made; localised if its UN/LOCODE is known. For shipped
     /// goods it is filled in at read time, because movements write only the shipment.
     pub place: Option<LocalText>,
@@ -60,7 +61,7 @@ pub struct Row {
     #[ts(optional)]
     pub vacant: Option<bool>,
     /// Goods: the latest shipment that carried all of it.
-    pub shipment: Option<String>,
+    pub shipment: Option<Subject>,
     /// The name of the party that created it.
     pub owner: LocalText,
     /// Products and listings that are not recalled as a whole: the number of lots with recalled goods.
@@ -140,7 +141,7 @@ pub struct RowTransport {
     pub more_containers: Option<Vec<String>>,
     /// The subjects of its orders.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub orders: Option<Vec<String>>,
+    pub orders: Option<Vec<Subject>>,
     /// The day of its departure, else the planned one, else the day on which it was entered.
     pub date: String,
     /// The planned day of departure.
@@ -177,32 +178,32 @@ pub struct RowFilter {
     pub run: Option<String>,
     /// Shipments from or to the party or partner with this subject.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub party: Option<String>,
+    pub party: Option<Subject>,
     /// Rows with any of these numbers or codes; for shipments also containers, bills of lading and references.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub numbers: Option<Vec<String>>,
     /// Only these subjects.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub subjects: Option<Vec<String>>,
+    pub subjects: Option<Vec<Subject>>,
 }
 
 impl Row {
     /// A row with only the fields derived from the subject's name.
     #[must_use]
     pub fn from_subject(subject: &Subject) -> Self {
-        let number = match subject.owner().filter(|_| type_of(subject) == "party") {
+        let number = match subject.owner().filter(|_| subject.is_a(SubjectType::Party)) {
             Some(party) => party.to_string(),
             None => subject_number(subject),
         };
         Self {
-            subject: subject.to_string(),
-            r#type: type_of(subject).to_owned(),
+            subject: subject.clone(),
+            r#type: subject.subject_type(),
             number,
             name: LocalText::default(),
             other: None,
             code: None,
             quantity: None,
-            status: String::new(),
+            status: ShownStatus::default(),
             place: None,
             country: None,
             at: String::new(),
@@ -230,30 +231,29 @@ impl Row {
     /// Marks goods made of recalled goods, or a shipment that holds some. A shipment keeps its stage as its status.
     pub fn inherit_recall(&mut self) {
         self.recalled = true;
-        if self.r#type != "shipment" {
-            "recalled".clone_into(&mut self.status);
+        if !self.is_a(SubjectType::Shipment) {
+            self.set_status(RowStatus::Recalled);
         }
     }
 
     /// Marks goods whose newest inspection has failed. A recall is graver.
     pub(crate) fn mark_inspection(&mut self, newest: Option<Outcome>) {
         if newest == Some(Outcome::Failed) && !self.recalled {
-            "failed".clone_into(&mut self.status);
+            self.set_status(RowStatus::Failed);
         }
     }
 
     /// Marks goods or a shipment of which a recall cannot be ruled out.
     pub fn mark_recall_unknown(&mut self) {
         self.recall_unknown = Some(true);
-        if matches!(self.status.as_str(), "ok" | "failed") {
-            self.set_status(crate::RowStatus::RecallUnknown);
+        if self.has_any_status(&[RowStatus::Ok, RowStatus::Failed]) {
+            self.set_status(RowStatus::RecallUnknown);
         }
     }
 
     /// Sets the counterparty to the first of `sides` that is not the creator.
     pub(crate) fn set_counterparty(&mut self, sides: impl IntoIterator<Item = Subject>, lookup: &Lookup<'_>) {
-        let creator = self.subject.parse::<Subject>().ok().and_then(|subject| subject.owner());
-        let creator = creator.map(|party| Subject::party(&party));
+        let creator = self.subject.owner().map(|party| Subject::party(&party));
         let other = sides.into_iter().find(|side| Some(side) != creator.as_ref());
         self.other = Some(other.map(|other| name_of(&other, lookup)).unwrap_or_default());
     }
@@ -261,9 +261,9 @@ impl Row {
     /// Adapts the row to a reader, so that it shows the counterparty rather than the reader's own name.
     #[must_use]
     pub fn for_reader(mut self, party: &Party) -> Self {
-        let is_owner = self.subject.parse().is_ok_and(|subject| owned_by(&subject, party));
+        let is_owner = owned_by(&self.subject, party);
         if let Some(other) = &mut self.other {
-            if !is_owner && self.r#type != "certificate" {
+            if !is_owner && self.r#type != SubjectType::Certificate {
                 other.clone_from(&self.owner);
             }
             if self.name.texts().next().is_none() {
@@ -314,8 +314,8 @@ pub fn name_or_neutral(name: &LocalText, subject: &Subject) -> LocalText {
 /// What stands for a party or partner whose sealed name is not opened to us: a label with a short id.
 #[must_use]
 pub fn neutral_name(subject: &Subject) -> LocalText {
-    let labels = match type_of(subject) {
-        "partner" => ["Partner", "往来单位", "Partner"],
+    let labels = match subject.subject_type() {
+        SubjectType::Partner => ["Partner", "往来单位", "Partner"],
         _ => ["Unlisted company", "未公开企业", "Nicht gelistetes Unternehmen"],
     };
     let id = Hash::of(subject.as_str().as_bytes()).to_string();

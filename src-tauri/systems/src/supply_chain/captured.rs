@@ -7,6 +7,7 @@
 
 use super::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summarise};
 use super::records::EventCaptured;
+use crate::RowStatus;
 use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Result, Violation, require};
 use crate::shared::goods::{EventTime, LocalText};
 use crate::shared::record_body::own_subject;
@@ -134,9 +135,9 @@ impl EventState {
     pub(crate) fn fill_row(&self, row: &mut Row) {
         row.name = LocalText::in_all_languages(&self.event_type);
         if self.void {
-            "cancelled".clone_into(&mut row.status);
+            row.set_status(RowStatus::Cancelled);
         } else if self.retracted {
-            "withdrawn".clone_into(&mut row.status);
+            row.set_status(RowStatus::Withdrawn);
         }
     }
 }
@@ -144,8 +145,7 @@ impl EventState {
 /// The view of an external event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct EventView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The event hash, `ni:///sha-256;…?ver=CBV2.0`.
     pub event_hash: String,
     /// EPCIS type.
@@ -222,7 +222,7 @@ pub fn event_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
     let named = |kind: String, id: EpcRef| EventNamedView { kind, id: id.canonical };
     let documents = summary.biz_transactions.into_iter();
     Some(EventView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         event_hash: record.event_hash.clone(),
         event_type: record.event_type.clone(),
         at: record.at.clone(),
@@ -414,7 +414,7 @@ pub(crate) mod tests {
             ]
         );
         let row = crate::view::row(&subject, entry, record, &|_| None);
-        assert_eq!((row.r#type.as_str(), row.number.as_str()), ("event", digest));
+        assert_eq!((row.r#type.name(), row.number.as_str()), ("event", digest));
         assert_eq!(row.name.zh.as_deref(), Some("ObjectEvent"));
     }
 }

@@ -15,8 +15,7 @@ use ts_rs::TS;
 /// A product.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ProductView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own article number.
     pub number: String,
     /// GTIN-14, if any.
@@ -38,7 +37,7 @@ pub struct ProductView {
     /// The party that defined it.
     pub owner: String,
     /// Its listing.
-    pub listing: Option<String>,
+    pub listing: Option<Subject>,
     /// Open recalls.
     pub recalls: Vec<RecallView>,
     /// Inspections and certificates, newest first.
@@ -48,12 +47,11 @@ pub struct ProductView {
 /// A lot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct LotView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own lot number.
     pub number: String,
     /// Product subject.
-    pub product: String,
+    pub product: Subject,
     /// How much was made (after corrections).
     pub made: Quantity,
     /// The remaining amount: made less used, packed, serialised, missing and scrapped.
@@ -69,7 +67,7 @@ pub struct LotView {
     /// The lot of which it is a counted surplus.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub found_with: Option<String>,
+    pub found_with: Option<Subject>,
     /// Where it was made, if anybody has said.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -109,14 +107,13 @@ pub struct LotView {
 /// A serialised item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct SerialView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Serial number.
     pub serial: String,
     /// Product subject.
-    pub product: String,
+    pub product: Subject,
     /// Lot subject.
-    pub lot: String,
+    pub lot: Subject,
     /// Public code, if any: `gs1:01/…/21/…`.
     pub code: Option<String>,
     /// The party that created it.
@@ -126,7 +123,7 @@ pub struct SerialView {
     /// When.
     pub at: EventTime,
     /// Shipment it is packed in, the latest.
-    pub shipment: Option<String>,
+    pub shipment: Option<Subject>,
     /// Its own open recalls.
     pub recalls: Vec<RecallView>,
     /// Inspections, newest first.
@@ -139,7 +136,7 @@ pub struct SerialView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct AmountView {
     /// The other subject.
-    pub subject: String,
+    pub subject: Subject,
     /// How much.
     pub quantity: Quantity,
     /// The number of output lots that share this quantity; the record does not state the split.
@@ -199,7 +196,7 @@ pub fn product_view(subject: &Subject, entry: &Entry, committed: &[CommittedReco
         .as_ref()
         .and_then(|text| super::records::parse_gtin(text, "").ok());
     Some(ProductView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: record.number.clone(),
         gtin: gtin.map(|gtin| gtin.as_str().to_owned()),
         tariff: record.tariff.clone(),
@@ -209,7 +206,7 @@ pub fn product_view(subject: &Subject, entry: &Entry, committed: &[CommittedReco
         net_grams: record.net_grams,
         hs: record.hs.clone(),
         owner: subject_owner(subject),
-        listing: state.listing.as_ref().map(ToString::to_string),
+        listing: state.listing.clone(),
         recalls: recall_views(&state.standing, committed),
         inspections: inspection_views(committed),
     })
@@ -241,16 +238,14 @@ pub fn lot_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'
     let history = committed.iter().map(|committed| committed.payload);
     let making = Making::of(&state.founded, founding.payload, history)?;
     Some(LotView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
-        product: first_link(&state.links, "product")
-            .map(ToString::to_string)
-            .unwrap_or_default(),
+        product: first_link(&state.links, "product")?.clone(),
         made: Quantity::from_millionths(state.made, state.unit),
         left: Quantity::from_millionths(state.left, state.unit),
         missing: unless_zero(state.missing),
         scrapped: unless_zero(state.scrapped),
-        found_with: state.found_with.as_ref().map(ToString::to_string),
+        found_with: state.found_with.clone(),
         at: making.at(),
         counted: making.counted(),
         place: making.place,
@@ -292,15 +287,15 @@ pub fn serial_view(
         _ => 0,
     };
     Some(SerialView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         serial: record.serial.clone(),
-        product: record.product.to_string(),
-        lot: record.lot.to_string(),
+        product: record.product.clone(),
+        lot: record.lot.clone(),
         code: code.map(ToString::to_string),
         owner: subject_owner(subject),
         place,
         at,
-        shipment: state.shipment().map(ToString::to_string),
+        shipment: state.shipment().cloned(),
         recalls: recall_views(&state.standing, committed),
         inspections: inspection_views(committed),
         claims,
@@ -313,7 +308,7 @@ fn amount_view(subject: &Subject, quantity: &Quantity, committed: &CommittedReco
         _ => 1,
     };
     AmountView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         shared_by: u32::try_from(lots).ok().filter(|lots| *lots > 1),
         quantity: quantity.clone(),
         record: committed.record.id().to_string(),

@@ -5,7 +5,7 @@ use super::measure::{quantile, round_to_thousandths};
 use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
 use super::traffic::{RECORDS_PER_SHIPMENT, Traffic};
 use app::{ErrorCode, UserError};
-use ledger::{Subject, Trust, Verdict};
+use ledger::{Trust, Verdict};
 use node::{Clock, DataFolder, Node, RowQuery, SystemClock};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -39,7 +39,7 @@ fn filled_ledger(path: &Path, records: usize) -> Result<BenchNode, UserError> {
 }
 
 fn first_page_query() -> RowQuery {
-    let types = vec!["shipment".to_owned()];
+    let types = vec![systems::SubjectType::Shipment];
     let sort = "at".to_owned();
     let chip = "all".to_owned();
     RowQuery {
@@ -117,7 +117,7 @@ fn measure_search(path: &Path, records: usize) -> Result<Value, UserError> {
             let start = Instant::now();
             let rows = bench.node.search(&text, 20)?;
             searches.push(elapsed_ms(start));
-            let Some(subject) = rows.first().and_then(|row| row.subject.parse::<Subject>().ok()) else {
+            let Some(subject) = rows.first().map(|row| row.subject.clone()) else {
                 return Err(UserError::new(ErrorCode::BenchNotFound).with("value", text));
             };
             let start = Instant::now();

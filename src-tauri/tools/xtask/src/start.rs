@@ -14,8 +14,8 @@ use crate::{
 };
 
 /// What a first build takes, roughly; see docs/performance.md.
-const TERMINAL_CPU_MINUTES: usize = 20;
-const DESKTOP_CPU_MINUTES: usize = 26;
+const TERMINAL_CPU_MINUTES: usize = 26;
+const DESKTOP_CPU_MINUTES: usize = 31;
 /// Our crates are built one after the other, so that more cores than these gain little.
 const USEFUL_CORES: usize = 4;
 /// Cargo sets this for all that it runs, xtask included.

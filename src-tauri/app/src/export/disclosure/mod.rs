@@ -114,7 +114,7 @@ impl DisclosureScan {
                 self.identified.insert(subject.clone());
                 return;
             }
-            SubjectParts::Owned { .. } => &row.r#type,
+            SubjectParts::Owned { .. } => row.r#type.name(),
         };
         self.add_number(r#type, &row.number).subjects.insert(subject.clone());
     }

@@ -30,7 +30,7 @@ fn search_numbers(app: &App, text: &str) -> Vec<String> {
     let rows = app.workspace().unwrap().node.search(text, 20).unwrap();
     let mut numbers: Vec<String> = rows
         .into_iter()
-        .filter(|row| row.r#type != "code")
+        .filter(|row| row.r#type.name() != "code")
         .map(|row| row.number)
         .collect();
     numbers.sort();

@@ -499,9 +499,10 @@ fn a_damaged_request_does_not_look_unanswered() {
     damage_state(&firm, &damaged);
     // A state that cannot be parsed has no type, so any subject serves.
     let mut row = systems::view::Row::from_subject(&damaged.parse().unwrap());
-    (row.r#type, row.status) = ("finance".to_owned(), "asked".to_owned());
+    row.r#type = systems::SubjectType::Finance;
+    row.set_status(systems::credit::state::FinanceStage::Asked);
     mark_answered(&workspace.pending(), &mut row).unwrap();
-    assert_eq!(row.status, "unreadable");
+    assert_eq!(row.status.name(), "unreadable");
 }
 
 #[test]

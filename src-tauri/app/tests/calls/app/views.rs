@@ -38,7 +38,7 @@ fn current_page_has_a_row_that_is_confirmed_but_not_yet_indexed() {
     stalled.recv().unwrap();
     commit_record(&workspace, product_payload("B"));
     let query = node::RowQuery {
-        type_filter: vec!["product".to_owned()],
+        type_filter: vec![systems::SubjectType::Product],
         limit: 10,
         ..node::RowQuery::default()
     };

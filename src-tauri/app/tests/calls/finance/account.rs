@@ -147,7 +147,7 @@ impl Seller {
         let statement = statement::read(
             &self.firm.app().workspace().unwrap(),
             AccountSide::Customer,
-            &self.rhine,
+            &self.rhine.parse().unwrap(),
             Some("2000-01-01"),
             None,
         )
@@ -433,13 +433,26 @@ fn statement_and_sales_cover_opening_invoices_and_merged_partners() {
     assert!(String::from_utf8(csv).unwrap().contains(r#""Rhine","EUR""#));
 
     let from = ago(10).to_string();
-    let dollars = statement::read(&workspace, AccountSide::Customer, rhine, Some(&from), None)
-        .unwrap()
-        .currencies
-        .remove(1);
+    let dollars = statement::read(
+        &workspace,
+        AccountSide::Customer,
+        &rhine.parse().unwrap(),
+        Some(&from),
+        None,
+    )
+    .unwrap()
+    .currencies
+    .remove(1);
     assert_eq!((dollars.opening, dollars.closing), (40_000, 142_300));
     assert_eq!(dollars.ageing(), [103_000, 0, 0, 40_000, 0, -700]);
-    let earlier = statement::read(&workspace, AccountSide::Customer, rhine, None, Some(&from)).unwrap();
+    let earlier = statement::read(
+        &workspace,
+        AccountSide::Customer,
+        &rhine.parse().unwrap(),
+        None,
+        Some(&from),
+    )
+    .unwrap();
     assert_eq!(earlier.currencies[0].ageing(), [0, 0, 40_000, 0, 0, 0]);
     assert_statement_files(&seller, &from);
     assert_equals_rebuilt(seller.firm.app());
@@ -497,7 +510,14 @@ fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
     let debit = json!({ "about": rhine, "amount": 199_000, "charges": 1_000, "day": day(-3) });
     seller.sign(receipt(debit.clone()));
     let workspace = seller.firm.app().workspace().unwrap();
-    let stated = statement::read(&workspace, AccountSide::Customer, rhine, Some(&day(-3)), None).unwrap();
+    let stated = statement::read(
+        &workspace,
+        AccountSide::Customer,
+        &rhine.parse().unwrap(),
+        Some(&day(-3)),
+        None,
+    )
+    .unwrap();
     assert_eq!(
         stated.currencies[0].entries[0].transferred.as_ref().unwrap().amount,
         199_000
@@ -514,7 +534,14 @@ fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
     assert_eq!(seller.on_account(rhine, "USD"), 0);
     assert_eq!(seller.stated("payment"), -199_000);
     assert_eq!(seller.stated("reversal"), 200_000);
-    let earlier = statement::read(&workspace, AccountSide::Customer, rhine, None, Some(&day(-2))).unwrap();
+    let earlier = statement::read(
+        &workspace,
+        AccountSide::Customer,
+        &rhine.parse().unwrap(),
+        None,
+        Some(&day(-2)),
+    )
+    .unwrap();
     assert_eq!(earlier.currencies[0].closing, -200_000);
     assert!(
         !seller

@@ -652,10 +652,17 @@ fn overdue_invoices_age_and_late_payments_are_counted() {
     let workspace = trade.app.workspace().unwrap();
     let later = days::today(&workspace) + chrono::Days::new(45);
     workspace.set_clock(days::start_of(later).unwrap().time.plus_millis(DAY_MILLIS / 2));
-    let account = || customer_account(&workspace, &subject("partner", "T-R"), AccountPages::default()).unwrap();
+    let account = || {
+        customer_account(
+            &workspace,
+            &subject("partner", "T-R").parse().unwrap(),
+            AccountPages::default(),
+        )
+        .unwrap()
+    };
     assert_equals_rebuilt(&trade.app);
     assert_eq!(account().balances[0].ageing, [0, 0, 10_000, 0, 0]);
-    let is_ours = |entry: &HomeEntry| entry.subject == Some(subject("invoice", "T-9"));
+    let is_ours = |entry: &HomeEntry| entry.subject == Some(subject("invoice", "T-9").parse().unwrap());
     let home = home_page(&workspace, None, None, Arrangement::ByCost).unwrap();
     assert!(
         home.now

@@ -7,9 +7,9 @@ use super::types::{
 use super::{case, ceb, certificate_files, concerns, documents, draft, filings, outdated, receipts, rule_files};
 use crate::data_sets::types::CustomsReceipt;
 use crate::messages::ceb::Particulars;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::Done;
+use ledger::Subject;
 use systems::customs::records::Regime;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -20,7 +20,7 @@ calls!(
     fn filing_draft(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// The customs regime; none: the best fit.
         regime: Option<Regime>,
         /// What the shipment holds, in place of the draft's `assumed`.
@@ -37,16 +37,16 @@ calls!(
         /// The draft declaration.
         typed: Option<Box<FilingInput>>,
         /// A filing.
-        filing: Option<String>,
+        filing: Option<Subject>,
     ) -> Result<Vec<CustomsCase>> {
-        case::check(workspace, typed.as_deref(), filing.as_deref())
+        case::check(workspace, typed.as_deref(), filing.as_ref())
     }
 
     /// Note that what no longer agrees in our filing is settled with customs, which takes it off Home.
     fn filing_settle(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
     ) -> Result<SignResult> {
         outdated::settle(workspace, &filing)
     }
@@ -55,7 +55,7 @@ calls!(
     fn filing_concerns(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
     ) -> Result<UnsettledConcerns> {
         concerns::count_alike(workspace, &filing).map(|filings| UnsettledConcerns { filings })
     }
@@ -64,7 +64,7 @@ calls!(
     fn filing_concerns_settle(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
         /// Also in all other filings that have just the same concerns.
         #[ts(optional)]
         alike: Option<bool>,
@@ -76,7 +76,7 @@ calls!(
     fn filing_documents(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
     ) -> Result<FilingDocuments> {
         documents::of_filing(workspace, &filings::find_filing(workspace, &filing)?)
     }
@@ -85,27 +85,27 @@ calls!(
     fn certificate_files(
         workspace: &Workspace,
         /// A shipment, or our filing.
-        subject: String,
+        subject: Subject,
     ) -> Result<CertificateFiles> {
-        certificate_files::list(workspace, &parse_subject(&subject)?)
+        certificate_files::list(workspace, &subject)
     }
 
     /// Send those files to the shipment's other parties, or to the filing's authority.
     fn certificate_files_send(
         workspace: &Workspace,
         /// A shipment, or our filing.
-        subject: String,
+        subject: Subject,
         /// The ids of the internal scans to send too; none by default.
         scans: Option<Vec<String>>,
     ) -> Result<Done> {
-        certificate_files::send(workspace, &parse_subject(&subject)?, &scans.unwrap_or_default())
+        certificate_files::send(workspace, &subject, &scans.unwrap_or_default())
     }
 
     /// Messages of a filing for China's customs client.
     fn ceb_export(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
         /// Details that only that client needs; none: the last ones used.
         particulars: Option<Box<Particulars>>,
     ) -> Result<CebExport> {

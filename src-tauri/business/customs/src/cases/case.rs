@@ -13,7 +13,6 @@ use crate::valuation::Valuation;
 use ::goods::badges::types::{Badge, BadgeGoods};
 use ::goods::labels::mentions;
 use ::goods::{badges, serials, trace};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::day::Day;
@@ -45,7 +44,7 @@ pub(crate) const fn risk_points(level: FindingLevel) -> u32 {
 pub(crate) fn check(
     workspace: &Workspace,
     input: Option<&FilingInput>,
-    filing: Option<&str>,
+    filing: Option<&Subject>,
 ) -> Result<Vec<CustomsCase>> {
     match (input, filing) {
         (Some(input), _) => Ok(vec![draft_case(workspace, input)?]),
@@ -107,8 +106,8 @@ pub(super) fn contradiction_warning(
     let (shipment, number, declaration) = match payload {
         Payload::FilingMade(record) => (record.shipment.clone(), record.number.clone(), &record.declaration),
         Payload::FilingAmended(record) => {
-            let view = find_filing(workspace, record.filing.as_str()).ok()?;
-            (view.shipment.parse().ok()?, view.number, &record.declaration)
+            let view = find_filing(workspace, &record.filing).ok()?;
+            (view.shipment, view.number, &record.declaration)
         }
         _ => return None,
     };
@@ -140,7 +139,7 @@ pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: b
     let outdated = outdated::describe(&workspace.pending(), view, &mut agreed)?;
     let found = findings.iter().map(|finding| finding.points);
     Ok(CustomsCase {
-        row: Some(names::row(workspace, &parse_subject(&view.subject)?)?),
+        row: Some(names::row(workspace, &view.subject)?),
         clock: view.clock.clone(),
         appeals: actions::open_appeals(view)
             .into_iter()
@@ -241,7 +240,7 @@ pub(super) fn cited_certificates(view: &FilingView) -> BTreeSet<Subject> {
     let lines = view.declaration.lines.iter();
     let mut cited = BTreeSet::from_iter(lines.flat_map(|line| &line.certificates).cloned());
     for answer in view.requests.iter().filter_map(|request| request.answer.as_ref()) {
-        cited.extend(answer.certificates.iter().filter_map(|id| id.parse::<Subject>().ok()));
+        cited.extend(answer.certificates.iter().cloned());
     }
     cited
 }
@@ -351,7 +350,7 @@ fn certificate_validity(workspace: &Workspace, subject: &Subject, filed: Time) -
         _ => Validity::Valid,
     };
     Ok(Some(CaseCertificate {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         standard: facts.standard.to_owned(),
         issuer: issuer.to_string(),
         declared: at(filed),
@@ -392,7 +391,7 @@ fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>
         Some(View::Disclosed(goods)) if lot.is_a(SubjectType::Lot) => {
             let place = goods.place();
             goods.facts.map(|facts| CaseOrigin {
-                lot: lot.to_string(),
+                lot: lot.clone(),
                 record: String::new(),
                 place,
                 at: facts.at,

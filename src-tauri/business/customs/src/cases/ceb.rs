@@ -10,17 +10,19 @@ use super::{codes, fob, units};
 use crate::checks::{Finding, FindingLevel};
 use crate::messages::ceb::{Document, Message, Particulars, known_units, write};
 use crate::trade_documents::{DeclaredLine, Measure, NamedParty, TradeDocuments};
-use base::convert::in_language;
+use base::convert::{in_language, parse_subject};
 use base::error::{Result, UserError};
 use base::i18n::Language;
 use base::replies::GeneratedFile;
 use formats::day::Day;
 use formats::decimal::Decimal;
+use ledger::Subject;
 use serde_json::json;
 use systems::customs::records::Regime;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::{LocalText, Mode, PartyRef};
-use trade::papers::consignment::subject_number;
 use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
 
 pub(crate) const NAMESPACE: &str = "customs";
 const PARTICULARS_KEY: &str = "ceb";
@@ -28,7 +30,7 @@ const PARTICULARS_KEY: &str = "ceb";
 const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;
 
 /// Builds the messages. Given particulars are saved; without them the last ones are used.
-pub(crate) fn export(workspace: &Workspace, filing: &str, entered: Option<Particulars>) -> Result<CebExport> {
+pub(crate) fn export(workspace: &Workspace, filing: &Subject, entered: Option<Particulars>) -> Result<CebExport> {
     let (cargo, trade_documents) = filed_documents(workspace, &find_filing(workspace, filing)?)?;
     let particulars = match entered {
         Some(entered) => {
@@ -206,13 +208,15 @@ pub(crate) fn default_particulars(
     });
     let leg = cargo.shipment.legs.first();
     let movements = &cargo.shipment.movements;
-    let departure = movements.iter().find(|movement| movement.event == "departed");
+    let departure = movements
+        .iter()
+        .find(|movement| movement.event == MovementKind::Departed);
     let leaves = departure
         .map(|departure| departure.at.time)
         .or(leg.and_then(|leg| leg.departs));
     let declared = trade_documents.declaration.iter().flat_map(|declared| &declared.lines);
     let goods = |line: &DeclaredLine| {
-        let same = |goods: &&Goods| line.item.as_ref() == Some(&goods.product.view.subject);
+        let same = |goods: &&Goods| line.item.as_deref() == Some(goods.product.view.subject.as_str());
         cargo
             .goods
             .iter()
@@ -255,7 +259,8 @@ fn brand_and_materials(goods: &Goods) -> String {
 /// goods description.
 fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<TradeDocuments> {
     let own = |item: &mut Option<String>| -> Result<()> {
-        *item = item.as_deref().map(subject_number).transpose()?;
+        let product = item.as_deref().map(parse_subject).transpose()?;
+        *item = product.as_ref().map(number_of);
         Ok(())
     };
     for line in trade_documents.orders.iter_mut().flat_map(|order| &mut order.lines) {

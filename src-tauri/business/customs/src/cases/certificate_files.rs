@@ -7,7 +7,6 @@ use super::enclosed::EnclosedFields;
 use super::filings::find_filing;
 use super::trade_documents::{BorderSide, Cargo};
 use super::types::{CertificateFile, CertificateFiles};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n::translate;
 use base::replies::Done;
@@ -78,11 +77,10 @@ pub(super) fn derive_reminder(derivation: &Derivation<'_>, view: &FilingView) ->
     for certificate in &cited_certificates(view) {
         has_file |= has_issuers_file(derivation, certificate)?;
     }
-    let shipment = parse_subject(&view.shipment)?;
-    if !has_file || !other_parties(workspace, &shipment)?.contains(&declarant) {
+    if !has_file || !other_parties(workspace, &view.shipment)?.contains(&declarant) {
         return Ok(());
     }
-    for note in passed_on(workspace, &us, &shipment)? {
+    for note in passed_on(workspace, &us, &view.shipment)? {
         if notes::unreached(workspace, &note, &[declarant])?.is_empty() {
             return Ok(());
         }
@@ -109,20 +107,15 @@ struct Originals {
 
 /// The files of a shipment's valid certificates that we have at first hand. Internal notes on a certificate stay so.
 fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Originals> {
-    let cargo = Cargo::find(
-        workspace,
-        shipment.as_str(),
-        BorderSide::Europe,
-        &EnclosedFields::default(),
-    )?;
+    let cargo = Cargo::find(workspace, shipment, BorderSide::Europe, &EnclosedFields::default())?;
     let today = Day::local(workspace.clock.now());
     let mut records = BTreeSet::<String>::new();
     let mut scan_notes = BTreeSet::<String>::new();
     for certificate in cargo.documents.certificates.iter().filter(|one| one.is_valid_on(today)) {
         let number = certificate.number.as_deref().unwrap_or_default();
         let signed = number.parse::<Subject>().ok();
-        if signed.is_some_and(|subject| subject.is_a(SubjectType::Certificate)) {
-            let all = notes::page(workspace, number)?.notes;
+        if let Some(subject) = signed.filter(|subject| subject.is_a(SubjectType::Certificate)) {
+            let all = notes::page(workspace, &subject)?.notes;
             records.extend(all.into_iter().filter(|note| note.shared).map(|note| note.id));
         } else {
             let title = format!("{} {number}", certificate.standard.as_deref().unwrap_or_default());
@@ -182,14 +175,13 @@ fn of_shipment(workspace: &Workspace, shipment: &Subject, readers: &[Party]) -> 
 }
 
 fn of_filing(workspace: &Workspace, filing: &Subject) -> Result<Vec<CertificateFile>> {
-    let view = find_filing(workspace, filing.as_str())?;
+    let view = find_filing(workspace, filing)?;
     if filing.owner() != Some(workspace.party()) {
         return Ok(Vec::new());
     }
-    let shipment = parse_subject(&view.shipment)?;
-    let ours = originals(workspace, &shipment)?;
+    let ours = originals(workspace, &view.shipment)?;
     let mut offered = ours.files;
-    offered.extend(received(workspace, &shipment)?);
+    offered.extend(received(workspace, &view.shipment)?);
     let mut sent = documents::of_filing(workspace, &view)?.documents;
     sent.retain(|document| !document.readers.is_empty());
     Ok(compare(&offered, &sent, &ours.scans))

@@ -2,7 +2,6 @@
 
 use super::actions::{has_ended, is_open_case};
 use super::filings::{TYPES, find_filing};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::Done;
 use goods::concerns::types::{Concern, ConcernKind};
@@ -80,7 +79,7 @@ fn watching_part(derivation: &Derivation<'_>, view: &FilingView) -> Result<Optio
     if !derivation.is_ours() || view.status == FilingStatus::Withdrawn {
         return Ok(None);
     }
-    let state = derivation.pending.state(&parse_subject(&view.shipment)?)?;
+    let state = derivation.pending.state(&view.shipment)?;
     let Some(shipment) = state.as_deref().and_then(State::shipment) else {
         return Ok(None);
     };
@@ -103,7 +102,7 @@ fn is_news(concern: &Concern, view: &FilingView, part: Part) -> bool {
         | ConcernKind::FailedInspection
         | ConcernKind::RevokedCertificate => true,
         ConcernKind::Seizure | ConcernKind::Refusal | ConcernKind::Hold => match part {
-            Part::Authority => !has_ended(view) && concern.subject.as_str() != view.subject,
+            Part::Authority => !has_ended(view) && concern.subject != view.subject,
             Part::Broker => view.status != FilingStatus::Released,
             Part::Trader => false,
         },
@@ -170,23 +169,23 @@ pub(crate) fn on_desk(workspace: &Workspace) -> Result<BTreeMap<Subject, DeskCon
     Ok(found)
 }
 
-fn unsettled_keys(workspace: &Workspace, filing: &str) -> Result<BTreeSet<String>> {
+fn unsettled_keys(workspace: &Workspace, filing: &Subject) -> Result<BTreeSet<String>> {
     let view = find_filing(workspace, filing)?;
-    let related = UNSETTLED.page(workspace, &view.subject, 0, 1)?.rows.pop();
+    let related = UNSETTLED.page(workspace, view.subject.as_str(), 0, 1)?.rows.pop();
     related.map_or(Ok(BTreeSet::new()), |related| data_of(&related))
 }
 
 /// How many filings are on Home for the same concerns as this one; 0 if it is not.
-pub(super) fn count_alike(workspace: &Workspace, filing: &str) -> Result<u32> {
+pub(super) fn count_alike(workspace: &Workspace, filing: &Subject) -> Result<u32> {
     let keys = unsettled_keys(workspace, filing)?;
     Ok(SAME_CONCERNS.page(workspace, &digest(&json!(keys)), 0, 0)?.total)
 }
 
 /// Takes the present concerns of a filing off Home, or of all that have the same. A new one brings it back.
-pub(super) fn settle(workspace: &Workspace, filing: &str, with_alike: bool) -> Result<Done> {
+pub(super) fn settle(workspace: &Workspace, filing: &Subject, with_alike: bool) -> Result<Done> {
     let keys = unsettled_keys(workspace, filing)?;
     let mut filings = SAME_CONCERNS.subjects(workspace, &digest(&json!(keys)))?;
-    filings.retain(|other| with_alike || other.as_str() == filing);
+    filings.retain(|other| with_alike || other == filing);
     for batch in filings.chunks(SETTLED_AT_ONCE) {
         let reader = DetailsReader::new(workspace)?;
         let mut changes = Vec::new();

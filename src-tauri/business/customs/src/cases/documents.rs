@@ -1,7 +1,6 @@
 //! The files and answers that declarant and authority have exchanged in a case.
 
 use super::types::FilingDocuments;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Record;
 use node::ATTACHMENT_PREFIX;
@@ -21,7 +20,7 @@ pub(super) fn committed_files(record: &Record) -> usize {
 
 /// Nothing for a firm that only reads the filing.
 pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<FilingDocuments> {
-    let filing = parse_subject(&view.subject)?;
+    let filing = &view.subject;
     let sides = Vec::from_iter(filing.owner().into_iter().chain(view.declaration.authority));
     let mut found = FilingDocuments::default();
     if !sides.contains(&workspace.party()) {
@@ -29,7 +28,7 @@ pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<Fili
     }
     let pending = workspace.pending();
     let mut records = Vec::new();
-    for decoded in pending.history(&filing)? {
+    for decoded in pending.history(filing)? {
         let record = decoded.stored.record;
         match &decoded.payload {
             Payload::FilingMade(body) if body.declaration.authority.is_some() => {}
@@ -46,7 +45,7 @@ pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<Fili
         records.push(record);
     }
     for side in &sides {
-        records.extend(notes::notes_of(&pending, side, &filing, true)?);
+        records.extend(notes::notes_of(&pending, side, filing, true)?);
     }
     for record in &records {
         let files = attachments::for_record(workspace, &record.id())?;

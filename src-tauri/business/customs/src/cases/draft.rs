@@ -12,7 +12,7 @@ use crate::packs::{Buyer, Packs};
 use crate::trade_documents::{Certificate, NamedParty, Persons};
 use crate::valuation::Basis;
 use ::goods::supply_chain::products::articles::Articles;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{Result, UserError};
 use formats::day::Day;
 use formats::decimal::Decimal;
@@ -57,7 +57,7 @@ struct DraftBuilder<'a> {
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
 pub(crate) fn draft_declaration(
     workspace: &Workspace,
-    shipment: &str,
+    shipment: &Subject,
     regime: Option<Regime>,
     goods: Option<&[AssumedGoods]>,
 ) -> Result<FilingDraft> {
@@ -71,7 +71,7 @@ pub(crate) fn draft_declaration(
 /// Like [`draft_declaration`], at a given border. The draft has a line for each of the cargo's goods.
 pub(crate) fn prefill(
     workspace: &Workspace,
-    shipment: &str,
+    shipment: &Subject,
     side: BorderSide,
     regime: Option<Regime>,
     goods: Option<&[AssumedGoods]>,
@@ -81,7 +81,7 @@ pub(crate) fn prefill(
     if let Some(goods) = goods {
         cargo.state_goods(workspace, goods)?;
     }
-    let sent = source::quantities(&cargo.goods)?.into_iter();
+    let sent = source::quantities(&cargo.goods).into_iter();
     let mut sent: Vec<(String, Quantity)> = sent
         .map(|(product, quantity)| (names::number_of(&product), quantity))
         .collect();
@@ -94,7 +94,7 @@ pub(crate) fn prefill(
         None => default_regime(&packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
     let pending = workspace.pending();
-    let decoded = pending.history(&parse_subject(shipment)?)?;
+    let decoded = pending.history(shipment)?;
     let packing = decoded
         .iter()
         .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
@@ -109,7 +109,7 @@ pub(crate) fn prefill(
         missing: Vec::new(),
         reserved: numbering::unconfirmed_numbers(workspace, SubjectType::Filing)?,
     };
-    let own_filings = precedents::of_shipment(&builder.pending, &parse_subject(shipment)?, side)?;
+    let own_filings = precedents::of_shipment(&builder.pending, shipment, side)?;
     let previous = builder.previous_persons(&own_filings)?;
     let persons = builder.draft_persons(&previous)?;
     let values = builder.line_prices();
@@ -202,7 +202,7 @@ fn export_modes(cargo: &Cargo, day: Day, packs: &Packs) -> Vec<ExportModes> {
 /// Members of the alliance that decide as authorities at that border.
 pub(crate) fn border_authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Alliance.into()],
+        type_filter: vec![SubjectType::Alliance],
         chip: "authority".to_owned(),
         limit: u32::MAX,
         now: workspace.clock.now().to_string(),
@@ -459,8 +459,8 @@ pub(crate) fn goods_description(name: &LocalText, more: Option<&LocalText>, side
 }
 
 /// Whether a certificate is on this ledger and covers the product.
-fn covers_product(certificate: &Certificate, product: &str) -> bool {
+fn covers_product(certificate: &Certificate, product: &Subject) -> bool {
     let number = certificate.number.as_deref().unwrap_or_default();
     let is_on_ledger = number.is_a(SubjectType::Certificate);
-    is_on_ledger && certificate.covers.iter().any(|covered| covered == product)
+    is_on_ledger && certificate.covers.iter().any(|covered| covered == product.as_str())
 }

@@ -83,12 +83,12 @@ impl Enclosure {
         let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
         let departs = billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced));
         // Customs learn from an order whether its invoice stands, so one without an order has to be attached.
-        if !departs && invoices.iter().all(|invoice| !invoice.order.is_empty()) {
+        if !departs && invoices.iter().all(|invoice| invoice.order.is_some()) {
             return Ok(());
         }
         for invoice in &invoices {
-            let mut billed_orders = invoice.more_orders.iter().chain([&invoice.order]);
-            let is_of_shipment = billed_orders.all(|billed| orders.iter().any(|order| order.subject == *billed));
+            let is_shipped = |billed: &Subject| orders.iter().any(|order| order.subject == *billed);
+            let is_of_shipment = invoice.order.is_some() && invoice.orders().all(is_shipped);
             let Some(record) = parse_record_id(&invoice.record).filter(|_| is_of_shipment) else {
                 self.left_out.insert(invoice.number.clone());
                 continue;

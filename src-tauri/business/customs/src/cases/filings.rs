@@ -1,6 +1,5 @@
 //! Reads filings: by subject, by MRN, and those that await our decision; and the orders of their shipments.
 
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -44,7 +43,7 @@ pub fn undecided_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     let pending = workspace.pending();
     let mut goods = BTreeSet::new();
     for filing in undecided_filings(workspace)? {
-        if let Some(View::Shipment(shipment)) = pending.view_or_disclosure(&parse_subject(&filing.shipment)?)? {
+        if let Some(View::Shipment(shipment)) = pending.view_or_disclosure(&filing.shipment)? {
             let contents = shipment.packages.iter().flat_map(|package| &package.contents);
             goods.extend(contents.map(|content| content.subject.clone()));
         }
@@ -65,14 +64,14 @@ pub fn by_mrn(workspace: &Workspace, part: &str, limit: usize) -> Result<Vec<Sub
 }
 
 /// A filing by its subject.
-pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView> {
-    let found = load_filings(workspace, [parse_subject(filing)?])?.pop();
+pub(crate) fn find_filing(workspace: &Workspace, filing: &Subject) -> Result<FilingView> {
+    let found = load_filings(workspace, [filing.clone()])?.pop();
     found.ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", filing))
 }
 
 /// The numbers of the orders in a filing's shipment, without reading the orders.
 pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> Result<Vec<String>> {
-    let state = pending.state(&parse_subject(&filing.shipment)?)?;
+    let state = pending.state(&filing.shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     Ok(subscribers
         .filter(|subject| subject.is_a(SubjectType::Order))

@@ -2,7 +2,6 @@
 
 use super::types::AssumedGoods;
 use ::goods::supply_chain::products::articles::{our_product, shipped_product, units_fit};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::known_country;
 use formats::tax_numbers::is_eu_member;
@@ -38,7 +37,7 @@ pub(crate) struct Product {
 /// Grouping key: lots with the same product and origin form one line.
 #[derive(Clone)]
 struct LineKey {
-    product: String,
+    product: Subject,
     origin: Option<String>,
 }
 
@@ -69,18 +68,18 @@ pub(super) fn creating_record_id(pending: &PendingView<'_>, subject: &Subject) -
 }
 
 impl Product {
-    pub(crate) fn find(pending: &PendingView<'_>, subject: &str) -> Result<Option<Self>> {
-        let subject = parse_subject(subject)?;
-        let Some(View::Product(view)) = pending.view_or_disclosure(&subject)? else {
+    pub(crate) fn find(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Self>> {
+        let Some(View::Product(view)) = pending.view_or_disclosure(subject)? else {
             return Ok(None);
         };
-        let listing = view.listing.as_deref().map(parse_subject).transpose()?;
         Ok(Some(Self {
-            listing_page: listing
-                .map(|listing| listing_page(pending, &listing))
+            listing_page: view
+                .listing
+                .as_ref()
+                .map(|listing| listing_page(pending, listing))
                 .transpose()?
                 .flatten(),
-            record: creating_record_id(pending, &subject)?,
+            record: creating_record_id(pending, subject)?,
             view,
         }))
     }
@@ -88,7 +87,7 @@ impl Product {
     /// The code for an import into the EU, by our own article if it has one. Digits beyond the sixth are those of the
     /// owner's tariff, so they count only if the owner is in the EU.
     pub(super) fn eu_tariff(&self, pending: &PendingView<'_>) -> Result<Option<String>> {
-        let article = our_product(pending, &parse_subject(&self.view.subject)?)?;
+        let article = our_product(pending, &self.view.subject)?;
         let Some((View::Product(view), owner)) = pending.view_or_disclosure(&article)?.zip(article.owner()) else {
             return Ok(self.view.hs.clone());
         };
@@ -104,7 +103,7 @@ impl Product {
     /// The code to propose for an export from China. Digits beyond the sixth count only if the owner is there.
     pub(crate) fn china_tariff(&self, workspace: &Workspace) -> Result<Option<String>> {
         if let Some(tariff) = &self.view.tariff
-            && let Some(owner) = parse_subject(&self.view.subject)?.owner()
+            && let Some(owner) = self.view.subject.owner()
             && let Some(owner) = if_here(names::row(workspace, &Subject::party(&owner)))?
             && matches!(owner.country.as_deref(), Some("CN" | "HK" | "MO"))
         {
@@ -165,11 +164,11 @@ fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey
         }),
         Some(View::Disclosed(goods)) => goods.facts.and_then(|facts| {
             Some(LineKey {
-                product: facts.product?.to_string(),
+                product: facts.product?,
                 origin: facts.origin,
             })
         }),
-        Some(View::Item(item)) => line_key(pending, &parse_subject(&item.lot)?)?,
+        Some(View::Item(item)) => line_key(pending, &item.lot)?,
         _ => None,
     })
 }
@@ -179,7 +178,7 @@ fn packed_key(pending: &PendingView<'_>, shipment: &Subject, content: &Content) 
     let Some(key) = line_key(pending, &content.subject)? else {
         return Ok(None);
     };
-    let product = shipped_product(pending, shipment, content, &parse_subject(&key.product)?)?.to_string();
+    let product = shipped_product(pending, shipment, content, &key.product)?;
     Ok(Some(LineKey { product, ..key }))
 }
 
@@ -269,7 +268,7 @@ fn lines_from_lots(pending: &PendingView<'_>, lots: Vec<SentGoods>) -> Result<Ve
             .transpose()?
             .flatten();
         let key = LineKey {
-            product: sent.product.to_string(),
+            product: sent.product,
             origin: of_lot.and_then(|key| key.origin),
         };
         let Some(at) = find_or_add_line(pending, &mut lines, key, sent.sent.unit)? else {
@@ -328,7 +327,7 @@ pub(super) fn lines_from_assumed(pending: &PendingView<'_>, assumed: &[AssumedGo
     let mut lines = Vec::new();
     for line in assumed.iter().filter(|line| line.quantity.value > 0) {
         let key = LineKey {
-            product: line.product.to_string(),
+            product: line.product.clone(),
             origin: None,
         };
         if let Some(at) = find_or_add_line(pending, &mut lines, key, line.quantity.unit)? {

@@ -55,9 +55,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
 pub(super) fn declarant_holds(workspace: &Workspace, view: &FilingView) -> Result<Vec<CaseHold>> {
     let limit = saturating_u32((MAX_HOLDS + view.decisions.len()) as u64);
     let related = HOLDS.page(workspace, &view.owner, 0, limit)?.rows;
-    let others = related
-        .iter()
-        .filter(|related| related.subject.as_str() != view.subject);
+    let others = related.iter().filter(|related| related.subject != view.subject);
     let mut holds = others.take(MAX_HOLDS).map(data_of).collect::<Result<Vec<CaseHold>>>()?;
     holds.order_by_key(|hold| std::cmp::Reverse(hold.at.time));
     Ok(holds)

@@ -7,7 +7,6 @@ use super::types::FilingInput;
 use crate::data_sets::elements::{Column, ENTERED, QUALITY_CERTIFICATE, element};
 use crate::messages::eu::{self, Declaration, Element};
 use crate::trade_documents::{NamedParty, Persons, TradeDocuments};
-use base::convert::parse_subject;
 use base::error::Result;
 use formats::gazetteer::{is_same_place, known_country};
 use ledger::Hash;
@@ -52,7 +51,7 @@ pub(super) fn without_other_firms(
     persons: Persons,
     cargo: &Cargo,
 ) -> Result<Persons> {
-    let earlier = match views::confirmed_view(workspace, &parse_subject(&filing.shipment)?)? {
+    let earlier = match views::confirmed_view(workspace, &filing.shipment)? {
         Some(View::Shipment(shipment)) => Some((shipment.consignor, shipment.consignee)),
         _ => None,
     };

@@ -4,7 +4,6 @@ use super::filings::{TYPES, find_filing};
 use super::numbers::recorded_mrn;
 use super::trade_documents::{BorderSide, declaration_document, party_details};
 use crate::trade_documents::DeclarationDocument;
-use base::convert::parse_subject;
 use base::error::Result;
 use node::{RowPage, RowQuery, SealedIndex, number_key};
 use serde_json::json;
@@ -29,7 +28,7 @@ const INDEX: SealedIndex = SealedIndex {
 
 /// The exporter of an export or the consignee of an import, if the declarant neither sends nor receives the goods.
 fn client(pending: &PendingView<'_>, view: &FilingView, declared: &DeclarationDocument) -> Result<Option<String>> {
-    let state = pending.state(&parse_subject(&view.shipment)?)?;
+    let state = pending.state(&view.shipment)?;
     let Some(shipment) = state.as_deref().and_then(State::shipment) else {
         return Ok(None);
     };

@@ -1,9 +1,8 @@
 //! Checks MRN and EORI numbers, and keeps the MRN of a filing as details that its declarant and authority share.
 
 use super::filings::find_filing;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use ledger::Party;
+use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
 use systems::Payload;
 use systems::customs::view::FilingView;
@@ -77,7 +76,6 @@ pub(crate) fn entered_mrn(text: &str) -> Result<Option<String>> {
 
 /// The MRN that the authority recorded, or else the one that the declarant did.
 pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Result<Option<String>> {
-    let subject = parse_subject(&view.subject)?;
     for author in view
         .declaration
         .authority
@@ -86,12 +84,12 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
     {
         // A reader loads the whole outbox.
         if pending
-            .state(&notes_subject(&author, &subject, Acceptance::IS_SHARED))?
+            .state(&notes_subject(&author, &view.subject, Acceptance::IS_SHARED))?
             .is_none()
         {
             continue;
         }
-        match DetailsReader::new(pending.workspace)?.read_of::<Acceptance>(&author, &subject) {
+        match DetailsReader::new(pending.workspace)?.read_of::<Acceptance>(&author, &view.subject) {
             Ok(Some(accepted)) if !accepted.mrn.is_empty() => return Ok(Some(accepted.mrn)),
             Err(error) if error.code != ErrorCode::DetailsNotHere => return Err(error),
             _ => {}
@@ -101,7 +99,7 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
 }
 
 /// The MRN of a filing.
-pub fn filing_mrn(workspace: &Workspace, filing: &str) -> Result<Option<String>> {
+pub fn filing_mrn(workspace: &Workspace, filing: &Subject) -> Result<Option<String>> {
     let view = find_filing(workspace, filing)?;
     recorded_mrn(&workspace.pending(), &view)
 }

@@ -8,7 +8,6 @@ use super::enclosed::parse_record_id;
 use super::filings::{find_filing, load_filings, shipment_orders};
 use super::trade_documents::details_of;
 use super::{goods, source};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n::{Language, translate};
 use ledger::{DAY_MILLIS, Subject};
@@ -174,15 +173,14 @@ impl<'a> Filed<'a> {
             .versions
             .last()
             .and_then(|version| parse_record_id(&version.record));
-        let history = pending.history(&parse_subject(&view.subject)?)?;
-        let shipment = parse_subject(&view.shipment)?;
+        let history = pending.history(&view.subject)?;
         let version = history
             .into_iter()
             .find(|decoded| Some(decoded.stored.record.id()) == newest);
         Ok(version.map(|version| Self {
             pending,
             view,
-            shipment,
+            shipment: view.shipment.clone(),
             version,
         }))
     }
@@ -220,13 +218,13 @@ impl<'a> Filed<'a> {
             let assumed = goods::left_of_orders(self.pending, &self.shipment, orders)?;
             lines = goods::lines_from_assumed(self.pending, &assumed)?;
         }
-        source::quantities(&lines).map(Some)
+        Ok(Some(source::quantities(&lines)))
     }
 
     /// Whether our receipt has found just these goods.
     fn has_arrived(&self, declared: &Quantities) -> Result<bool> {
         let arrived = goods::lines_from_receipt(self.pending, &self.shipment)?;
-        Ok(are_same_goods(&source::quantities(&arrived)?, declared))
+        Ok(are_same_goods(&source::quantities(&arrived), declared))
     }
 
     /// The declared tariff codes that their products no longer have.
@@ -260,7 +258,7 @@ impl<'a> Filed<'a> {
                 .map(|line| (&line.product, &line.quantity)),
         );
         let held = match (is_repacked, packages.is_empty()) {
-            (true, _) => source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?)?,
+            (true, _) => source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?),
             (false, true) if self.has_arrived(&declared)? => declared.clone(),
             // Goods may be declared before they are packed.
             (false, true) => self.unpacked_goods(&orders)?.unwrap_or_else(|| declared.clone()),
@@ -325,10 +323,7 @@ impl<'a> Filed<'a> {
         if found == Differences::default() {
             return Ok(None);
         }
-        let settled = if_here(details::read(
-            self.pending.workspace,
-            &parse_subject(&self.view.subject)?,
-        ))?;
+        let settled = if_here(details::read(self.pending.workspace, &self.view.subject))?;
         let settled: Differences = settled.flatten().unwrap_or_default();
         found
             .quantities
@@ -410,7 +405,7 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 /// A released filing cannot be amended here. A further change flags it again.
-pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> {
+pub(super) fn settle(workspace: &Workspace, filing: &Subject) -> Result<SignResult> {
     let pending = workspace.pending();
     let view = find_filing(workspace, filing)?;
     let Some(found) = Filed::read(&pending, &view)?
@@ -419,10 +414,7 @@ pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> 
     else {
         return Ok(SignResult { records: Vec::new() });
     };
-    sign_changes(
-        workspace,
-        vec![details::change(workspace, &parse_subject(filing)?, &found)?],
-    )
+    sign_changes(workspace, vec![details::change(workspace, filing, &found)?])
 }
 
 /// Names the filings that a correction outdates.

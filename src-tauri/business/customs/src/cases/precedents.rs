@@ -4,7 +4,6 @@ use super::filings::{TYPES, load_filings};
 use super::import_form::{self, ImportForm};
 use super::trade_documents::{BorderSide, party_details};
 use crate::trade_documents::Persons;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
@@ -54,7 +53,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
     let persons: Persons = read_private_field(derivation.workspace, &record, "persons")?.unwrap_or_default();
     let side = BorderSide::from_regime(view.declaration.regime);
     let mut topics = Vec::new();
-    let firms = firms_of(derivation.pending, &parse_subject(&view.shipment)?)?;
+    let firms = firms_of(derivation.pending, &view.shipment)?;
     for ((role, firm), person) in firms.iter().zip([persons.exporter, persons.consignee]) {
         topics.extend(person.map(|person| firm_topic(role, firm, person.name)));
     }

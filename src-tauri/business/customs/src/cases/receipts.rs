@@ -51,7 +51,7 @@ pub(crate) fn of_filing(
 ) -> Result<FilingReceipts> {
     // All parties of the sample share one local store.
     let is_ours = filing.starts_with(&format!("order:{}:", workspace.party()))
-        || is_our_export(workspace, &find_filing(workspace, filing)?);
+        || is_our_export(workspace, &find_filing(workspace, &parse_subject(filing)?)?);
     let key = if is_ours { filing } else { "" };
     if let Some(mistaken) = mistaken {
         let mut all = load(workspace, ALL, key)?;
@@ -92,7 +92,7 @@ fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<V
             let Ok(subject) = SubjectType::Filing.subject(&workspace.party(), &receipt.number) else {
                 return Ok(Vec::new());
             };
-            let view = if_here(find_filing(workspace, subject.as_str()))?;
+            let view = if_here(find_filing(workspace, &subject))?;
             Ok(Vec::from_iter(
                 view.filter(|view| is_our_export(workspace, view)).map(|_| subject),
             ))
@@ -163,11 +163,10 @@ fn keep(
     let mut all_rows = Vec::new();
     let mut open_rows = Vec::new();
     for (filing, read) in matched {
-        let subject = filing.to_string();
         let number = names::number_of(&filing);
-        let mut all = load(workspace, ALL, &subject)?;
+        let mut all = load(workspace, ALL, filing.as_str())?;
         let before = all.clone();
-        let was_open = load(workspace, OPEN, &subject)?;
+        let was_open = load(workspace, OPEN, filing.as_str())?;
         for receipt in read {
             // What is cut from a parcel's remark depends on its present tracking number.
             let is_same = |one: &CustomsReceipt| match filing.subject_type() {
@@ -188,17 +187,17 @@ fn keep(
         let standing = standing(&all).into_iter();
         let mut open = Vec::from_iter(standing.filter(|one| was_open.contains(one) || !before.contains(one)));
         if open != was_open {
-            open_rows.push((subject.clone(), json!(open)));
+            open_rows.push((filing.to_string(), json!(open)));
         }
         if all != before {
-            all_rows.push((subject.clone(), json!(all)));
+            all_rows.push((filing.to_string(), json!(all)));
         }
         let shown = if filing.is_a(SubjectType::Order) {
             open.pop()
         } else {
             all.pop()
         };
-        result.filings.extend(shown.map(|receipt| (subject, number, receipt)));
+        result.filings.extend(shown.map(|receipt| (filing, number, receipt)));
     }
     workspace.local_store.put_all(OPEN, open_rows.into_iter())?;
     Ok(workspace.local_store.put_all(ALL, all_rows.into_iter())?)
@@ -241,10 +240,10 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
     for number in order_numbers(derivation.pending, view)? {
         derivation.relate(BY_ORDER, &number);
     }
-    let mut open = load(derivation.workspace, OPEN, &view.subject)?;
+    let mut open = load(derivation.workspace, OPEN, view.subject.as_str())?;
     // The delivery implies the release, whose receipt may never be imported.
     if !open.is_empty()
-        && let Some(State::Shipment(shipment)) = derivation.pending.state(&parse_subject(&view.shipment)?)?.as_deref()
+        && let Some(State::Shipment(shipment)) = derivation.pending.state(&view.shipment)?.as_deref()
         && shipment.stage == Stage::Delivered
     {
         open.retain(|receipt| receipt.outcome != CustomsOutcome::Held);

@@ -5,11 +5,11 @@ use super::form_details::Boxes;
 use super::goods::Goods;
 use super::types::DeclarationBox as B;
 use crate::messages::ceb::country_code;
-use base::convert::{in_language, parse_subject};
-use base::error::Result;
+use base::convert::in_language;
 use base::i18n::Language;
 use formats::decimal::{Decimal, apportion};
 use formats::gazetteer::{known_country, main_code};
+use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::{Place, Quantity};
@@ -37,10 +37,10 @@ pub(crate) fn split(whole: i64, weights: impl Iterator<Item = i64>) -> Vec<i64> 
 }
 
 /// The positions of each product's lines.
-pub(crate) fn lines_by_product(goods: &[Goods]) -> BTreeMap<&str, Vec<usize>> {
-    let mut places: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+pub(crate) fn lines_by_product(goods: &[Goods]) -> BTreeMap<Subject, Vec<usize>> {
+    let mut places: BTreeMap<Subject, Vec<usize>> = BTreeMap::new();
     for (at, line) in goods.iter().enumerate() {
-        places.entry(&line.product.view.subject).or_default().push(at);
+        places.entry(line.product.view.subject.clone()).or_default().push(at);
     }
     places
 }
@@ -70,7 +70,9 @@ pub(crate) fn lines(consignment: &Consignment, goods: &[Goods]) -> Vec<Line> {
     let mut lines: Vec<Line> = goods.iter().map(line).collect();
     let places = lines_by_product(goods);
     for trade in &consignment.lines {
-        let places = places.get(trade.product.as_str()).map_or(&[][..], Vec::as_slice);
+        let Some(places) = places.get(&trade.product) else {
+            continue;
+        };
         spread(&mut lines, places, trade.amount, |line, part| line.amount = part);
         spread(&mut lines, places, trade.measures.net_grams, |line, part| {
             line.net = part
@@ -92,19 +94,13 @@ pub(crate) fn prices(consignment: &Consignment, lines: &[Line]) -> Option<Prices
     })
 }
 
-pub(super) fn quantities(goods: &[Goods]) -> Result<Quantities> {
-    let products = goods
-        .iter()
-        .map(|line| parse_subject(&line.product.view.subject))
-        .collect::<Result<Vec<_>>>()?;
-    Ok(sum_by_product(
-        products.iter().zip(goods.iter().map(|line| &line.quantity)),
-    ))
+pub(super) fn quantities(goods: &[Goods]) -> Quantities {
+    sum_by_product(goods.iter().map(|line| (&line.product.view.subject, &line.quantity)))
 }
 
 /// The quantities of a declaration that is being typed, as far as its lines are complete.
 pub(super) fn typed_quantities(declaration: &serde_json::Value) -> Quantities {
-    let read = |line: &serde_json::Value| -> Option<(ledger::Subject, Quantity)> {
+    let read = |line: &serde_json::Value| -> Option<(Subject, Quantity)> {
         let quantity: Quantity = base::json::from_value(line["quantity"].clone()).ok()?;
         quantity.check_positive("quantity").ok()?;
         Some((line["product"].as_str()?.parse().ok()?, quantity))
@@ -122,7 +118,7 @@ pub(super) fn typed_quantities(declaration: &serde_json::Value) -> Quantities {
 pub(super) fn line_prices(values: &GoodsValues, goods: &[Goods]) -> Option<Prices> {
     let mut lines = lines(&Consignment::default(), goods);
     for (product, places) in lines_by_product(goods) {
-        let value = values.products.get(&parse_subject(product).ok()?).copied();
+        let value = values.products.get(&product).copied();
         spread(&mut lines, &places, value, |line, part| line.amount = part);
     }
     Some(Prices {

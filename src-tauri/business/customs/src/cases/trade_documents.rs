@@ -123,16 +123,15 @@ pub(crate) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: Bor
 impl Cargo {
     pub(crate) fn find(
         workspace: &Workspace,
-        shipment: &str,
+        subject: &Subject,
         side: BorderSide,
         enclosed: &EnclosedFields,
     ) -> Result<Self> {
-        let subject = parse_subject(shipment)?;
         let pending = &workspace.pending();
-        let Some(View::Shipment(shipment)) = pending.view_or_disclosure(&subject)? else {
+        let Some(View::Shipment(shipment)) = pending.view_or_disclosure(subject)? else {
             return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
-        let orders = shipment_orders(pending, &subject)?;
+        let orders = shipment_orders(pending, subject)?;
         let mut documents = TradeDocuments::default();
         for order in &orders {
             documents.orders.push(order_document(pending, order, side, enclosed)?);
@@ -140,19 +139,19 @@ impl Cargo {
                 .payments
                 .extend(payment_documents(pending, order, side, enclosed)?);
         }
-        let mut waybill = waybill_document(pending, &subject, &shipment, &orders, side)?;
-        let mut goods = goods::lines_from_packages(pending, &subject, &shipment.packages)?;
+        let mut waybill = waybill_document(pending, subject, &shipment, &orders, side)?;
+        let mut goods = goods::lines_from_packages(pending, subject, &shipment.packages)?;
         // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
         if !goods.is_empty()
-            && let Some(list) = if_here(trade::shipments::packing_list(workspace, &subject))?
+            && let Some(list) = if_here(trade::shipments::packing_list(workspace, subject))?
         {
             let gross = list.with_pallets.gross_grams.map(|grams| Decimal::from_minor(grams, 3));
             waybill.gross = gross.or(waybill.gross);
             goods::add_packed_masses(&mut goods, &list.lines);
         }
         if shipment.packages.is_empty() {
-            goods = goods::lines_from_delivery(pending, &subject)?;
-            let advised = if_here(advised_packing(workspace, &subject))?.unwrap_or_default();
+            goods = goods::lines_from_delivery(pending, subject)?;
+            let advised = if_here(advised_packing(workspace, subject))?.unwrap_or_default();
             goods::add_advised_masses(&mut goods, &advised.masses);
             waybill.package_kind = advised.kind;
         }
@@ -160,12 +159,12 @@ impl Cargo {
         documents.packed = goods.iter().map(packed_line).collect();
         let mut assumed = Vec::new();
         if goods.is_empty() {
-            assumed = goods::left_of_orders(pending, &subject, &orders)?;
+            assumed = goods::left_of_orders(pending, subject, &orders)?;
             goods = goods::lines_from_assumed(pending, &assumed)?;
         }
-        let quantities = source::quantities(&goods)?;
-        let values = match values::by_billed(enclosed.invoices(workspace, &orders)?.iter(), &subject, &quantities)? {
-            None => if_here(values::of_goods(pending, &subject, &orders, &quantities))?.flatten(),
+        let quantities = source::quantities(&goods);
+        let values = match values::by_billed(enclosed.invoices(workspace, &orders)?.iter(), subject, &quantities)? {
+            None => if_here(values::of_goods(pending, subject, &orders, &quantities))?.flatten(),
             invoiced => invoiced,
         };
         if let Some(prices) = values.as_ref().and_then(|values| source::line_prices(values, &goods)) {
@@ -200,10 +199,10 @@ impl Cargo {
     /// whether that is a difference.
     pub(super) fn follow_receipt(&mut self, workspace: &Workspace, declared: Option<&Quantities>) -> Result<bool> {
         let pending = &workspace.pending();
-        let arrived = goods::lines_from_receipt(pending, &parse_subject(&self.shipment.subject)?)?;
-        let found = source::quantities(&arrived)?;
+        let arrived = goods::lines_from_receipt(pending, &self.shipment.subject)?;
+        let found = source::quantities(&arrived);
         if arrived.is_empty()
-            || are_same_goods(&found, &source::quantities(&self.goods)?)
+            || are_same_goods(&found, &source::quantities(&self.goods))
             || declared.is_some_and(|declared| !are_same_goods(&found, declared))
         {
             return Ok(false);
@@ -225,9 +224,9 @@ impl Cargo {
 
     /// Brings values and certificates in line with other goods.
     fn revalue(&mut self, pending: &PendingView<'_>) -> Result<()> {
-        let shipment = parse_subject(&self.shipment.subject)?;
-        let quantities = source::quantities(&self.goods)?;
-        self.values = if_here(values::of_goods(pending, &shipment, &self.shipment_orders, &quantities))?.flatten();
+        let shipment = &self.shipment.subject;
+        let quantities = source::quantities(&self.goods);
+        self.values = if_here(values::of_goods(pending, shipment, &self.shipment_orders, &quantities))?.flatten();
         self.documents.certificates = goods_certificates(pending, &self.goods)?;
         Ok(())
     }
@@ -294,7 +293,7 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
     declared.number.clone_from(&input.number);
     declared.date = Some(Day::local(workspace.clock.now()));
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
-    let mut cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
+    let mut cargo = Cargo::find(workspace, &input.shipment, side, &EnclosedFields::default())?;
     if side == BorderSide::Europe {
         cargo.follow_receipt(workspace, Some(&source::typed_quantities(&input.declaration)))?;
     }
@@ -344,10 +343,7 @@ fn invoiced_discount(
     let mut discount = 0_i64;
     let mut invoices = enclosed.invoices(workspace, std::slice::from_ref(order))?;
     for invoice in &order.invoices {
-        let sheet = if_here(billing::query::read_invoice(
-            &pending,
-            &parse_subject(&invoice.subject)?,
-        ))?;
+        let sheet = if_here(billing::query::read_invoice(&pending, &invoice.subject))?;
         invoices.extend(sheet.filter(|sheet| !sheet.cancelled).and_then(|sheet| sheet.billed));
     }
     for billed in invoices {
@@ -399,10 +395,10 @@ fn order_document(
     let mut lines = Vec::with_capacity(order.lines.len());
     for (at, line) in order.lines.iter().enumerate() {
         let total = values.get(at).copied().and_then(money);
-        let name = names::row(pending.workspace, &parse_subject(&line.product)?)?.name;
+        let name = names::row(pending.workspace, &line.product)?.name;
         lines.push(OrderLine {
             number: u32::try_from(at + 1).ok(),
-            item: Some(line.product.clone()),
+            item: Some(line.product.to_string()),
             description: Some(in_language(&name, side.language()).to_owned()).filter(|name| !name.is_empty()),
             quantity: Some(quantity_decimal(&line.ordered)),
             unit: Some(format!("{:?}", line.ordered.unit)),
@@ -413,7 +409,7 @@ fn order_document(
     Ok(Order {
         record: match record {
             Some(record) => Some(record),
-            None => creating_record_id(pending, &parse_subject(&order.subject)?)?,
+            None => creating_record_id(pending, &order.subject)?,
         },
         number: Some(order.number.clone()),
         buyer: Some(party_details(pending, &order.buyer, side)?),
@@ -492,7 +488,7 @@ fn packed_line(line: &Goods) -> PackedGoods {
     let page = line.product.listing_page.as_ref();
     PackedGoods {
         record: line.record,
-        item: Some(line.product.view.subject.clone()),
+        item: Some(line.product.view.subject.to_string()),
         quantity: Some(quantity_decimal(&line.quantity)),
         unit: Some(format!("{:?}", line.quantity.unit)),
         origin: line.origin.clone(),
@@ -506,13 +502,13 @@ fn packed_line(line: &Goods) -> PackedGoods {
 fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<Certificate>> {
     let today = Day::local(pending.workspace.clock.now());
     let mut found = Vec::<Certificate>::new();
-    let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
+    let products: BTreeSet<&Subject> = goods.iter().map(|line| &line.product.view.subject).collect();
     for product in products {
         let lines = goods.iter().filter(|line| line.product.view.subject == *product);
         let lots = whole_lots(pending, lines.flat_map(|line| &line.lots))?;
         let lots = lots.iter().map(|lot| load_certificates(pending, lot));
         let lots = lots.collect::<Result<Vec<_>, _>>()?;
-        for certificate in load_certificates(pending, &parse_subject(product)?)?
+        for certificate in load_certificates(pending, product)?
             .iter()
             .chain(shared_by_all_lots(&lots, today))
         {
@@ -527,12 +523,13 @@ fn is_same_certificate(one: &Certificate, other: &Certificate) -> bool {
     one.number == other.number && one.standard == other.standard && one.until == other.until
 }
 
-fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product: &String) {
+fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product: &Subject) {
+    let product = product.to_string();
     match found.iter_mut().find(|known| is_same_certificate(known, certificate)) {
-        Some(known) if known.covers.contains(product) => {}
-        Some(known) => known.covers.push(product.clone()),
+        Some(known) if known.covers.contains(&product) => {}
+        Some(known) => known.covers.push(product),
         None => found.push(Certificate {
-            covers: vec![product.clone()],
+            covers: vec![product],
             ..certificate.clone()
         }),
     }
@@ -597,14 +594,15 @@ fn load_certificates(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<C
     let mut found = Vec::new();
     for certificate in certificates_of(pending.workspace, goods)? {
         let badge = certificate.badge.as_ref();
-        let subject = badge.and_then(|badge| badge.certificate.clone());
+        let subject = badge.and_then(|badge| badge.certificate.as_ref().map(Subject::as_str));
+        let subject = subject.map(parse_subject).transpose()?;
         let record = match &subject {
-            Some(subject) => creating_record_id(pending, &parse_subject(subject)?)?,
+            Some(subject) => creating_record_id(pending, subject)?,
             None => badge.and_then(|badge| parse_record_id(badge.record.as_deref()?)),
         };
         found.push(Certificate {
             record,
-            number: subject.or(Some(certificate.terms.number)),
+            number: Some(subject.map_or(certificate.terms.number, |subject| subject.to_string())),
             standard: Some(certificate.terms.standard),
             from: certificate.terms.valid_from,
             until: certificate.terms.valid_until,
@@ -623,12 +621,12 @@ fn other_certificate(pending: &PendingView<'_>, subject: &str) -> Result<Option<
     };
     Ok(Some(Certificate {
         record: creating_record_id(pending, &subject)?,
-        number: Some(view.subject),
+        number: Some(view.subject.to_string()),
         standard: Some(view.standard),
         from: parse_day(&view.valid_from),
         until: parse_day(&view.valid_until),
         revoked: Some(view.revoked.is_some()),
-        covers: view.scope,
+        covers: view.scope.iter().map(Subject::to_string).collect(),
     }))
 }
 

@@ -57,8 +57,7 @@ pub struct FilingDraft {
 #[serde(deny_unknown_fields)]
 pub struct AssumedGoods {
     /// As the order names it.
-    #[ts(type = "string")]
-    pub product: ledger::Subject,
+    pub product: Subject,
     /// Unless stated, what the order's other shipments leave.
     pub quantity: systems::shared::goods::Quantity,
 }
@@ -88,7 +87,6 @@ pub struct ExportModes {
 #[serde(deny_unknown_fields)]
 pub struct FilingInput {
     /// The shipment.
-    #[ts(type = "string")]
     pub shipment: Subject,
     /// Our own reference.
     #[serde(default)]
@@ -165,7 +163,7 @@ pub struct CaseHold {
     /// Its part of the case's points; zero if the declarant was not at fault.
     pub points: u32,
     /// The filing.
-    pub filing: String,
+    pub filing: Subject,
     /// RecordId of the decision.
     pub record: String,
     /// The decision.
@@ -207,7 +205,7 @@ pub struct CaseFile {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseCertificate {
     /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Standard or scheme.
     pub standard: String,
     /// Its issuer.
@@ -262,7 +260,7 @@ pub struct FilingDocuments {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseOrigin {
     /// The lot.
-    pub lot: String,
+    pub lot: Subject,
     /// RecordId of the production record; empty if the lot's records are withheld.
     pub record: String,
     /// Place of production, if anybody has stated it.
@@ -466,7 +464,7 @@ pub struct CustomsReceiptsRead {
     /// Receipts that had been read before.
     pub known: u32,
     /// The filings that they belong to: subject, number and newest receipt. Of parcels, only the rejected and held.
-    pub filings: Vec<(String, String, CustomsReceipt)>,
+    pub filings: Vec<(Subject, String, CustomsReceipt)>,
     /// Receipts that belong to none of our filings; they are not kept.
     pub unmatched: Vec<CustomsReceipt>,
     /// The files that could not be read, each named in the value `file`.

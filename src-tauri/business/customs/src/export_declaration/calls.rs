@@ -4,6 +4,7 @@ use super::review;
 use super::types::{DeclarationDraft, DeclarationFormat, DeclarationInput, DeclarationReview};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -12,7 +13,7 @@ calls!(
     fn declaration_draft(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// What the user has entered.
         input: Option<Box<DeclarationInput>>,
     ) -> Result<DeclarationDraft> {
@@ -23,7 +24,7 @@ calls!(
     fn declaration_review(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// What the user has entered.
         input: Option<Box<DeclarationInput>>,
     ) -> Result<DeclarationReview> {
@@ -34,7 +35,7 @@ calls!(
     fn declaration_file(
         workspace: &Workspace,
         /// A filing, or a shipment.
-        subject: String,
+        subject: Subject,
         /// For a shipment: what the user has entered. It is remembered.
         input: Option<Box<DeclarationInput>>,
         /// The file format.

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use systems::customs::records::Regime;
 use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
-use trade::papers::consignment::subject_number;
+use workspace::query::names::number_of;
 
 /// Items of one declaration.
 pub(super) const MAX_ITEMS: usize = 50;
@@ -73,7 +73,11 @@ fn line_item(line: &DeclaredLine, total: Option<Decimal>, cells: &Cells) -> Decl
     };
     let unit = codes::sales_unit(line, &measures).map(|code| codes::unit_name(&code));
     DeclarationItem {
-        articles: Vec::from_iter(line.item.as_deref().and_then(|item| subject_number(item).ok())),
+        articles: Vec::from_iter(
+            line.item
+                .as_deref()
+                .and_then(|item| Some(number_of(&item.parse().ok()?))),
+        ),
         code: line.tariff.clone().unwrap_or_default(),
         name: line.description.clone().unwrap_or_default(),
         elements: text_of(cells, DeclarationCell::Elements).to_owned(),

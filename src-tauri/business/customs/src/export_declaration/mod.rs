@@ -21,12 +21,12 @@ use crate::checks;
 use crate::messages::ceb::known_units;
 use crate::trade_documents::TradeDocuments;
 use crate::valuation::Valuation;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use base::sort::IndirectSort;
 use formats::day::Day;
+use ledger::Subject;
 use prepare::prepare;
 use systems::customs::records::{FilingAmended, FilingMade};
 use systems::customs::view::FilingStatus;
@@ -57,7 +57,7 @@ pub(crate) struct Prepared {
     cargo: Cargo,
     documents: TradeDocuments,
     /// The filing that it amends, and why.
-    amends: Option<(String, String)>,
+    amends: Option<(Subject, String)>,
     head: prepare::Head,
     rows: Vec<goods::Row>,
     form: DeclarationForm,
@@ -65,7 +65,7 @@ pub(crate) struct Prepared {
 }
 
 /// The declaration of a shipment with the input so far, and the findings of the checks.
-pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<DeclarationDraft> {
+pub(crate) fn draft(workspace: &Workspace, shipment: &Subject, input: &DeclarationInput) -> Result<DeclarationDraft> {
     let prepared = prepare(workspace, shipment, input)?;
     let documents = &prepared.documents;
     let issues = &prepared.issues;
@@ -108,7 +108,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationIn
 
 impl Prepared {
     /// The filing's subject, and the record that makes or amends it.
-    pub(crate) fn change(&self, workspace: &Workspace) -> Result<(String, Change)> {
+    pub(crate) fn change(&self, workspace: &Workspace) -> Result<(Subject, Change)> {
         if let Some(problem) = self.issues.problems.first() {
             return Err(problem.clone());
         }
@@ -124,7 +124,7 @@ impl Prepared {
             }),
             None => Payload::FilingMade(made),
         };
-        Ok((subject.to_string(), (payload, self.draft.private.clone())))
+        Ok((subject, (payload, self.draft.private.clone())))
     }
 
     /// The records that remember the input.
@@ -135,7 +135,7 @@ impl Prepared {
         }
         for row in &self.rows {
             if let Some(cells) = row.changed_details() {
-                changes.push(details::change(workspace, &parse_subject(&row.shown.product)?, &cells)?);
+                changes.push(details::change(workspace, &row.shown.product, &cells)?);
             }
         }
         Ok(changes)
@@ -155,7 +155,7 @@ impl Prepared {
 }
 
 /// The form of a filing. One that was entered field by field gets its details from what is remembered.
-pub(crate) fn filing_file(workspace: &Workspace, filing: &str, format: DeclarationFormat) -> Result<GeneratedFile> {
+pub(crate) fn filing_file(workspace: &Workspace, filing: &Subject, format: DeclarationFormat) -> Result<GeneratedFile> {
     let filing = filings::find_filing(workspace, filing)?;
     let regime = filing.declaration.regime;
     if !regime.is_chinese() {

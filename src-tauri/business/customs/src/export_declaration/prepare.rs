@@ -19,7 +19,6 @@ use crate::trade_documents::costs::Terms;
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
 use crate::valuation::Valuation;
 use ::goods::supply_chain::products::articles::units_fit;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use formats::day::Day;
 use formats::decimal::Decimal;
@@ -76,12 +75,11 @@ struct Sources<'a> {
 }
 
 /// Builds the declaration of a shipment, with whatever is wrong about it.
-pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<Prepared> {
+pub(crate) fn prepare(workspace: &Workspace, shipment: &Subject, input: &DeclarationInput) -> Result<Prepared> {
     if input.regime.is_some_and(|regime| !regime.is_chinese()) {
         return Err(UserError::relayed("format.regime").at("regime"));
     }
-    let subject = parse_subject(shipment)?;
-    let amends = open_filing(workspace, &subject, input.regime)?;
+    let amends = open_filing(workspace, shipment, input.regime)?;
     let regime = input.regime.or(amends.as_ref().map(|filing| filing.declaration.regime));
     let (mut draft, mut cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, None)?;
     let earlier = amends
@@ -101,7 +99,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
         input,
         regime: draft.regime,
         cargo: &cargo,
-        consignment: consignment::of_shipment(workspace, &subject)?,
+        consignment: consignment::of_shipment(workspace, shipment)?,
         earlier,
         has_own_quantities: stated.is_some(),
     };
@@ -181,7 +179,7 @@ fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     let is_ours = |one: &&Subject| one.is_a(SubjectType::Filing) && one.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {
-        let filing = find_filing(workspace, subject.as_str())?;
+        let filing = find_filing(workspace, subject)?;
         let is_open = filing.status.is_undecided() || filing.status == FilingStatus::Held;
         let own = filing.declaration.regime;
         if is_open && own.is_chinese() && regime.is_none_or(|regime| regime == own) {
@@ -259,9 +257,9 @@ impl Sources<'_> {
                 code: goods[*first].product.china_tariff(self.workspace)?,
                 lacking: lacking.into_iter().flatten().collect(),
                 earlier: earlier.get(product.subject.as_str()).map(|cells| (*cells).clone()),
-                stored: self.reader.read(&parse_subject(&product.subject)?)?,
+                stored: self.reader.read(&product.subject)?,
             };
-            let mut row = Row::new(known, shown, self.input.goods.get(&product.subject), boxes);
+            let mut row = Row::new(known, shown, self.input.goods.get(product.subject.as_str()), boxes);
             self.add_saved_units(&mut row)?;
             if row.lacking.contains(&C::Net) {
                 source::spread(lines, places, grams(row.cell(C::Net)), |line, part| line.net = part);
@@ -279,7 +277,7 @@ impl Sources<'_> {
     fn add_saved_units(&self, row: &mut Row) -> Result<()> {
         if row.cell(C::FirstUnit).is_empty() {
             let line = DeclaredLine {
-                item: Some(row.shown.product.clone()),
+                item: Some(row.shown.product.to_string()),
                 tariff: Some(row.cell(C::Code).to_owned()),
                 unit: Some(format!("{:?}", row.shown.quantity.unit)),
                 ..DeclaredLine::default()
@@ -292,7 +290,7 @@ impl Sources<'_> {
 
     fn details(&self, boxes: &Boxes, rows: &[Row]) -> DeclarationDetails {
         let product = |row: &Row| DeclaredProduct {
-            product: row.shown.product.clone(),
+            product: row.shown.product.to_string(),
             cells: row.shown.cells.clone(),
         };
         DeclarationDetails {
@@ -417,7 +415,7 @@ fn check_consignment(consignment: &Consignment, boxes: &Boxes, issues: &mut Issu
 fn check_goods(declared: &DeclarationDocument, rows: &[Row], items: usize, issues: &mut Issues) {
     let regime = declared.regime.unwrap_or(Regime::Cn0110);
     for (at, row) in rows.iter().enumerate() {
-        let is_own = |line: &&DeclaredLine| line.item.as_ref() == Some(&row.shown.product);
+        let is_own = |line: &&DeclaredLine| line.item.as_deref() == Some(row.shown.product.as_str());
         if let Some(line) = declared.lines.iter().find(is_own) {
             row.check(at, line, regime, issues);
         }

@@ -74,8 +74,8 @@ pub struct RetailProduct {
 impl RetailProduct {
     /// Reads a product, with the cells that are being typed.
     pub fn read(pending: &PendingView<'_>, subject: &Subject, typed: Option<&Cells>) -> Result<Self> {
-        let product = Product::find(pending, &subject.to_string())?
-            .ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))?;
+        let product =
+            Product::find(pending, subject)?.ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))?;
         let code = product.china_tariff(pending.workspace)?;
         let Product { view, listing_page, .. } = product;
         let known = Known {

@@ -5,12 +5,13 @@ use super::types::{DeclarationFormat, DeclarationInput, DeclarationReview};
 use base::error::Result;
 use base::logging::warn_on_error;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::signing::review::{review_changes, sign_changes};
 
 /// The review of a shipment's new or amended declaration. The first problem of the draft is the error.
-pub(crate) fn review(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<DeclarationReview> {
+pub(crate) fn review(workspace: &Workspace, shipment: &Subject, input: &DeclarationInput) -> Result<DeclarationReview> {
     let prepared = super::prepare(workspace, shipment, input)?;
     let (filing, change) = prepared.change(workspace)?;
     remember(workspace, &prepared);
@@ -23,7 +24,7 @@ pub(crate) fn review(workspace: &Workspace, shipment: &str, input: &DeclarationI
 /// The form of a filing as it was signed, or of a shipment as it stands, gaps included.
 pub(crate) fn file(
     workspace: &Workspace,
-    subject: &str,
+    subject: &Subject,
     input: Option<&DeclarationInput>,
     format: DeclarationFormat,
 ) -> Result<GeneratedFile> {

@@ -7,6 +7,7 @@ use crate::trade_documents::costs::Cost;
 use crate::valuation::Valuation;
 use base::error::UserError;
 use formats::decimal::Decimal;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -108,7 +109,7 @@ pub enum BoxNeed {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct DeclarationRow {
     /// The product's subject.
-    pub product: String,
+    pub product: Subject,
     /// Its article number.
     pub number: String,
     /// How much is shipped.
@@ -125,7 +126,7 @@ pub struct DeclarationDraft {
     /// The regimes to choose from.
     pub modes: Vec<ExportMode>,
     /// Our open filing that signing would amend.
-    pub amends: Option<String>,
+    pub amends: Option<Subject>,
     /// The authorities to choose from, with their names.
     pub authorities: Vec<(String, LocalText)>,
     /// The boxes that can be entered.
@@ -166,7 +167,7 @@ pub struct DeclarationReview {
     /// The record.
     pub review: Review,
     /// The filing's subject.
-    pub filing: String,
+    pub filing: Subject,
 }
 
 /// The file formats of the form.

@@ -4,6 +4,7 @@ use super::types::{CustomsRulesPart, FilingData, FilingFormat};
 use crate::cases::types::{CustomsRules, FilingInput};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -16,16 +17,16 @@ calls!(
         typed: Option<Box<FilingInput>>,
         /// Or a filing.
         #[ts(optional)]
-        filing: Option<String>,
+        filing: Option<Subject>,
     ) -> Result<FilingData> {
-        super::data(workspace, typed.as_deref(), filing.as_deref())
+        super::data(workspace, typed.as_deref(), filing.as_ref())
     }
 
     /// A file of a declaration to the EU.
     fn filing_file(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
         /// The file format.
         format: FilingFormat,
         /// The language of a sheet: `en`, `zh` or `de`.

@@ -23,6 +23,7 @@ use base::replies::GeneratedFile;
 use formats::day::Day;
 use formats::decimal::Decimal;
 use formats::list_file::{Cell, Sheet, xlsx};
+use ledger::Subject;
 use serde_json::{Value, json};
 use types::{CustomsRulesPart, FilingData, FilingFormat};
 use workspace::open_ledger::Workspace;
@@ -31,10 +32,11 @@ use workspace::open_ledger::Workspace;
 const AMOUNTS: [&str; 4] = ["goods", "freight", "customs_value", "total"];
 
 /// Compares a declaration to the EU, typed or filed, with its data set and that of the entry summary declaration.
-pub(crate) fn data(workspace: &Workspace, typed: Option<&FilingInput>, filing: Option<&str>) -> Result<FilingData> {
-    let declaration = match typed {
-        Some(input) => import_form::typed_elements(workspace, input)?,
-        None => import_form::filed_elements(workspace, &find_filing(workspace, filing.unwrap_or_default())?)?,
+pub(crate) fn data(workspace: &Workspace, typed: Option<&FilingInput>, filing: Option<&Subject>) -> Result<FilingData> {
+    let declaration = match (typed, filing) {
+        (Some(input), _) => import_form::typed_elements(workspace, input)?,
+        (None, Some(filing)) => import_form::filed_elements(workspace, &find_filing(workspace, filing)?)?,
+        (None, None) => return Err(ErrorCode::BadSubject.at("subject").with("value", "")),
     };
     let packs = rule_files::packs(workspace)?;
     let listed = |column: Column| {
@@ -64,7 +66,12 @@ pub fn element_label(element: &DataElement, language: Language) -> String {
 }
 
 /// A file of a filing.
-pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, language: &str) -> Result<GeneratedFile> {
+pub(crate) fn file(
+    workspace: &Workspace,
+    filing: &Subject,
+    format: FilingFormat,
+    language: &str,
+) -> Result<GeneratedFile> {
     let view = find_filing(workspace, filing)?;
     let language = parse_language(language)?;
     let declaration = import_form::filed_elements(workspace, &view)?;

@@ -268,9 +268,7 @@ impl CustomsCase {
         let answers = filing.requests.iter().filter_map(|request| request.answer.as_ref());
         let mut supplied = answers.filter(|answer| answer.record == record);
         if let Some(answer) = supplied.next() {
-            let supplied_certificates: Vec<Subject> =
-                answer.certificates.iter().filter_map(|id| id.parse().ok()).collect();
-            return certificate_numbers(f, supplied_certificates.iter()).into();
+            return certificate_numbers(f, answer.certificates.iter()).into();
         }
         let amended = filing.versions.iter().find(|version| version.record == record);
         let requested = filing

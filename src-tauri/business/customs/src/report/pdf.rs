@@ -8,13 +8,12 @@ use crate::cases::trade_documents::{DETAILS_FIELD, filed_documents};
 use crate::trade_documents::TradeDocuments;
 use crate::valuation::{Basis, Valuation};
 use ::goods::concerns::types::ConcernKind;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use ledger::Subject;
 use systems::Payload;
 use systems::customs::view::FilingView;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Money, minor_digits};
-use trade::papers::consignment::subject_number;
 use trade::papers::report_data::{PdfData, letterhead};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
@@ -23,7 +22,7 @@ use workspace::records::private::{self, read_private_field};
 
 /// Builds the PDF content for a declaration and its processing history.
 pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<CustomsCase>> {
-    let subject = parse_subject(&view.subject)?;
+    let subject = &view.subject;
     let owner = subject.owner().ok_or(ErrorCode::PaperOfAnother)?;
     let (consignment, documents) = filed_documents(workspace, view)?;
     let newest = view
@@ -34,13 +33,13 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
     let persons = newest.map(|record| read_private_field(workspace, &record, "persons"));
     let mut source_records = Vec::new();
     let mut lot_origins = Vec::new();
-    for decoded in timeline::history(workspace, &subject)? {
+    for decoded in timeline::history(workspace, subject)? {
         // The filing's history also holds the shipment's movements and decisions on other filings.
         let about_this_filing = decoded
             .payload
             .body()
             .get("filing")
-            .is_some_and(|about| *about == view.subject);
+            .is_some_and(|about| *about == view.subject.as_str());
         let shown = match &decoded.payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => {
                 vec![private::ENCLOSED_FIELD, DETAILS_FIELD, "persons", "valuation", "values"]
@@ -53,10 +52,9 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
     }
     for origin in case::lot_origins(workspace, &consignment)? {
         let record = parse_record_id(&origin.record);
-        let lot = parse_subject(&origin.lot)?;
         lot_origins.push(Origin {
-            name: names::row(workspace, &lot)?.name,
-            lot: subject_number(&origin.lot)?,
+            name: names::row(workspace, &origin.lot)?.name,
+            lot: names::number_of(&origin.lot),
             maker: manufacturer_name(workspace, &origin.lot)?,
             place: origin.place,
             at: origin.at.map(|at| days::end_of(days::day_of_event(&at))).transpose()?,
@@ -75,7 +73,7 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
             values: values.transpose()?.flatten(),
             customs_value: customs_value(&documents),
             persons: persons.transpose()?.flatten(),
-            findings: finding_texts(workspace, &subject, &documents)?,
+            findings: finding_texts(workspace, subject, &documents)?,
             origins: lot_origins,
             filing: view.clone(),
         },
@@ -92,11 +90,7 @@ fn customs_value(documents: &TradeDocuments) -> Option<(Basis, Money)> {
 }
 
 /// What stands against the goods, then the findings.
-fn finding_texts(
-    workspace: &Workspace,
-    filing: &ledger::Subject,
-    documents: &TradeDocuments,
-) -> Result<Vec<LocalText>> {
+fn finding_texts(workspace: &Workspace, filing: &Subject, documents: &TradeDocuments) -> Result<Vec<LocalText>> {
     let mut concerns = ::goods::concerns::of(workspace, filing)?;
     // The decisions and the findings name these.
     concerns
@@ -114,9 +108,8 @@ fn finding_texts(
 }
 
 /// The manufacturer of a lot: its owner, unless the lot names another.
-fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText> {
-    let lot = parse_subject(lot)?;
-    let other = match views::confirmed_view(workspace, &lot)? {
+fn manufacturer_name(workspace: &Workspace, lot: &Subject) -> Result<LocalText> {
+    let other = match views::confirmed_view(workspace, lot)? {
         Some(View::Lot(view)) => view.maker,
         _ => None,
     };

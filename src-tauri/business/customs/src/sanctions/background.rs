@@ -6,7 +6,6 @@ use base::error::Result;
 use base::logging::warn_on_error;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use workspace::open_ledger::Workspace;
 
 /// Lists with up to this many names in all are indexed without a noticeable delay.
@@ -17,7 +16,7 @@ pub const FEW_NAMES: u64 = 1_000;
 struct FirstScreenings(Mutex<BTreeMap<String, bool>>);
 
 /// Whether the first screening against these lists is still running. Starts it if need be, and announces its end.
-pub(super) fn is_screening(workspace: &Arc<Workspace>, catalogue: &Catalogue) -> Result<bool> {
+pub(super) fn is_screening(workspace: &Workspace, catalogue: &Catalogue) -> Result<bool> {
     let lists = catalogue.lists.iter();
     let names: u64 = lists
         .map(|list| u64::from(list.entries) + u64::from(list.aliases))
@@ -30,14 +29,17 @@ pub(super) fn is_screening(workspace: &Arc<Workspace>, catalogue: &Catalogue) ->
     if let Some(has_ended) = ended.get(&catalogue.revision) {
         return Ok(!has_ended);
     }
-    let weak = Arc::downgrade(workspace);
+    let background = workspace.for_background();
     let revision = catalogue.revision.clone();
     workspace.add_background(BackgroundTask::spawn("sanctions", move |_| {
-        let Some(workspace) = weak.upgrade() else { return };
         // Home then screens again, and shows the error.
-        warn_on_error("screen the partners", partner_hits(&workspace));
-        workspace.extension::<FirstScreenings>().0.lock().insert(revision, true);
-        workspace.listeners.emit_session_changed();
+        warn_on_error("screen the partners", partner_hits(&background));
+        background
+            .extension::<FirstScreenings>()
+            .0
+            .lock()
+            .insert(revision, true);
+        background.listeners.emit_session_changed();
     })?);
     ended.insert(catalogue.revision.clone(), false);
     Ok(true)

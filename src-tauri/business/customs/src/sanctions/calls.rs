@@ -4,6 +4,7 @@ use super::lists;
 use super::types::{SanctionsList, SanctionsScreening};
 use base::error::Result;
 use base::replies::{Done, GeneratedFile};
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListFormat;
@@ -39,9 +40,9 @@ calls!(
         /// Any names.
         names: Option<Vec<String>>,
         /// A party, partner, order, shipment, declaration, loan or financing.
-        subject: Option<String>,
+        subject: Option<Subject>,
     ) -> Result<SanctionsScreening> {
-        super::screen(workspace, names.as_deref(), subject.as_deref())
+        super::screen(workspace, names.as_deref(), subject)
     }
 
     /// Clear a false hit, or open it again.

@@ -12,16 +12,15 @@ pub(crate) mod shared;
 pub mod types;
 pub mod warnings;
 
-use base::convert::{parse_language, parse_subject};
+use base::convert::parse_language;
 use base::error::{ErrorCode, Result};
 use base::i18n;
 use base::replies::{Done, GeneratedFile};
 use formats::list_file::{Cell, Sheet};
-use ledger::Hash;
+use ledger::{Hash, Subject};
 use query::{CLEARANCES_NAMESPACE, catalogue, partner_hits, screen_all, screen_names, screen_subjects};
 use serde_json::json;
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use types::{SanctionsClearance, SanctionsHit, SanctionsScreening};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -48,7 +47,7 @@ const COLUMNS: [&str; 9] = [
 pub(crate) fn screen(
     workspace: &Workspace,
     texts: Option<&[String]>,
-    subject: Option<&str>,
+    subject: Option<Subject>,
 ) -> Result<SanctionsScreening> {
     match (texts, subject) {
         (Some(texts), _) if texts.len() > MAX_SCREENED => {
@@ -57,7 +56,6 @@ pub(crate) fn screen(
         }
         (Some(texts), _) => screen_names(workspace, &texts.iter().map(String::as_str).collect::<Vec<_>>()),
         (None, Some(subject)) => {
-            let subject = parse_subject(subject)?;
             if workspace.pending().state(&subject)?.is_none() {
                 return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
             }
@@ -119,7 +117,7 @@ pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) 
 }
 
 /// Adds the partners with open hits, and the outdated lists.
-pub fn add_home_entries(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let catalogue = catalogue(workspace)?;
     for list in catalogue.lists.iter().filter(|list| list.outdated) {
         let values = [("list", list.name.clone())];
@@ -139,7 +137,8 @@ pub fn add_home_entries(workspace: &Arc<Workspace>, home: &mut Home) -> Result<(
     let mut seen = BTreeSet::new();
     hits.retain(|hit| seen.insert(hit.subject.clone()));
     for hit in hits {
-        let row = workspace::query::names::row(workspace, &parse_subject(&hit.subject.unwrap_or_default())?)?;
+        let Some(partner) = &hit.subject else { continue };
+        let row = workspace::query::names::row(workspace, partner)?;
         let values = [("list", hit.list), ("listed", hit.listed)];
         home.now.push(home_entry("sanctions-hit", Some(row), None, &values));
     }

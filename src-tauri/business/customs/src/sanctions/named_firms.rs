@@ -1,6 +1,6 @@
 //! Collects the firms and people that a document names: its parties, and those that it merely states.
 
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use serde_json::{Value, json};
@@ -65,7 +65,7 @@ impl NamedFirms {
     pub(crate) fn add_invoiced(&mut self, pending: &PendingView<'_>, order: &Subject) -> Result<()> {
         if let Some(View::Order(view)) = pending.view(order)? {
             for shipment in &view.shipments {
-                self.add(pending, &parse_subject(&shipment.subject)?)?;
+                self.add(pending, &shipment.subject)?;
             }
         }
         self.add(pending, order)
@@ -112,14 +112,14 @@ impl NamedFirms {
                 );
                 invoice
                     .orders()
-                    .try_for_each(|order| self.add_invoiced(pending, &parse_subject(order)?))?;
+                    .try_for_each(|order| self.add_invoiced(pending, order))?;
             }
             Some(View::Filing(filing)) => {
                 if let Some(Ok(record)) = filing.versions.last().map(|version| version.record.parse::<Hash>()) {
                     self.add_private_fields(&readable_fields(workspace, &record)?);
                 }
                 self.add_parties(parse_party(&filing.owner));
-                self.add(pending, &parse_subject(&filing.shipment)?)?;
+                self.add(pending, &filing.shipment)?;
             }
             Some(View::Contract(contract)) => {
                 self.add_parties(
@@ -127,7 +127,7 @@ impl NamedFirms {
                         .iter()
                         .filter_map(|party| parse_party(party)),
                 );
-                self.add(pending, &parse_subject(&contract.order)?)?;
+                self.add(pending, &contract.order)?;
             }
             Some(View::Guarantee(guarantee)) => {
                 let sides = [guarantee.guarantor, guarantee.debtor, guarantee.creditor];

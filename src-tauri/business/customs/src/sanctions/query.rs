@@ -4,7 +4,7 @@ use super::derive::firms_with_hits;
 use super::named_firms::{NamedFirms, names_in};
 use super::names::matcher::NameIndex;
 use super::types::{SanctionsHit, SanctionsList, SanctionsScreening};
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
@@ -151,7 +151,7 @@ impl Screener {
 
 /// Somebody to screen, with all their names.
 struct Screened {
-    subject: Option<String>,
+    subject: Option<Subject>,
     names: Vec<String>,
 }
 
@@ -232,7 +232,7 @@ fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
     let us = workspace.party();
     let mut all = Vec::new();
     let query = RowQuery {
-        type_filter: vec![SubjectType::Party.into(), SubjectType::Partner.into()],
+        type_filter: vec![SubjectType::Party, SubjectType::Partner],
         chip: "active".to_owned(),
         sort: "at".to_owned(),
         descending: true,
@@ -241,7 +241,7 @@ fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
     };
     for row in read_model::rows(workspace, &query)?.rows {
         // A validator also holds other firms' partners.
-        if (parse_subject(&row.subject)?.owner() == Some(us)) == row.is_a(SubjectType::Partner) {
+        if (row.subject.owner() == Some(us)) == row.is_a(SubjectType::Partner) {
             all.push(Screened::from(row));
         }
     }
@@ -254,7 +254,7 @@ pub(crate) fn partner_hits(workspace: &Workspace) -> Result<Vec<SanctionsHit>> {
         let firms = firms_with_hits(workspace, &catalogue(workspace)?)?.into_iter();
         Ok(firms
             .map(|(subject, names)| Screened {
-                subject: Some(subject.to_string()),
+                subject: Some(subject),
                 names,
             })
             .collect())
@@ -280,7 +280,7 @@ fn document_stating(pending: &PendingView<'_>, records: &[Hash], name: &str) -> 
 
 /// The carriers of open shipments, and the names that we have entered on documents, each with one such document if it
 /// has a hit.
-fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<String>>> {
+fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<Subject>>> {
     let entered = workspace.private.find_own(&workspace.party(), |opening| {
         let names = names_in(&opening.name, &PrivateValue::from_opening(opening)?.value);
         (!names.is_empty()).then_some((names, opening.record))
@@ -302,7 +302,7 @@ fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<
         if Screened::stated(&text).names.iter().all(|name| !listed.contains(name)) {
             all.insert(text, None);
         } else if let Some(document) = document_stating(&pending, &records, &text)? {
-            all.insert(text, Some(document.to_string()));
+            all.insert(text, Some(document));
         }
     }
     for row in shipments::matching(workspace, RowFilter::default(), "open", u32::MAX)?.rows {

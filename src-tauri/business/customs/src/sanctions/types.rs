@@ -1,5 +1,6 @@
 //! Types of sanctions lists and of screening names against them.
 
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -53,7 +54,7 @@ pub struct SanctionsHit {
     /// The screened name.
     pub name: String,
     /// The party or partner that has it, or a document that states it, if any.
-    pub subject: Option<String>,
+    pub subject: Option<Subject>,
     /// The list's name.
     pub list: String,
     /// The entry's number on the list; may be empty.

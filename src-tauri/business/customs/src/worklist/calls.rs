@@ -6,6 +6,7 @@ use crate::cases::numbers;
 use crate::risk::types::RiskModelSummary;
 use base::error::Result;
 use base::replies::{Done, GeneratedFile};
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListFormat;
@@ -86,7 +87,7 @@ calls!(
     fn filing_mrn(
         workspace: &Workspace,
         /// The filing.
-        filing: String,
+        filing: Subject,
     ) -> Result<Option<String>> {
         numbers::filing_mrn(workspace, &filing)
     }

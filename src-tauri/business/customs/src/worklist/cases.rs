@@ -11,7 +11,7 @@ use crate::cases::filings::{find_filing, load_filings, undecided_filings};
 use crate::cases::numbers::recorded_mrn;
 use crate::cases::trade_documents::declaration_document;
 use crate::risk::table::{Declarations, Field};
-use base::convert::{any_language, in_language, parse_subject};
+use base::convert::{any_language, in_language};
 use base::error::Result;
 use base::i18n::Language;
 use formats::decimal::Decimal;
@@ -100,7 +100,7 @@ fn total_value(lines: &Declarations) -> Option<Money> {
 
 fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language) -> Result<Case> {
     let workspace = pending.workspace;
-    let row = names::row(workspace, &parse_subject(&view.subject)?)?;
+    let row = names::row(workspace, &view.subject)?;
     let declarant = view
         .owner
         .parse()
@@ -115,7 +115,7 @@ fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language)
     };
     let lines = filing_lines(&declaration_document(workspace, view)?, any_language(&declarant));
     let decisions = view.decisions.iter().map(noted).collect();
-    let mut case = Case::new(view.subject.clone(), view.number.clone(), lines, decisions);
+    let mut case = Case::new(view.subject.to_string(), view.number.clone(), lines, decisions);
     case.offence = filing_offence(view);
     case.is_open = is_open_case(view);
     case.shown.row = Some(row);
@@ -126,8 +126,10 @@ fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language)
 
 /// Checks a filing, which is costly. A declaration from a table was checked when it was opened.
 pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()> {
-    if case.shown.row.is_some() && !case.is_reopened {
-        let checked = filing_case(workspace, &find_filing(workspace, &case.shown.id)?, false)?;
+    if let Some(row) = &case.shown.row
+        && !case.is_reopened
+    {
+        let checked = filing_case(workspace, &find_filing(workspace, &row.subject)?, false)?;
         let findings = checked.findings.into_iter().map(|found| RiskReason {
             source: RiskSource::Finding,
             points: found.points,
@@ -171,7 +173,7 @@ pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subje
     let mut cases = Vec::new();
     for view in undecided_filings(workspace)?.iter().chain(&closed) {
         let mut case = from_filing(&pending, view, language)?;
-        if let Some(found) = concerned.get(&parse_subject(&view.subject)?) {
+        if let Some(found) = concerned.get(&view.subject) {
             case.shown.reasons = concerns::reasons(found);
             case.is_reopened = found.is_reopened;
             case.is_open |= found.is_reopened;

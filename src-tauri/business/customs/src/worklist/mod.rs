@@ -165,13 +165,13 @@ pub(crate) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Don
     if !id.is_a(SubjectType::Filing) {
         return tables::save_mrn(workspace, id, mrn);
     }
-    let view = find_filing(workspace, id)?;
+    let view = find_filing(workspace, &parse_subject(id)?)?;
     let us = workspace.party();
     if view.declaration.authority != Some(us) && view.owner != us.to_string() {
         return Err(ErrorCode::RiskUnknownCase.at("id"));
     }
     let mrn = numbers::entered_mrn(mrn)?.unwrap_or_default();
-    let change = details::change(workspace, &parse_subject(id)?, &numbers::Acceptance { mrn })?;
+    let change = details::change(workspace, &view.subject, &numbers::Acceptance { mrn })?;
     review::sign_changes(workspace, vec![change])?;
     Ok(Done {})
 }

@@ -5,7 +5,6 @@ use super::types::{OfficerCase, RiskSource};
 use super::wording::reason;
 use crate::risk::table::Field;
 use crate::sanctions::query::{screen_names, screen_subjects};
-use base::convert::parse_subject;
 use base::error::Result;
 use formats::spelling::spelling_key;
 use std::collections::BTreeSet;
@@ -17,9 +16,9 @@ const POINTS: u32 = 100;
 /// Notes the parties that resemble a listed name, and gives a reason for the closest hit that is not cleared.
 pub(super) fn screen(workspace: &Workspace, case: &mut Case) -> Result<()> {
     // A declaration may name other firms than its shipment does.
-    let of_shipment = match case.shown.table {
-        None => screen_subjects(workspace, &[parse_subject(&case.shown.id)?])?.hits,
-        Some(_) => Vec::new(),
+    let of_shipment = match &case.shown.row {
+        Some(row) => screen_subjects(workspace, std::slice::from_ref(&row.subject))?.hits,
+        None => Vec::new(),
     };
     let mut names: Vec<&str> = Vec::new();
     for field in [Field::Declarant, Field::Importer, Field::Exporter] {

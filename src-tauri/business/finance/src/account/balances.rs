@@ -114,8 +114,8 @@ pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit:
     let mut rows = Vec::new();
     for ((firm, _), account) in accounts.into_iter().skip(offset as usize).take(limit as usize) {
         rows.push(AccountBalanceRow {
-            subject: firm.to_string(),
             name: names::display_name(workspace, &firm_of(&firm)?)?,
+            subject: firm,
             next_due: account.next_due.map(|day| day.to_string()),
             balance: account.balance,
         });

@@ -5,6 +5,7 @@ use super::{balances, receipt, render, sales, statement};
 use base::convert::{check_limit, parse_language};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use trade::billing::types::AccountSide;
 use trade::papers::types::PaperFormat;
 use workspace::calls;
@@ -41,7 +42,7 @@ calls!(
     fn statement_export(
         workspace: &Workspace,
         /// Its party or partner.
-        customer: String,
+        customer: Subject,
         /// By default `customer`.
         #[ts(optional)]
         side: Option<AccountSide>,

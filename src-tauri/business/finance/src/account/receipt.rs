@@ -50,7 +50,7 @@ fn pledged_invoices(workspace: &Workspace, aliases: &[Subject]) -> Result<Option
 }
 
 /// The largest credits that a customer may have deducted. Waiving that gap would grant them twice.
-fn invoices_in_credit(workspace: &Workspace, aliases: &[Subject], currency: &str) -> Result<Vec<(String, i64)>> {
+fn invoices_in_credit(workspace: &Workspace, aliases: &[Subject], currency: &str) -> Result<Vec<(Subject, i64)>> {
     let mut found = Vec::new();
     for alias in aliases {
         let mut rows = IN_CREDIT.page(workspace, alias.as_str(), 0, u32::MAX)?.rows;
@@ -59,7 +59,7 @@ fn invoices_in_credit(workspace: &Workspace, aliases: &[Subject], currency: &str
             rows.iter()
                 .rev()
                 .take(MAX_CREDITS)
-                .map(|row| (row.subject.to_string(), row.rank)),
+                .map(|row| (row.subject.clone(), row.rank)),
         );
     }
     Ok(found)
@@ -312,8 +312,12 @@ impl Basis<'_> {
             chosen.push(about.clone());
             // A deposit that comes after the invoice pays that.
             if about.due.is_none() && gross > about.most {
-                let is_its_invoice =
-                    |item: &&PayableItem| self.about.invoices.iter().any(|sheet| sheet.subject == item.subject);
+                let is_its_invoice = |item: &&PayableItem| {
+                    self.about
+                        .invoices
+                        .iter()
+                        .any(|sheet| sheet.subject.as_str() == item.subject)
+                };
                 chosen.extend(items.iter().filter(is_its_invoice).cloned());
                 chosen.retain(|item| item.most > 0);
             }

@@ -2,7 +2,7 @@
 
 use super::types::{SalesQuery, SalesReport, SalesRow, SalesRows, SalesSums};
 use crate::lending::export::decimal;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
@@ -57,7 +57,7 @@ pub(super) fn report(
     let customer = query
         .customer
         .as_ref()
-        .map(|customer| names::resolve(workspace, &firm_of(&parse_subject(customer)?)?));
+        .map(|customer| names::resolve(workspace, &firm_of(customer)?));
     let filter = SalesFilter {
         months: period(workspace, query)?,
         party: customer.transpose()?.as_ref().map(names::subject_of),
@@ -77,7 +77,7 @@ pub(super) fn report(
             .as_ref()
             .filter(|row| !row.is_a(SubjectType::Party) && row.generated_number.is_none());
         rows.push(SalesRow {
-            subject: subject.as_ref().map(ToString::to_string),
+            subject: subject.clone(),
             number: numbered.map(|row| row.number.clone()).unwrap_or_default(),
             name: row.map(|row| row.name).unwrap_or_default(),
             sums: sums_of(sales, &filter.months),

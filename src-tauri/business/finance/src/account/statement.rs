@@ -1,7 +1,6 @@
 //! Calculates a statement of account from the entries of one side.
 
 use super::supplier::paid_since;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::{Datelike as _, NaiveDate};
@@ -247,7 +246,7 @@ fn supplier_entries(workspace: &Workspace, supplier: &Subject, from: NaiveDate) 
 pub fn read(
     workspace: &Workspace,
     side: AccountSide,
-    firm: &str,
+    firm: &Subject,
     from: Option<&str>,
     to: Option<&str>,
 ) -> Result<Statement> {
@@ -256,7 +255,7 @@ pub fn read(
     if to < from {
         return Err(ErrorCode::BillingEarlyDay.at("to").with("expected", from));
     }
-    let firm = MoneyHolder::read(&workspace.pending(), &parse_subject(firm)?)?.customer;
+    let firm = MoneyHolder::read(&workspace.pending(), firm)?.customer;
     let aliases = subjects_of_firm(workspace, &firm)?;
     let model = side.read_model(workspace)?;
     for alias in &aliases {

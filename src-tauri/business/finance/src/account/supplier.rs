@@ -26,7 +26,7 @@ pub(super) fn parts_of(workspace: &Workspace, payment: &str) -> Result<Vec<Part>
         let line = payment_line(&placed.line);
         let part = Part {
             subject: placed.item,
-            customer: firm_of(&parse_subject(&placed.supplier)?)?,
+            customer: firm_of(&placed.supplier)?,
             currency: placed.line.currency,
             waives: line.transfer.discount.unwrap_or_default(),
             line,
@@ -86,7 +86,7 @@ pub(super) fn documents_of(workspace: &Workspace, allocations: &[Allocation]) ->
             continue;
         };
         documents.extend((invoice.source == PayableSource::Ledger).then_some(invoice.subject));
-        documents.extend(invoice.shares.into_iter().map(|share| share.order));
+        documents.extend(invoice.shares.into_iter().map(|share| share.order.to_string()));
     }
     Ok(documents.into_iter().collect())
 }

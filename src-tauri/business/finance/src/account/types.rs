@@ -1,6 +1,7 @@
 //! Types of receipts and of the sales report. Amounts are in minor units; days are `YYYY-MM-DD`, months `YYYY-MM`.
 
 use base::error::UserError;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use systems::shared::money::Money;
@@ -139,8 +140,8 @@ pub struct CashReceiptDraft {
     pub credits: Vec<SupplierCredit>,
     /// Of new money from a customer: some invoices on which we owe it money in this currency, with the amounts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[ts(as = "Option<Vec<(String, i64)>>", optional)]
-    pub in_credit: Vec<(String, i64)>,
+    #[ts(as = "Option<Vec<(Subject, i64)>>", optional)]
+    pub in_credit: Vec<(Subject, i64)>,
     /// What stays on account, in `currency`.
     pub rest: i64,
     /// The first 50 of the customer's other open items.
@@ -165,7 +166,7 @@ pub struct CashReceiptDraft {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct AccountBalanceRow {
     /// Its party or partner.
-    pub subject: String,
+    pub subject: Subject,
     /// Its name.
     pub name: LocalText,
     /// The earliest due date of its open invoices.
@@ -211,7 +212,7 @@ pub struct SalesQuery {
     /// The rows.
     pub by: SalesRows,
     /// The subject of one customer; by default all.
-    pub customer: Option<String>,
+    pub customer: Option<Subject>,
 }
 
 /// Sales in one currency.
@@ -229,7 +230,7 @@ pub struct SalesSums {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct SalesRow {
     /// None for freight, fees and other amounts without a product.
-    pub subject: Option<String>,
+    pub subject: Option<Subject>,
     /// Its number; may be empty.
     pub number: String,
     /// Its name.

@@ -1,7 +1,7 @@
 //! The available actions, awaited answers and home page notes of inquiries, guarantees and invoice financing.
 
 use super::lending::has_reported_payment;
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use ledger::Party;
 use systems::contracts::view::ContractStage;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
@@ -33,14 +33,13 @@ pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<Av
         return Vec::new();
     }
     // The view does not tell of credit notes and part payments.
-    let state = parse_subject(&view.subject).and_then(|invoice| viewer.workspace.pending().state(&invoice));
-    let state = viewer.lookups.value(state);
+    let state = viewer.lookups.value(viewer.workspace.pending().state(&view.subject));
     let is_reduced = state
         .as_deref()
         .and_then(State::invoice)
         .is_some_and(|facts| facts.paid);
     let refused = match view.standing {
-        _ if view.order.is_empty() => Some("marketplace.invoice-no-order"),
+        _ if view.order.is_none() => Some("marketplace.invoice-no-order"),
         _ if view.pledged.is_some() => Some("credit.invoice-pledged"),
         InvoiceStatus::Owed if !view.overdue && !is_reduced => None,
         InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),

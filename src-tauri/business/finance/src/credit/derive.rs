@@ -1,7 +1,6 @@
 //! Relates inquiries and requests for finance, and declares when the time changes their views and those of guarantees.
 
 use crate::lending::roles::ANSWERED_INQUIRY;
-use base::convert::parse_subject;
 use base::error::Result;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
 use systems::{State, SubjectType};
@@ -28,7 +27,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         }
         Some(View::Guarantee(view)) if matches!(view.stage, GuaranteeStage::Offered | GuaranteeStage::Standing) => {
             derivation.expire_after_each([&view.until]);
-            let contract = derivation.pending.state(&parse_subject(&view.contract)?)?;
+            let contract = derivation.pending.state(&view.contract)?;
             if let Some(contract) = contract.as_deref().and_then(State::contract) {
                 // What is open of a call follows the claims that can no longer be disputed.
                 for due in contract.due.iter().flatten().flatten() {
@@ -42,7 +41,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
                 derivation.expire_after_each(view.offers.iter().map(|offer| &offer.until));
             }
             if derivation.row.has_status(FinanceStage::Asked) && view.obstacle.is_none() {
-                derivation.relate(FINANCING_ASKED, &view.invoice);
+                derivation.relate(FINANCING_ASKED, view.invoice.as_str());
             }
         }
         _ => {}

@@ -4,7 +4,7 @@
 use crate::lending::query::exposure::Exposures;
 use crate::lending::query::{balance, book, confirmations, figures, loan, schedule, under_correction};
 use crate::lending::types::{FinanceBalance, LoanSchedule};
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use print::values;
@@ -41,7 +41,7 @@ pub(super) fn unread_terms_error(workspace: &Workspace, payload: &Payload) -> Op
 /// Whether the buyer of a financed invoice has reported a payment that awaits the lender's confirmation. Closing the
 /// financing first would leave that money out of its balance.
 pub(super) fn has_reported_payment(workspace: &Workspace, finance: &FinanceView) -> Result<bool> {
-    let invoice = workspace.pending().view(&parse_subject(&finance.invoice)?)?;
+    let invoice = workspace.pending().view(&finance.invoice)?;
     Ok(matches!(invoice, Some(View::Invoice(invoice)) if invoice.standing == InvoiceStatus::Reported))
 }
 
@@ -172,13 +172,12 @@ fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> R
     let Some(finance) = &invoice.pledged else {
         return Ok(Vec::new());
     };
-    let finance = parse_subject(finance)?;
     let stated: Option<Money> = entered(signing, AMOUNT_FIELD);
     let mut effects = confirmations::warnings(&pending, record, stated.clone())?;
     if !record.whole {
         return Ok(effects);
     }
-    let balance = if_here(balance::read(&pending, &finance))?.flatten();
+    let balance = if_here(balance::read(&pending, finance))?.flatten();
     let mut paid = None;
     if let Some(balance) = &balance
         && let Some(before) = balance.received
@@ -190,7 +189,7 @@ fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> R
         paid = balance::confirmed_amount(signing.workspace, record, stated, &invoiced, before)?;
     }
     let if_short = "consequence.finance-short";
-    effects.extend(closing_effects(signing.workspace, &finance, balance, paid, if_short)?);
+    effects.extend(closing_effects(signing.workspace, finance, balance, paid, if_short)?);
     Ok(effects)
 }
 

@@ -38,14 +38,13 @@ pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPa
 
 /// The report at the inquiry's block, which both sides know and neither can choose in its favour.
 pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<CreditPage> {
-    let inquiry = parse_subject(&view.subject)?;
-    let (_, as_of) = inquiry_target(workspace, &inquiry)?;
+    let (_, as_of) = inquiry_target(workspace, &view.subject)?;
     let answer = view.report.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let received = answer
         .map(|answer| private::readable_fields(workspace, &answer))
         .transpose()?;
     let received = received.and_then(|mut private| private.remove("report"));
-    let mut page = build_credit_page(workspace, &CreditQuestion::Inquiry(inquiry))?;
+    let mut page = build_credit_page(workspace, &CreditQuestion::Inquiry(view.subject.clone()))?;
     let expected = json!(page.report.clone().citing_at_most(MAX_CITED_IN_REPORT));
     page.answer = received.map(|received| match (received == expected, page.missing) {
         _ if view.as_of != Some(as_of.height) => ReportCheck::OtherBlock,

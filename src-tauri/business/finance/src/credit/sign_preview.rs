@@ -1,7 +1,7 @@
 //! Previews the financial effects of signing guarantee and invoice financing records.
 
 use super::proof_field;
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::Result;
 use ledger::{Party, Record, Subject, Time};
 use print::values;
@@ -61,12 +61,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             else {
                 return Ok(Vec::new());
             };
-            let values = guarantee_values(
-                workspace,
-                &PartyRef::Party(guarantor),
-                &parse_subject(&view.contract)?,
-                record.share,
-            )?;
+            let values = guarantee_values(workspace, &PartyRef::Party(guarantor), &view.contract, record.share)?;
             Ok(vec![effect_message("consequence.guarantee-called", values)])
         }
         Payload::GuaranteeReleased(record) => release_effects(workspace, &record.guarantee),

@@ -2,6 +2,7 @@
 
 use super::types::{CreditProofCheck, CreditProofFile, CreditProofTerms};
 use base::error::Result;
+use ledger::Subject;
 use workspace::call::Host;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -21,21 +22,21 @@ calls!(
     fn credit_prove_review(
         workspace: &Workspace,
         /// The inquiry.
-        inquiry: String,
+        inquiry: Subject,
         /// The threshold, 0 to 1,000.
         at_least: u32,
         /// Which score; `overall` by default.
         #[ts(optional, type = "\"overall\" | \"seller\" | \"buyer\"")]
         role: Option<ledger::credit_proof::ScoreRole>,
     ) -> Result<Review> {
-        super::review_answer(workspace, &inquiry, at_least, role)
+        super::review_answer(workspace, inquiry, at_least, role)
     }
 
     /// Check the proof that answers an inquiry. Null if we have none.
     fn credit_proof(
         workspace: &Workspace,
         /// The inquiry.
-        inquiry: String,
+        inquiry: Subject,
     ) -> Result<Option<CreditProofCheck>> {
         super::check_answer(workspace, &inquiry)
     }

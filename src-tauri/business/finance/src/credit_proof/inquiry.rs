@@ -4,7 +4,6 @@ use super::check::check_here;
 use super::prove;
 use super::types::{CreditProofCheck, CreditProofTerms};
 use crate::credit::proof_field;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use ledger::credit_proof::ScoreRole;
@@ -37,11 +36,10 @@ fn terms_of(workspace: &Workspace, inquiry: &Subject) -> Result<CreditProofTerms
 /// Makes the proof and prepares the answer that carries it for signing.
 pub(crate) fn review_answer(
     workspace: &Workspace,
-    inquiry: &str,
+    inquiry: Subject,
     at_least: u32,
     role: Option<ScoreRole>,
 ) -> Result<Review> {
-    let inquiry = parse_subject(inquiry)?;
     let mut terms = terms_of(workspace, &inquiry)?;
     if terms.firm != Some(workspace.party().to_string()) {
         return Err(UserError::relayed("credit.not-asked"));
@@ -65,10 +63,9 @@ pub(crate) fn review_answer(
 }
 
 /// Checks the proof that answers an inquiry. `None` if there is none that we can read, or it has not arrived.
-pub(crate) fn check_answer(workspace: &Workspace, inquiry: &str) -> Result<Option<CreditProofCheck>> {
-    let inquiry = parse_subject(inquiry)?;
-    let terms = terms_of(workspace, &inquiry)?;
-    for stored in workspace.node.history(&inquiry, 0, MAX_RECORDS)? {
+pub(crate) fn check_answer(workspace: &Workspace, inquiry: &Subject) -> Result<Option<CreditProofCheck>> {
+    let terms = terms_of(workspace, inquiry)?;
+    for stored in workspace.node.history(inquiry, 0, MAX_RECORDS)? {
         if matches!(parse_payload(&stored.record), Some(Payload::CreditAnswered(_)))
             && let Some(bytes) = proof_field::read(&readable_fields(workspace, &stored.record.id())?)
         {

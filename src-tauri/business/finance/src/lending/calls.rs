@@ -6,9 +6,9 @@ use super::types::{
     LoanSchedule, LoanSheet, LoanStepInput, LoanTerms,
 };
 use super::{guarantees, sharing};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use systems::credit::records::FinanceRequested;
 use workspace::call::Host;
 use workspace::calls;
@@ -56,18 +56,18 @@ calls!(
     fn loan(
         workspace: &Workspace,
         /// The loan.
-        subject: String,
+        subject: Subject,
     ) -> Result<LoanSheet> {
-        query::loan_sheet(workspace, &subject)
+        Ok(query::loan::read(&workspace.pending(), &subject)?.sheet)
     }
 
     /// A guarantee's calls in money, with their payments and the guarantor's recourse.
     fn guarantee(
         workspace: &Workspace,
         /// The guarantee.
-        subject: String,
+        subject: Subject,
     ) -> Result<GuaranteeSheet> {
-        Ok(guarantee::read(&workspace.pending(), &parse_subject(&subject)?)?.sheet)
+        Ok(guarantee::read(&workspace.pending(), &subject)?.sheet)
     }
 
     /// Reviews the report or confirmation of a payment under a guarantee.
@@ -101,18 +101,18 @@ calls!(
     fn finance_share_review(
         workspace: &Workspace,
         /// The request.
-        finance: String,
+        finance: Subject,
     ) -> Result<Review> {
-        sharing::review_grants(workspace, &parse_subject(&finance)?)
+        sharing::review_grants(workspace, &finance)
     }
 
     /// Who has signed what about the invoice of a request for finance, and what is not shared with its lenders.
     fn finance_checks(
         workspace: &Workspace,
         /// The request.
-        subject: String,
+        subject: Subject,
     ) -> Result<FinanceChecks> {
-        query::checks::read(workspace, &parse_subject(&subject)?)
+        query::checks::read(workspace, &subject)
     }
 
     /// What seller and lender owe each other. Null before the advance is paid out, or if the invoice's amount is not
@@ -120,16 +120,16 @@ calls!(
     fn finance_balance(
         workspace: &Workspace,
         /// The request.
-        subject: String,
+        subject: Subject,
     ) -> Result<Option<FinanceBalance>> {
-        query::balance::read(&workspace.pending(), &parse_subject(&subject)?)
+        query::balance::read(&workspace.pending(), &subject)
     }
 
     /// Payment history, exposure and limits behind a request to us.
     fn lending_assessment(
         workspace: &Workspace,
         /// A request for finance, or a loan.
-        subject: String,
+        subject: Subject,
     ) -> Result<LendingAssessment> {
         query::assess(workspace, &subject)
     }
@@ -144,13 +144,13 @@ calls!(
         workspace: &Workspace,
         /// The loan whose schedule is wanted; without one, the book.
         #[ts(optional)]
-        loan: Option<String>,
+        loan: Option<Subject>,
         /// The type of the file.
         format: ListFormat,
         /// The language of its headers.
         language: String,
     ) -> Result<GeneratedFile> {
-        super::export(workspace, loan.as_deref(), format, &language)
+        super::export(workspace, loan.as_ref(), format, &language)
     }
 
     /// Sets or removes our limit for a firm in one currency.

@@ -131,7 +131,7 @@ fn add_void(correction: &mut Plan, original: &Step) -> Result<()> {
 /// Enters a step again, or with `sign` -1 its opposite, which is how rule set 2 takes a repayment back.
 fn enter(correction: &mut Plan, step: &Step, record: &LoanUpdated) -> Result<()> {
     let input = LoanStepInput {
-        loan: record.loan.to_string(),
+        loan: record.loan.clone(),
         step: record.step,
         amount: step
             .private

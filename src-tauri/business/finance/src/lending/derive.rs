@@ -5,7 +5,6 @@ use super::query::{alerts, book, firm};
 use super::roles::{ARREARS_OF, FINANCED, IN_BOOK, LENT, REPAID_BY, TYPES, UNREADABLE_POSITION};
 use super::types::LendingAlert;
 use super::{finance_tasks, guarantees, loan_tasks};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
 use goods::concerns::Finder;
@@ -96,9 +95,7 @@ impl PageHooks for Lending {
         if !TYPES.contains(&row.subject_type()) {
             return Ok(None);
         }
-        Ok(figures::read(pending, &parse_subject(&row.subject)?)?
-            .as_ref()
-            .map(facts_of))
+        Ok(figures::read(pending, &row.subject)?.as_ref().map(facts_of))
     }
 }
 

@@ -2,12 +2,13 @@
 
 use super::query::{book_page, loan, under_correction};
 use super::types::{LendingFirm, LendingPosition, LoanLine};
-use base::convert::{in_language, parse_language, parse_subject};
+use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
 use base::replies::GeneratedFile;
 use formats::cell_value::{ImportValue, money_value};
 use formats::list_file::{Cell, Sheet};
+use ledger::Subject;
 use serde_json::json;
 use systems::view::Row;
 use workspace::open_ledger::Workspace;
@@ -64,7 +65,7 @@ fn cells(position: &LendingPosition, limit: Option<i64>, language: Language) -> 
         .map(|alert| label("alerts", json!(alert).as_str().unwrap_or_default()))
         .collect();
     vec![
-        Cell::Text(label("types", &position.r#type)),
+        Cell::Text(label("types", position.r#type.name())),
         Cell::Text(position.number.clone()),
         name(&position.borrower),
         position.debtor.as_ref().map_or(Cell::Empty, name),
@@ -108,11 +109,10 @@ fn book_sheet(workspace: &Workspace, language: Language) -> Result<Sheet> {
 }
 
 /// A row for each instalment.
-fn schedule_sheet(workspace: &Workspace, subject: &str, language: Language) -> Result<Sheet> {
-    let subject = parse_subject(subject)?;
-    let loan = loan::read(&workspace.pending(), &subject)?;
+fn schedule_sheet(workspace: &Workspace, subject: &Subject, language: Language) -> Result<Sheet> {
+    let loan = loan::read(&workspace.pending(), subject)?;
     let schedule = loan.sheet.schedule.ok_or(ErrorCode::LendingTermsUnread)?;
-    let number = Row::from_subject(&subject).number;
+    let number = Row::from_subject(subject).number;
     let mut head = vec![Cell::Text(number.clone())];
     for side in [&loan.state.lender, &loan.state.borrower] {
         let name = names::display_name(workspace, side)?;
@@ -163,7 +163,7 @@ fn mark_corrections(sheet: &mut Sheet, number_column: usize, numbers: &[String],
 /// The schedule of a loan as a file, or without a loan the book.
 pub(crate) fn export(
     workspace: &Workspace,
-    loan: Option<&str>,
+    loan: Option<&Subject>,
     format: ListFormat,
     language: &str,
 ) -> Result<GeneratedFile> {
@@ -174,7 +174,7 @@ pub(crate) fn export(
     };
     let mut numbers = under_correction::numbers(&workspace.pending(), None)?.unwrap_or_default();
     if let Some(loan) = loan {
-        let number = names::number_of(&parse_subject(loan)?);
+        let number = names::number_of(loan);
         numbers.retain(|other| *other == number);
     }
     mark_corrections(&mut sheet, usize::from(loan.is_none()), &numbers, language);

@@ -3,7 +3,7 @@
 
 use super::query::visibility::{Sharing, open_lenders};
 use super::types::FinanceBalance;
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::Result;
 use goods::concerns::Finder;
 use print::values;
@@ -29,7 +29,7 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
             derivation.add_task(HomeColumn::Now, task);
         }
     } else if derivation.is_ours() && !lenders.is_empty() {
-        let mut sharing = Sharing::read(derivation.pending, &parse_subject(&view.invoice)?)?;
+        let mut sharing = Sharing::read(derivation.pending, &view.invoice)?;
         for lender in lenders {
             let hidden = sharing.hidden_from(&lender, workspace.clock.now())?;
             if hidden.iter().any(|(_, can_grant)| *can_grant) {
@@ -44,7 +44,7 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
             derivation.expire_after(expiry);
         }
     } else if derivation.is_ours() && view.obstacle.as_deref() == Some("credit.invoice-over") {
-        let state = derivation.pending.state(&parse_subject(&view.invoice)?)?;
+        let state = derivation.pending.state(&view.invoice)?;
         let invoice = state.as_deref().and_then(State::invoice);
         if invoice.is_some_and(|invoice| !invoice.settled && !derivation.is_past(invoice.due)) {
             derivation.add_task(HomeColumn::Now, home_entry("finance-lapsed", None, None, &[]));

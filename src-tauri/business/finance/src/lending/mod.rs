@@ -15,7 +15,6 @@ pub(crate) mod types;
 
 pub use home::add_home_entries;
 
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use export::export;
 use ledger::Subject;
@@ -107,8 +106,8 @@ pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Rev
         payout.at = Some(days::start_of(start)?);
         changes.push((Payload::LoanUpdated(payout), PrivateValues::new()));
     }
-    if let Some(replaced) = &input.replaces {
-        let declined = plain_step(parse_subject(replaced)?, LoanStep::Cancelled);
+    if let Some(replaced) = input.replaces {
+        let declined = plain_step(replaced, LoanStep::Cancelled);
         changes.push((Payload::LoanUpdated(declined), PrivateValues::new()));
     }
     review_changes(workspace, changes)
@@ -145,7 +144,7 @@ fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Opt
 
 fn step_change(workspace: &Workspace, input: &LoanStepInput) -> Result<details::Change> {
     use LoanStep::{Defaulted, PaidOut, Received, RepaymentConfirmed, RepaymentReported, Settled};
-    let mut record = plain_step(parse_subject(&input.loan)?, input.step);
+    let mut record = plain_step(input.loan.clone(), input.step);
     let loan = query::loan::read(&workspace.pending(), &record.loan)?;
     let mut fields = note_field(input.note.as_deref());
     let is_repayment = matches!(input.step, RepaymentReported | RepaymentConfirmed | Settled);

@@ -1,7 +1,6 @@
 //! Shares the shipments and filings behind an invoice with its lenders, by grants that expire.
 
 use super::query::visibility::{Sharing, open_lenders};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Party, Subject, Time};
 use systems::credit::records::{FinanceRequested, credit_file};
@@ -67,7 +66,7 @@ pub(super) fn review_grants(workspace: &Workspace, finance: &Subject) -> Result<
     let Some(View::Finance(view)) = pending.view(finance)? else {
         return Err(ErrorCode::UnknownSubject.at("finance").with("value", finance));
     };
-    let grants = missing_grants(&pending, &parse_subject(&view.invoice)?, &open_lenders(&view))?;
+    let grants = missing_grants(&pending, &view.invoice, &open_lenders(&view))?;
     if grants.is_empty() {
         return Err(ErrorCode::LendingNothingToShare.at("finance"));
     }

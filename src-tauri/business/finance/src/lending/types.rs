@@ -1,10 +1,12 @@
 //! Types of loans, of the lender's book and of the assessment of a request. Amounts are in minor units, and days are
 //! written `2027-03-01`.
 
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::credit::records::{GuaranteeStep, LoanStep};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
+use systems::{ShownStatus, SubjectType};
 use ts_rs::TS;
 
 /// How a loan's principal is spread over its instalments.
@@ -55,7 +57,7 @@ pub struct LoanInput {
     /// A note for the other side.
     pub note: Option<String>,
     /// A proposal that this one answers with other terms, and that is declined with it.
-    pub replaces: Option<String>,
+    pub replaces: Option<Subject>,
 }
 
 /// A step of a loan.
@@ -64,7 +66,7 @@ pub struct LoanInput {
 #[ts(optional_fields)]
 pub struct LoanStepInput {
     /// The loan.
-    pub loan: String,
+    pub loan: Subject,
     /// The step.
     pub step: LoanStep,
     /// The amount of a repayment or of a settlement's last payment. A negative one takes back our own report, or a
@@ -192,13 +194,14 @@ pub struct LendingFirm {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct LendingPosition {
     /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// `finance`, `loan` or `guarantee`.
-    pub r#type: String,
+    pub r#type: SubjectType,
     /// Its number.
     pub number: String,
     /// Its status, as in its table.
-    pub status: String,
+    #[ts(as = "String")]
+    pub status: ShownStatus,
     /// The firm that owes us, or that we guarantee for.
     pub borrower: LendingFirm,
     /// The buyer who pays a financed invoice.
@@ -224,9 +227,9 @@ pub struct LendingPosition {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct LendingOffer {
     /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// `finance`, `loan` or `guarantee`.
-    pub r#type: String,
+    pub r#type: SubjectType,
     /// Its number.
     pub number: String,
     /// The firm that would owe us, or that we would guarantee for.
@@ -327,7 +330,7 @@ pub struct AssessedFirm {
     /// Our exposure to it, also in the request's currency if we have none in that.
     pub exposures: Vec<LendingExposure>,
     /// Our newest inquiry that it answered with its report or with a proof of a minimum score.
-    pub inquiry: Option<String>,
+    pub inquiry: Option<Subject>,
 }
 
 /// The facts on which a lender decides. Scores come from the call `credit`.
@@ -397,9 +400,9 @@ pub enum InvoiceFinding {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct UnsharedSubject {
     /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// `shipment` or `filing`.
-    pub r#type: String,
+    pub r#type: SubjectType,
     /// Its number.
     pub number: String,
     /// The lender.
@@ -474,7 +477,7 @@ impl GuaranteeDebt {
 #[ts(optional_fields)]
 pub struct GuaranteePaymentInput {
     /// The guarantee.
-    pub guarantee: String,
+    pub guarantee: Subject,
     /// Index of the called clause, from 0.
     pub clause: u8,
     /// The step.

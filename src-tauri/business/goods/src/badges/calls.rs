@@ -1,8 +1,8 @@
 //! The calls of `badges`.
 
 use super::types::BadgeReport;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -11,8 +11,8 @@ calls!(
     fn badges(
         workspace: &Workspace,
         /// A product, lot, item, certificate or listing.
-        subject: String,
+        subject: Subject,
     ) -> Result<BadgeReport> {
-        super::report(workspace, &parse_subject(&subject)?)
+        super::report(workspace, &subject)
     }
 );

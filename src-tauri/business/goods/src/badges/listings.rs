@@ -54,7 +54,7 @@ fn cited(workspace: &Workspace, evidence: &Subject, topic: ClaimAbout) -> Result
     }
     let mut badges = super::of(workspace, evidence)?;
     badges.retain(|badge| {
-        badge.kind == BadgeKind::Inspection && badge.goods.iter().any(|goods| goods.subject == evidence.as_str())
+        badge.kind == BadgeKind::Inspection && badge.goods.iter().any(|goods| goods.subject == *evidence)
     });
     Ok(badges)
 }

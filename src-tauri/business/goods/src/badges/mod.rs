@@ -103,13 +103,13 @@ fn of_certificate(workspace: &Workspace, subject: &Subject) -> Result<Option<Bad
     for covered in &certificate.links {
         let row = names::row(workspace, covered)?;
         goods.push(BadgeGoods {
-            subject: covered.to_string(),
+            subject: covered.clone(),
             number: row.number,
             name: row.name,
         });
     }
     let mut badge = Badge {
-        certificate: Some(subject.to_string()),
+        certificate: Some(subject.clone()),
         standard: Some(certificate.standard.clone()),
         number: Some(names::number_of(subject)),
         valid_from: Some(stated_day(certificate.valid_from)),

@@ -151,7 +151,7 @@ impl Reader<'_> {
             names::number_of(about)
         };
         let covered = BadgeGoods {
-            subject: about.to_string(),
+            subject: about.clone(),
             number,
             name: self.goods.name.clone(),
         };
@@ -160,7 +160,7 @@ impl Reader<'_> {
 
     fn certificate(&mut self, about: &Subject, one: &AttestedCertificate) -> Result<Badge> {
         Ok(Badge {
-            certificate: Some(one.subject.to_string()),
+            certificate: Some(one.subject.clone()),
             standard: Some(one.standard.clone()),
             number: Some(names::number_of(&one.subject)),
             valid_from: Some(stated_day(one.valid_from)),

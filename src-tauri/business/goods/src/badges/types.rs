@@ -1,6 +1,7 @@
 //! Types of badges: what was signed about goods, by whom, and how far that can be relied on.
 
 use formats::day::Day;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::parties::records::Role;
 use systems::shared::goods::{LocalText, Outcome};
@@ -77,7 +78,7 @@ pub enum BadgeStatus {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct BadgeGoods {
     /// The product, lot or item.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// Its product's name; empty if it is not known.
@@ -90,7 +91,7 @@ pub struct Badge {
     /// What it rests on.
     pub kind: BadgeKind,
     /// The subject of a signed certificate.
-    pub certificate: Option<String>,
+    pub certificate: Option<Subject>,
     /// The record of an inspection, unless it is withheld.
     pub record: Option<String>,
     /// The key of a copy's publication.

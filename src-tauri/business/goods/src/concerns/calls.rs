@@ -1,8 +1,8 @@
 //! The calls of `concerns`.
 
 use super::types::Concerns;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -11,8 +11,8 @@ calls!(
     fn concerns(
         workspace: &Workspace,
         /// A product, lot, item, listing, order, shipment, filing, invoice or request for finance.
-        subject: String,
+        subject: Subject,
     ) -> Result<Concerns> {
-        super::for_page(workspace, &parse_subject(&subject)?)
+        super::for_page(workspace, &subject)
     }
 );

@@ -7,7 +7,6 @@ use super::types::ConcernKind::{self, ExpiredCertificate, MissingCertificate, Re
 use crate::conformity::query::rules::Choices;
 use crate::conformity::query::{assess_under, day_of};
 use crate::conformity::types::{ConformityRules, GoodsCertificate, GoodsConformity, RequirementState};
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use formats::day::Day;
@@ -122,7 +121,7 @@ fn lost(pending: &PendingView<'_>, kind: ConcernKind, certificate: &GoodsCertifi
             .valid_until
             .filter(|_| kind == ExpiredCertificate)
             .map(String::from),
-        ..concern(pending, kind, &parse_subject(&certificate.about)?, None)?
+        ..concern(pending, kind, &certificate.about, None)?
     })
 }
 
@@ -144,7 +143,7 @@ fn check_missing(pending: &PendingView<'_>, goods: &GoodsConformity, findings: &
     }
     findings.add(Concern {
         what: LocalText::in_all_languages(&standards.join(", ")),
-        ..concern(pending, MissingCertificate, &parse_subject(&goods.product)?, None)?
+        ..concern(pending, MissingCertificate, &goods.product, None)?
     });
     Ok(())
 }

@@ -3,7 +3,6 @@
 use super::Finder;
 use super::scope::{Scope, current_state};
 use super::types::{Concern, ConcernKind};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
 use systems::State;
@@ -124,11 +123,11 @@ fn add_order(derivation: &Derivation<'_>, order: &OrderState, scope: &mut Scope<
         return scope.add_ordered_products(view);
     }
     for tracked in view.shipments.iter().filter(|tracked| !tracked.counted) {
-        let subject = parse_subject(&tracked.subject)?;
-        if let Some(State::Shipment(shipment)) = current_state(derivation.pending, &subject)?.as_deref() {
+        let subject = &tracked.subject;
+        if let Some(State::Shipment(shipment)) = current_state(derivation.pending, subject)?.as_deref() {
             let is_to_count = is_buyer && shipment.stage == Stage::Delivered;
-            if is_to_count || (is_under_way(derivation, shipment) && !handles(derivation, &subject, shipment)) {
-                scope.add(&subject, None)?;
+            if is_to_count || (is_under_way(derivation, shipment) && !handles(derivation, subject, shipment)) {
+                scope.add(subject, None)?;
             }
         }
     }

@@ -5,7 +5,6 @@ use super::findings::Findings;
 use super::holds;
 use super::types::ConcernKind;
 use crate::supply_chain::receiving::receipts;
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Party, Subject};
@@ -191,10 +190,13 @@ impl<'a> Scope<'a> {
             Some(invoice) => (questions.shipments_outside_invoice)(&self.pending, invoice, &order)?,
             None => Vec::new(),
         };
-        for tracked in order.shipments.iter().filter(|one| !unbilled.contains(&one.subject)) {
-            let shipment = parse_subject(&tracked.subject)?;
-            lacks_shipment |= current_state(&self.pending, &shipment)?.is_none();
-            self.add(&shipment, None)?;
+        for tracked in order
+            .shipments
+            .iter()
+            .filter(|one| unbilled.iter().all(|other| other.as_str() != one.subject.as_str()))
+        {
+            lacks_shipment |= current_state(&self.pending, &tracked.subject)?.is_none();
+            self.add(&tracked.subject, None)?;
         }
         if lacks_shipment {
             holds::check_history(&self.pending, subject, &mut self.findings)?;
@@ -205,7 +207,7 @@ impl<'a> Scope<'a> {
     pub(super) fn add_ordered_products(&mut self, order: &OrderView) -> Result<()> {
         let country = self.market_of(order)?;
         for line in &order.lines {
-            self.add_goods(&parse_subject(&line.product)?, country.as_deref(), None);
+            self.add_goods(&line.product, country.as_deref(), None);
         }
         Ok(())
     }

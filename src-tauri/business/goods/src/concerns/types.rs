@@ -78,7 +78,6 @@ pub struct Concern {
     /// Its kind.
     pub kind: ConcernKind,
     /// The product, lot, item, filing or shipment whose page tells more.
-    #[ts(type = "string")]
     pub subject: Subject,
     /// The number that people know that subject by.
     pub number: String,

@@ -18,6 +18,7 @@ use formats::serial_ranges::run_contains;
 use ledger::Subject;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::Stage;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
@@ -150,7 +151,10 @@ fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
     for shipment in crate::supply_chain::goods::shipments_of(workspace, unit)? {
         let view = shipment_view(&pending, &shipment)?;
         if view.consignee != us && !matches!(view.stage, Stage::Cancelled) {
-            let delivery = view.movements.iter().find(|movement| movement.event == "delivered");
+            let delivery = view
+                .movements
+                .iter()
+                .find(|movement| movement.event == MovementKind::Delivered);
             let day = delivery.and_then(|one| Day::parse(&day_of_event(&one.at).to_string()).ok());
             let entered: ShippedSerials = match details::read(workspace, &shipment) {
                 Err(error) if error.code == ErrorCode::DetailsNotHere => ShippedSerials::default(),
@@ -159,9 +163,9 @@ fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
             let of_lot = entered.lots.into_iter().filter(|(lot, _)| lot == unit);
             let runs: Vec<(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
             let is_complete = !runs.is_empty()
-                && serials::shipped::lines(workspace, shipment.as_str())?
+                && serials::shipped::lines(workspace, &shipment)?
                     .iter()
-                    .any(|line| line.lot == unit.as_str() && line.packed == Some(line.count));
+                    .any(|line| line.lot == *unit && line.packed == Some(line.count));
             found.push(Delivery { day, runs, is_complete });
         }
     }

@@ -3,6 +3,7 @@
 use super::claim_types::SupplierClaimKind;
 use crate::badges::types::{Badge, CertificateTerms};
 use formats::day::Day;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::marketplace::state::Validity;
@@ -74,7 +75,7 @@ pub struct GoodsCertificate {
     /// What it says.
     pub terms: CertificateTerms,
     /// The product or lot that it names.
-    pub about: String,
+    pub about: Subject,
     /// Whether its issuer signed it; otherwise it was entered from paper.
     pub signed_by_issuer: bool,
     /// What names it in a [`ConformityChange`], if it is a publication.
@@ -161,11 +162,11 @@ pub struct MarketConformity {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct GoodsConformity {
     /// Its subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// Its product's subject.
-    pub product: String,
+    pub product: Subject,
     /// Its product's name.
     pub name: LocalText,
     /// Its product's HS code.

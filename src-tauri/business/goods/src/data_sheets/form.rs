@@ -64,7 +64,7 @@ pub(super) fn read(
     let stored = sheet.nearest();
     let is_supplied = stored.supplied != Stated::default();
     Ok(DataSheet {
-        product: (sheet.product.owner() == goods.owner()).then(|| sheet.product.to_string()),
+        product: (sheet.product.owner() == goods.owner()).then(|| sheet.product.clone()),
         template: template.map(|template| template.id.clone()),
         templates: templates(workspace, &goods)?,
         own_rows: sheet.of_product.own.rows.clone(),

@@ -13,6 +13,7 @@ use serde_json::json;
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::serial_id;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change, Merge};
@@ -122,7 +123,7 @@ impl PublicSheet {
     }
 
     /// The publications by key. A lot has only what differs from its product.
-    fn parts(&self, level: &str) -> BTreeMap<String, PublicRows> {
+    fn parts(&self, level: SubjectType) -> BTreeMap<String, PublicRows> {
         let known = self
             .sheet
             .of_lot
@@ -139,7 +140,7 @@ impl PublicSheet {
                 (number, size) = (number + 1, row_size);
             }
             parts
-                .entry(format!("{level}-{number}"))
+                .entry(format!("{}-{number}", level.name()))
                 .or_default()
                 .0
                 .insert(attribute.key.clone(), row);
@@ -213,7 +214,7 @@ pub(crate) fn changes(workspace: &Workspace, goods: &Subject) -> Result<Vec<Chan
         return Ok(Vec::new());
     }
     let public = PublicSheet::read(workspace, goods)?;
-    let mut changes = publications::replace(workspace, goods, &public.parts(goods.type_name()))?;
+    let mut changes = publications::replace(workspace, goods, &public.parts(goods.subject_type()))?;
     let files = public.unit_files(goods, units::read_all(workspace, goods, public.sheet.nearest())?);
     let hashes = files
         .iter()

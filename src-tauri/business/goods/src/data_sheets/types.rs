@@ -1,6 +1,7 @@
 //! Request and reply types of data sheets.
 
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::ops::Not;
@@ -142,7 +143,7 @@ pub struct DataSheetTemplate {
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct DataSheet {
     /// The product, which has the template and the rows; null if it is another firm's.
-    pub product: Option<String>,
+    pub product: Option<Subject>,
     /// The id of its template.
     pub template: Option<String>,
     /// All templates.

@@ -9,7 +9,6 @@ use crate::supply_chain::products::barcodes;
 use crate::supply_chain::recalls::blocking;
 use crate::supply_chain::receiving::{inbound, rejected};
 use crate::supply_chain::{expiry, lots, serial_numbers};
-use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::Record;
 use systems::view::Row;
@@ -41,10 +40,10 @@ impl PageHooks for SupplyChain {
         if !row.is_a(SubjectType::Lot) {
             return Ok(None);
         }
-        let lot = parse_subject(&row.subject)?;
+        let lot = &row.subject;
         Ok(Some(TradeFacts {
-            under_way: inbound::awaited_in(pending, &lot)?.map(|_| true),
-            expires: expiry::of(pending, &lot)?.map(|day| day.to_string()),
+            under_way: inbound::awaited_in(pending, lot)?.map(|_| true),
+            expires: expiry::of(pending, lot)?.map(|day| day.to_string()),
             stocktaking: lots::stocktaking::Stocktaking::of(pending, &lot)?.day.then_some(true),
             ..derive::lot_facts(LotRecords::read(pending, &lot)?.as_ref())
         }))

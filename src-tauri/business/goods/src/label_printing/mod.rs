@@ -340,7 +340,10 @@ impl Run {
 /// At most `most` labels with serial numbers, and the number after them. A lot number covers all its deliveries.
 fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -> Result<(Vec<Run>, Option<String>)> {
     let lot = lots_numbered(workspace, &request.subject)?.into_iter().next();
-    let subjects = lot.map_or_else(|| vec![request.subject.clone()], |lot| lot.deliveries);
+    let subjects = lot.map_or_else(
+        || vec![request.subject.clone()],
+        |lot| lot.deliveries.iter().map(Subject::to_string).collect(),
+    );
     let mut request = request.clone();
     let mut runs = Vec::new();
     let mut refusal = None;

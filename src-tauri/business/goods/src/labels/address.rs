@@ -485,7 +485,7 @@ fn numbered(workspace: &Workspace, wanted: SubjectType, number: &str) -> Result<
         .with_confirmed(|tables| tables.numbered(number))?
         .into_iter();
     let rows = rows.filter(|row| row.is_a(wanted) && row.number == number);
-    found.extend(rows.filter_map(|row| row.subject.parse::<Subject>().ok()));
+    found.extend(rows.map(|row| row.subject));
     Ok(found)
 }
 
@@ -503,5 +503,5 @@ pub(crate) fn products_with(workspace: &Workspace, gtin: &str) -> Result<Vec<Sub
         .with_confirmed(|tables| tables.numbered(&code))?
         .into_iter();
     let rows = rows.filter(|row| row.is_a(SubjectType::Product) && row.code.as_ref() == Some(&code));
-    Ok(rows.filter_map(|row| row.subject.parse().ok()).collect())
+    Ok(rows.map(|row| row.subject).collect())
 }

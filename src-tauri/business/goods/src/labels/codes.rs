@@ -124,7 +124,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
             is_made = (made != Made::Undecided).then(|| made.is_made());
             let product = links::product_of(workspace, lot)?;
             resolved.unknown = (!made.is_made()).then(|| UnknownGoods {
-                r#type: SubjectType::Item.into(),
+                r#type: SubjectType::Item,
                 number: number.clone(),
                 product: Row::from_subject(product.as_ref().unwrap_or(lot)).number,
             });
@@ -200,7 +200,7 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
     resolved.unknown = missing
         .zip(products.first())
         .map(|((kind, number), product)| UnknownGoods {
-            r#type: kind.into(),
+            r#type: kind,
             number: number.to_owned(),
             product: Row::from_subject(product).number,
         });
@@ -225,7 +225,7 @@ fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>> {
     let mut rows = workspace.node.search(sscc, u32::MAX)?;
     rows.retain(|row| row.is_a(SubjectType::Shipment));
     Ok(match rows.as_slice() {
-        [row] => row.subject.parse().ok(),
+        [row] => Some(row.subject.clone()),
         _ => None,
     })
 }
@@ -242,7 +242,7 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
             .with_confirmed(|tables| tables.numbered(&code))?
             .into_iter();
         let mut items = rows.filter(|row| row.is_a(SubjectType::Item) && row.code.as_ref() == Some(&code));
-        first = items.next().and_then(|row| row.subject.parse().ok());
+        first = items.next().map(|row| row.subject);
     }
     unless_void(workspace, first)
 }
@@ -254,7 +254,7 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
     let numbered = rows
         .iter()
         .filter(|row| row.is_a(SubjectType::Lot) && row.number == number);
-    let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
+    let others: Vec<Subject> = numbered.map(|row| row.subject.clone()).collect();
     for product in products {
         let numbers = [
             number.to_owned(),

@@ -1,6 +1,5 @@
 //! Reads the SSCCs that have been issued for the packages and pallets of a shipment.
 
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -68,17 +67,17 @@ pub struct LabelledPackage {
 
 /// The SSCCs that any of the shipment's parties has issued. A firm that adds some repeats the earlier ones.
 pub fn issued(workspace: &Workspace, view: &ShipmentView) -> Result<IssuedSsccs> {
-    let shipment = parse_subject(&view.subject)?;
+    let shipment = &view.subject;
     let reader = DetailsReader::new(workspace)?;
     let mut all = Vec::new();
-    for author in details::other_parties(workspace, &shipment)? {
-        match reader.read_of::<IssuedSsccs>(&author, &shipment) {
+    for author in details::other_parties(workspace, shipment)? {
+        match reader.read_of::<IssuedSsccs>(&author, shipment) {
             // A carrier that took over later is no reader.
             Err(error) if error.code == ErrorCode::DetailsNotHere => {}
             theirs => all.extend(theirs?),
         }
     }
-    all.extend(reader.read::<IssuedSsccs>(&shipment)?);
+    all.extend(reader.read::<IssuedSsccs>(shipment)?);
     let newest = all.into_iter().max_by_key(|one| one.packages.len() + one.pallets.len());
     Ok(newest.unwrap_or_default())
 }

@@ -9,7 +9,6 @@ use crate::publications::{self, Publication};
 use crate::supply_chain::goods::our_goods;
 use crate::supply_chain::links;
 use crate::{history, trace};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, ids};
 use serde::{Deserialize, Serialize};
@@ -115,7 +114,7 @@ pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<Pass
             && (state.stage != Stage::Cancelled || shown.contains(subject))
         {
             found.push(PassportShipment {
-                subject: subject.to_string(),
+                subject: subject.clone(),
                 number: ids::decode(links::local_part(subject)),
                 from: localised_name(&state.origin),
                 to: localised_name(&state.destination),
@@ -182,14 +181,13 @@ pub(crate) fn choose(workspace: &Workspace, lot: &str, shipments: &[String]) -> 
         return Err(ErrorCode::PassportRoutes.at("shipments").with("expected", MAX_ROUTES));
     }
     let known = choices(workspace, &lot)?;
-    let is_unknown = |text: &&String| known.iter().all(|one| one.subject != **text);
-    if let Some(unknown) = shipments.iter().find(is_unknown) {
-        return Err(ErrorCode::UnknownSubject.at("shipments").with("value", unknown));
-    }
-    let shipments: BTreeSet<Subject> = shipments
-        .iter()
-        .map(|text| parse_subject(text))
-        .collect::<Result<_>>()?;
+    let find = |text: &String| {
+        let found = known.iter().find(|one| one.subject.as_str() == text);
+        found
+            .map(|one| one.subject.clone())
+            .ok_or_else(|| ErrorCode::UnknownSubject.at("shipments").with("value", text))
+    };
+    let shipments: BTreeSet<Subject> = shipments.iter().map(find).collect::<Result<_>>()?;
     let mut changes = Vec::from_iter(journey_change(workspace, &lot, &shipments)?);
     changes.push(details::change(workspace, &lot, &Chosen { shipments })?);
     sign_changes(workspace, changes)

@@ -222,9 +222,9 @@ pub fn all(workspace: &Workspace) -> Result<Vec<LostRecall>> {
                 all.len() - 1
             });
             for goods in recalled_goods(workspace, &page, &notice)? {
-                if !all[position].about.contains(&goods.to_string()) {
+                if !all[position].about.contains(&goods) {
                     all[position].numbers.push(carton_number(&workspace.pending(), &goods)?);
-                    all[position].about.push(goods.to_string());
+                    all[position].about.push(goods);
                 }
             }
         }

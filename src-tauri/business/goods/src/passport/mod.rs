@@ -146,7 +146,7 @@ fn witnesses_of(workspace: &Workspace, lot: &Subject, shipments: &[PassportShipm
     let permissions = partners::Permissions::read(workspace)?;
     let mut sources = vec![lot.clone()];
     sources.extend(receipts::delivery_of(&workspace.pending(), &Stock::new(lot, None))?);
-    sources.extend(shipments.iter().filter_map(|one| one.subject.parse().ok()));
+    sources.extend(shipments.iter().map(|one| one.subject.clone()));
     let mut found: Vec<PassportWitness> = Vec::new();
     for source in &sources {
         for firm in if_here(witnesses::firms_of(workspace, source))?.unwrap_or_default() {
@@ -205,7 +205,7 @@ pub(crate) fn status(workspace: &Workspace, subject: &str) -> Result<PassportSta
         content: saved.map_or_else(|| content::proposal(workspace), |saved| Ok(saved.content))?,
         picture: content::picture(workspace, product.as_ref())?,
         responsible_firm: responsible::firm_of(workspace, &goods)?,
-        product: product.map(|product| product.to_string()),
+        product,
         base_url: match &entry {
             Some(entry) => Some(entry.base_url.clone()),
             None => labels::address::base_url(workspace)?,

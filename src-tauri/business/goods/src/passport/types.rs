@@ -2,6 +2,7 @@
 
 use crate::supply_chain::recalls::recall_types::RecallTerms;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
@@ -49,7 +50,7 @@ pub struct PassportContent {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct PassportStatus {
     /// The product that has the content; null if it is another firm's.
-    pub product: Option<String>,
+    pub product: Option<Subject>,
     /// The content; until it is saved, a proposal.
     pub content: PassportContent,
     /// The buyer whose recall of this product is published without a decision of ours.
@@ -176,7 +177,7 @@ pub enum PassportChange {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct PassportShipment {
     /// The subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// Where it begins.
@@ -236,7 +237,7 @@ pub struct LostRecall {
     /// When it was signed.
     pub since: String,
     /// The products, lots and items to recall.
-    pub about: Vec<String>,
+    pub about: Vec<Subject>,
     /// Their numbers.
     pub numbers: Vec<String>,
     /// What it says; null if it concerns an input. It is recognised by its reason.

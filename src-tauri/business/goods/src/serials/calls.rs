@@ -3,6 +3,7 @@
 use super::shipped;
 use super::types::{SerialCheck, SerialSource, SerialsPage, SeriesLine, ShippedSerialsLine};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -62,7 +63,7 @@ calls!(
     fn shipment_serials(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<Vec<ShippedSerialsLine>> {
         shipped::lines(workspace, &shipment)
     }
@@ -71,7 +72,7 @@ calls!(
     fn shipment_serials_save(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// On each line a scanned label, a serial number or `FIRST..LAST`; the last two may follow `LOT: `.
         text: String,
     ) -> Result<Vec<ShippedSerialsLine>> {

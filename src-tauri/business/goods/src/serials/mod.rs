@@ -88,12 +88,16 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     let is_ours = goods.owner() == Some(workspace.party());
     let secrets = DetailsReader::new(workspace)?.versions::<CodeSecret>(&address.goods)?;
     let mut page = SerialsPage {
-        subject: goods.to_string(),
+        subject: goods.clone(),
         is_digital_link: address.is_gs1(),
         gtin: address.gtin,
         base_url: if_here(labels::address::base_url(workspace))?.flatten(),
         hidden_codes: !secrets.is_empty(),
-        ..SerialsPage::default()
+        series: Vec::new(),
+        serials: 0,
+        free: None,
+        can_issue: false,
+        next: None,
     };
     if !goods.is_a(SubjectType::Lot) {
         return Ok(page);
@@ -241,7 +245,7 @@ pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Resul
     };
     match made {
         Made::InSeries(record) => check.series = Some(record.to_string()),
-        Made::AsItem(item) => check.item = Some(item.to_string()),
+        Made::AsItem(item) => check.item = Some(item),
         Made::Never | Made::Undecided => {}
     }
     for one in serial_numbers::series(workspace, &lot)? {
@@ -258,7 +262,6 @@ pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Resul
                 .map(|leaves| (one.record.to_string(), json!(leaves))),
         );
     }
-    let shipments = shipped_query::shipments_of(workspace, &lot, serial)?;
-    check.shipments = shipments.iter().map(ToString::to_string).collect();
+    check.shipments = shipped_query::shipments_of(workspace, &lot, serial)?;
     Ok(check)
 }

@@ -6,7 +6,7 @@ use super::types::ShippedSerialsLine;
 use crate::labels::address::LabelData;
 use crate::supply_chain::lot_identity::{carton_number, has_number};
 use crate::supply_chain::serial_numbers::LotSerials;
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::{expand, range_from, run_text, runs_of};
 use ledger::Subject;
@@ -53,21 +53,20 @@ pub fn are_packed(workspace: &Workspace, shipment: &Subject, entered: &ShippedSe
 }
 
 /// What is entered for each lot with serial numbers in a shipment.
-pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<ShippedSerialsLine>> {
-    let shipment = parse_subject(shipment)?;
-    let lots = packed_lots(workspace, &shipment)?;
+pub(crate) fn lines(workspace: &Workspace, shipment: &Subject) -> Result<Vec<ShippedSerialsLine>> {
+    let lots = packed_lots(workspace, shipment)?;
     if lots.is_empty() {
         return Ok(Vec::new());
     }
-    let entered: ShippedSerials = details::read(workspace, &shipment)?.unwrap_or_default();
+    let entered: ShippedSerials = details::read(workspace, shipment)?.unwrap_or_default();
     let line = |(lot, packed): (Subject, Option<u32>)| {
         let of_lot = entered.lots.iter().filter(|(known, _)| *known == lot);
         let runs: Vec<&(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
         let serials = BTreeSet::from_iter(runs.iter().copied().flat_map(expand));
         Ok(ShippedSerialsLine {
-            also_in: repeated_elsewhere(workspace, &shipment, &lot, &serials)?,
+            also_in: repeated_elsewhere(workspace, shipment, &lot, &serials)?,
             number: carton_number(&workspace.pending(), &lot)?,
-            lot: lot.to_string(),
+            lot,
             packed,
             count: runs.iter().map(|(_, count)| count).sum(),
             runs: runs.iter().map(|run| run_text(run, "..")).collect(),
@@ -90,9 +89,8 @@ fn span(text: &str) -> Option<Vec<String>> {
 }
 
 /// Replaces the serial numbers of a shipment. Each line is one, a scanned label or a span.
-pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<Vec<ShippedSerialsLine>> {
-    let shipment = parse_subject(subject)?;
-    let lots = packed_lots(workspace, &shipment)?;
+pub(crate) fn save(workspace: &Workspace, shipment: &Subject, text: &str) -> Result<Vec<ShippedSerialsLine>> {
+    let lots = packed_lots(workspace, shipment)?;
     let pending = workspace.pending();
     let mut known: BTreeMap<String, Vec<&Subject>> = BTreeMap::new();
     for lot in lots.keys() {
@@ -149,6 +147,6 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<V
         }
         entered.lots.push((lot.clone(), runs_of(Vec::from_iter(list))));
     }
-    sign_changes(workspace, vec![details::change(workspace, &shipment, &entered)?])?;
-    lines(workspace, subject)
+    sign_changes(workspace, vec![details::change(workspace, shipment, &entered)?])?;
+    lines(workspace, shipment)
 }

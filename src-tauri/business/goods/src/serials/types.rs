@@ -1,5 +1,6 @@
 //! Requests and replies of serial numbers.
 
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -39,10 +40,10 @@ pub struct SeriesLine {
 }
 
 /// The serial numbers of a product, lot or item, and what its labels need.
-#[derive(Clone, Debug, Default, Serialize, TS)]
+#[derive(Clone, Debug, Serialize, TS)]
 pub struct SerialsPage {
     /// The goods.
-    pub subject: String,
+    pub subject: Subject,
     /// The product's GTIN.
     pub gtin: Option<String>,
     /// Whether the address on its labels is a GS1 Digital Link.
@@ -71,19 +72,19 @@ pub struct SerialCheck {
     /// The record of its series.
     pub series: Option<String>,
     /// Its subject, if it is an item.
-    pub item: Option<String>,
+    pub item: Option<Subject>,
     /// For each list that this computer holds, the leaves that prove it present or absent (protocol section 35).
     #[ts(type = "Record<string, Array<{ id: string; index: number; path: Array<string> }>>")]
     pub proofs: serde_json::Map<String, serde_json::Value>,
     /// The shipments for which we have entered it.
-    pub shipments: Vec<String>,
+    pub shipments: Vec<Subject>,
 }
 
 /// The serial numbers that we have entered for one lot in a shipment.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ShippedSerialsLine {
     /// The lot.
-    pub lot: String,
+    pub lot: Subject,
     /// Its number.
     pub number: String,
     /// Its packed units, if it is counted in pieces, pairs or sets.
@@ -102,7 +103,7 @@ pub struct ShippedSerialsLine {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct LotWarnings {
     /// The lot.
-    pub lot: String,
+    pub lot: Subject,
     /// Serials found on more than one label.
     pub copied: Vec<String>,
     /// Serials of destroyed units.

@@ -60,7 +60,7 @@ pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings
     let known = workspace.confirmed_state(lot)?.map(|_| read(workspace, lot));
     let warnings = known.transpose()?.unwrap_or_default();
     Ok(LotWarnings {
-        lot: lot.to_string(),
+        lot: lot.clone(),
         copied: warnings.copied.into_iter().collect(),
         destroyed: warnings.destroyed.into_iter().collect(),
         never_made: warnings.never_made.into_iter().collect(),

@@ -4,6 +4,7 @@ use super::types::{SerialMark, SightingAct, SightingsPage};
 use super::{label, warnings};
 use base::error::Result;
 use base::replies::Done;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -12,7 +13,7 @@ calls!(
     fn sightings(
         workspace: &Workspace,
         /// A lot or product.
-        subject: String,
+        subject: Subject,
     ) -> Result<SightingsPage> {
         warnings::page(workspace, &subject)
     }
@@ -34,7 +35,7 @@ calls!(
     fn serials_mark(
         workspace: &Workspace,
         /// The lot.
-        subject: String,
+        subject: Subject,
         /// Its serials.
         serials: Vec<String>,
         /// The decision.

@@ -115,7 +115,7 @@ pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Optio
     if goods.owner() != Some(workspace.party()) {
         members::report(workspace, &goods, &serial, act, country)?;
     } else if act == Act::Destruction && is_made != Some(false) {
-        warnings::mark(workspace, goods.as_str(), &[serial], SerialMark::Destroyed)?;
+        warnings::mark(workspace, &goods, &[serial], SerialMark::Destroyed)?;
     } else {
         let unit = Unit {
             workspace,

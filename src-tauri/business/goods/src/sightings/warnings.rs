@@ -7,7 +7,6 @@ use crate::labels::codes;
 use crate::serials::warnings::SerialWarnings;
 use crate::supply_chain::former_labels;
 use crate::{publications, serials};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::replies::Done;
 use base::sort::IndirectSort;
@@ -28,8 +27,7 @@ const PART_BYTES: usize = 15_000;
 const MAX_SIGHTINGS_SHOWN: usize = 6;
 
 /// The sightings and warnings of a lot or product.
-pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage> {
-    let goods = &parse_subject(subject)?;
+pub(crate) fn page(workspace: &Workspace, goods: &Subject) -> Result<SightingsPage> {
     let mut suspects = Vec::new();
     for (_, serial, open) in store::open_alarms(workspace, Some(goods))? {
         let unit = Unit {
@@ -81,24 +79,23 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 }
 
 /// Applies a decision to serials of one of our lots.
-pub(crate) fn mark(workspace: &Workspace, subject: &str, serials: &[String], mark: SerialMark) -> Result<Done> {
-    let goods = parse_subject(subject)?;
-    if goods.owner() != Some(workspace.party()) || workspace.pending().state(&goods)?.is_none() {
+pub(crate) fn mark(workspace: &Workspace, goods: &Subject, serials: &[String], mark: SerialMark) -> Result<Done> {
+    if goods.owner() != Some(workspace.party()) || workspace.pending().state(goods)?.is_none() {
         return Err(ErrorCode::SightingsNotOurs.at("subject"));
     }
     let too_many = || ErrorCode::SightingsTooMany.at("serials").with("most", MAX_WARNINGS);
     if serials.len() > MAX_WARNINGS {
         return Err(too_many());
     }
-    let mut warnings = serials::warnings::read(workspace, &goods)?;
+    let mut warnings = serials::warnings::read(workspace, goods)?;
     for serial in serials {
         let is_valid = !serial.is_empty() && codes::is_serial(serial);
-        let is_made = is_valid && codes::is_made(workspace, &goods, serial)? != Some(false);
+        let is_made = is_valid && codes::is_made(workspace, goods, serial)? != Some(false);
         let list = match mark {
             SerialMark::Copied if is_made => &mut warnings.copied,
             SerialMark::Destroyed if is_made => &mut warnings.destroyed,
             // Only what was seen on a label, so that a typing error is not published.
-            SerialMark::Copied if is_valid && has_alarm(workspace, &goods, serial)? => &mut warnings.never_made,
+            SerialMark::Copied if is_valid && has_alarm(workspace, goods, serial)? => &mut warnings.never_made,
             SerialMark::Copied | SerialMark::Destroyed => {
                 let start: String = serial.chars().take(40).collect();
                 return Err(ErrorCode::SightingsNotMade.at("serials").with("value", start));
@@ -116,10 +113,10 @@ pub(crate) fn mark(workspace: &Workspace, subject: &str, serials: &[String], mar
     if lists(&mut warnings).iter().map(|list| list.len()).sum::<usize>() > MAX_WARNINGS {
         return Err(too_many());
     }
-    publish(workspace, &goods, warnings)?;
+    publish(workspace, goods, warnings)?;
     match mark {
-        SerialMark::Destroyed => store::note_destroyed(workspace, &goods, serials)?,
-        _ => store::close(workspace, &goods, serials, mark != SerialMark::Withdrawn)?,
+        SerialMark::Destroyed => store::note_destroyed(workspace, goods, serials)?,
+        _ => store::close(workspace, goods, serials, mark != SerialMark::Withdrawn)?,
     }
     workspace.listeners.emit_session_changed();
     Ok(Done {})

@@ -438,18 +438,13 @@ fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
         Some(State::Product(product)) => product.gtin.clone(),
         _ => None,
     };
-    Ok(match (gtin, goods.parts()) {
+    Ok(match (gtin, goods.subject_type()) {
         // A lot number that is too long for AI (10), or has other characters than it allows, has no Digital Link.
-        (Some(gtin), SubjectParts::Owned { type_name: "lot", .. }) => {
+        (Some(gtin), SubjectType::Lot) => {
             let number = escape(&lot_number(workspace, goods, Some(gtin.as_str()))?);
             normalise(&format!("https://id.gs1.org/01/{gtin}/10/{number}")).unwrap_or_else(|| subject_uri(goods))
         }
-        (
-            Some(gtin),
-            SubjectParts::Owned {
-                type_name: "product", ..
-            },
-        ) => format!("https://id.gs1.org/01/{gtin}"),
+        (Some(gtin), SubjectType::Product) => format!("https://id.gs1.org/01/{gtin}"),
         _ => subject_uri(goods),
     })
 }

@@ -44,7 +44,7 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     }
     // Only a light node has such items, and only those that it follows.
     let items = RowQuery {
-        type_filter: vec![SubjectType::Item.into()],
+        type_filter: vec![SubjectType::Item],
         chip: "recall-unknown".to_owned(),
         ..RowQuery::default()
     };
@@ -149,9 +149,9 @@ fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -
     if let Some(product) = product
         && !recalls::direct_recalls(workspace, product)?.is_empty()
     {
-        inherited.retain(|(source, _)| source != product.as_str());
+        inherited.retain(|(source, _)| source.as_str() != product.as_str());
     }
-    let (sources, found): (Vec<String>, Vec<RecallView>) = inherited.into_iter().unzip();
+    let (sources, found): (Vec<_>, Vec<RecallView>) = inherited.into_iter().unzip();
     let Some(source) = sources.first() else {
         return Ok((!direct.is_empty()).then(|| recall_entry("recall-hidden", lot, &direct)));
     };
@@ -172,7 +172,7 @@ fn recall_entry(code: &str, goods: &Subject, recalls: &[RecallView]) -> HomeEntr
     let newest = recalls.iter().max_by_key(|recall| &recall.since);
     let record = newest.map(|recall| ("recall_record", recall.record.clone()));
     let mut entry = home_entry(code, None, newest.map(|recall| recall.since.clone()), record.as_slice());
-    entry.subject = Some(goods.to_string());
+    entry.subject = Some(goods.clone());
     if recalls.iter().any(|recall| recall.hazard == Hazard::Serious) {
         entry.values.insert("hazard".to_owned(), "serious".to_owned());
     }

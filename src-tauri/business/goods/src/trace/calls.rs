@@ -3,6 +3,7 @@
 use super::types::Trace;
 use crate::supply_chain::lot_identity::{self, NumberedLot};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -11,13 +12,13 @@ calls!(
     fn trace(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
         /// True for all nodes, however many.
         #[ts(optional)]
         whole: Option<bool>,
         /// Further subjects to start from, such as the other deliveries of a lot.
         #[ts(optional)]
-        also: Option<Vec<String>>,
+        also: Option<Vec<Subject>>,
     ) -> Result<Trace> {
         super::trace(workspace, &subject, &also.unwrap_or_default(), whole == Some(true))
     }

@@ -5,7 +5,7 @@ pub mod types;
 
 use crate::supply_chain::events::links::EventLinks;
 use crate::supply_chain::lots::making;
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use ledger::{Hash, Subject};
@@ -310,8 +310,8 @@ fn trace_edge(flow: Flow) -> TraceEdge {
         lots: saturating_u32(flow.lots as u64),
     });
     TraceEdge {
-        from: flow.from.to_string(),
-        to: flow.to.to_string(),
+        from: flow.from,
+        to: flow.to,
         quantity: shared.is_none().then_some(flow.quantity),
         shared,
         record: flow.record.to_string(),
@@ -319,14 +319,13 @@ fn trace_edge(flow: Flow) -> TraceEdge {
 }
 
 /// Returns the graph around subjects in both directions, with all its nodes if `is_whole`.
-pub(crate) fn trace(workspace: &Workspace, first: &str, others: &[String], is_whole: bool) -> Result<Trace> {
+pub(crate) fn trace(workspace: &Workspace, first: &Subject, others: &[Subject], is_whole: bool) -> Result<Trace> {
     let mut starts = BTreeSet::new();
-    for text in others.iter().map(String::as_str).chain([first]) {
-        let subject = parse_subject(text)?;
-        if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
-            return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
+    for subject in others.iter().chain([first]) {
+        if workspace.node.entry(subject)?.is_none() && workspace.node.disclosed_goods(subject)?.is_none() {
+            return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
         }
-        starts.insert(subject);
+        starts.insert(subject.clone());
     }
     let events = EventLinks::load(workspace)?;
     let mut graph = Graph {
@@ -348,8 +347,8 @@ pub(crate) fn trace(workspace: &Workspace, first: &str, others: &[String], is_wh
     let mut edges: Vec<TraceEdge> = graph.edges.into_values().map(trace_edge).collect();
     for ((from, to), event) in graph.event_edges {
         edges.extend(creating_record(workspace, &event)?.map(|record| TraceEdge {
-            from: from.to_string(),
-            to: to.to_string(),
+            from,
+            to,
             quantity: None,
             shared: None,
             record: record.id().to_string(),

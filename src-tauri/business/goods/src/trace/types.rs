@@ -1,6 +1,8 @@
 //! Reply types of goods traces and label scans.
 
+use ledger::Subject;
 use serde::Serialize;
+use systems::SubjectType;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
 use ts_rs::TS;
@@ -9,7 +11,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct UnknownGoods {
     /// `lot` or `item`.
-    pub r#type: String,
+    pub r#type: SubjectType,
     /// The lot or serial number on the label.
     pub number: String,
     /// The article number of the product.
@@ -71,9 +73,9 @@ pub struct TraceFirm {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct TraceEdge {
     /// Subject.
-    pub from: String,
+    pub from: Subject,
     /// Subject.
-    pub to: String,
+    pub to: Subject,
     /// The quantity over all records; null if the input is shared, or if only EPCIS events give the edge.
     pub quantity: Option<systems::shared::goods::Quantity>,
     /// The input of a processing step with several output lots.

@@ -24,7 +24,7 @@ pub struct ShownCorrection {
     /// The RecordId of what was wrong, in full evidence.
     pub record: Option<String>,
     /// Of an origin: the lot, unless it is withheld.
-    pub lot: Option<String>,
+    pub lot: Option<Subject>,
     /// The origin that this lot has now.
     pub origin: Option<String>,
 }
@@ -55,7 +55,7 @@ pub fn of_evidence(evidence: &Evidence) -> Vec<ShownCorrection> {
         };
         Some(ShownCorrection {
             record: Some(record.to_string()),
-            lot: lot.as_ref().map(Subject::to_string),
+            lot: lot.clone(),
             origin: match lot.as_ref().and_then(|lot| subject_state(evidence, lot)) {
                 Some(State::Lot(state)) => state.origin,
                 _ => None,
@@ -85,7 +85,7 @@ pub fn of_disclosure(file: &Disclosure) -> Vec<ShownCorrection> {
             .iter()
             .find(|goods| is_origin && notice.names.contains(&goods.subject));
         ShownCorrection {
-            lot: lot.map(|lot| lot.subject.to_string()),
+            lot: lot.map(|lot| lot.subject.clone()),
             origin: lot.and_then(|lot| lot.origin.clone()),
             ..correction(notice.kind == NoticeKind::Voiding, is_origin, notice.since)
         }
@@ -107,8 +107,8 @@ pub fn lines(evidence: &Evidence, language: Language) -> Vec<String> {
             .get(&record)
             .map(|kind| translate(language, &format!("kinds.{kind}"), &[]))
             .unwrap_or_default();
-        let lot = shown.lot.and_then(|lot| lot.parse::<Subject>().ok());
-        let lot = lot
+        let lot = shown
+            .lot
             .as_ref()
             .map(number_of)
             .unwrap_or_default()

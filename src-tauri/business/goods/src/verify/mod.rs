@@ -81,7 +81,7 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
         return Err(ErrorCode::SerialsLocked.at("code").with("recalls", recalls.len()));
     }
     if let Some(goods) = &resolved.unknown {
-        let code = if goods.r#type == SubjectType::Lot.name() {
+        let code = if goods.r#type == SubjectType::Lot {
             ErrorCode::UnknownLot
         } else {
             ErrorCode::UnknownSerial
@@ -137,7 +137,7 @@ fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> 
     let mut same = rows
         .iter()
         .filter(|row| !row.is_a(SubjectType::Code) && (row.number == code || row.code.as_deref() == Some(code)));
-    let first = same.next().and_then(|row| row.subject.parse().ok());
+    let first = same.next().map(|row| row.subject.clone());
     Ok(if same.next().is_none() { first } else { None })
 }
 
@@ -170,7 +170,7 @@ fn fill_attested_verdict(file: &Disclosure, verdict: &mut Verdict) {
         verdict.name = goods.facts.as_ref().map(|facts| facts.name.clone());
         verdict.maker = Some(goods.maker.clone());
     }
-    verdict.about = Some(about.to_string());
+    verdict.about = Some(about.clone());
     verdict.journey = attested::journey(&facts, about);
     verdict.timeline = timeline_of(&file.proofs(), &firms.collect());
     verdict.recalls = attested::recalls(file).into_iter().map(|(recall, _)| recall).collect();
@@ -289,7 +289,7 @@ pub fn report_json(report: &Report) -> Result<Value> {
 /// Fills the verdict with the contents of evidence that has passed every check.
 fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<()> {
     let names = party_names(evidence);
-    verdict.about = Some(evidence.about.to_string());
+    verdict.about = Some(evidence.about.clone());
     verdict.name = name_of(evidence, &evidence.about);
     verdict.maker = evidence
         .about

@@ -2,6 +2,7 @@
 
 use crate::passport::types::PageMatch;
 use crate::sightings::types::LabelAnswer;
+use ledger::Subject;
 use serde::Serialize;
 use ts_rs::TS;
 use workspace::signing::types::TimelineEntry;
@@ -13,7 +14,7 @@ pub struct Verdict {
     #[ts(type = "VerifyReport")]
     pub report: serde_json::Value,
     /// The file's subject, if it could be read; its history is given only when accepted or consistent.
-    pub about: Option<String>,
+    pub about: Option<Subject>,
     /// The subject's name.
     pub name: Option<systems::shared::goods::LocalText>,
     /// Its maker.

@@ -5,7 +5,7 @@ pub mod types;
 pub(crate) mod undo_job;
 
 use base::error::{ErrorCode, Result};
-use types::PastImport;
+use types::{PastImport, PastImportState};
 use workspace::local::import_history::{ImportRun, RUNS_NAMESPACE};
 use workspace::open_ledger::Workspace;
 
@@ -27,11 +27,11 @@ pub(crate) fn past_import(workspace: &Workspace, id: u32) -> Result<PastImport> 
             .get(UNFINISHED_NAMESPACE, &id.to_string())?
             .is_some() =>
         {
-            "undoing"
+            PastImportState::Undoing
         }
-        None => "imported",
-        Some(0) => "undone",
-        Some(_) => "partly-undone",
+        None => PastImportState::Imported,
+        Some(0) => PastImportState::Undone,
+        Some(_) => PastImportState::PartlyUndone,
     };
     Ok(PastImport {
         id,
@@ -39,6 +39,6 @@ pub(crate) fn past_import(workspace: &Workspace, id: u32) -> Result<PastImport> 
         r#as: run.kind,
         when: run.started.to_string(),
         records: run.ended.map(|(_, records)| records),
-        state: state.to_owned(),
+        state,
     })
 }

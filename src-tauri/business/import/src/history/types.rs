@@ -3,6 +3,7 @@
 use base::error::UserError;
 use serde::Serialize;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::view::Row;
 use ts_rs::TS;
 
@@ -29,7 +30,31 @@ pub struct PastImport {
     /// How many records it submitted; none if it has not ended.
     pub records: Option<u32>,
     /// `imported`, `undoing`, `undone` or `partly-undone`.
-    pub state: String,
+    #[ts(as = "String")]
+    pub state: PastImportState,
+}
+
+/// How much of an import still stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum PastImportState {
+    Imported,
+    /// Its undoing has begun and not ended.
+    Undoing,
+    Undone,
+    /// Undone but for the subjects on which later work rests.
+    PartlyUndone,
+}
+
+/// How far an undoing has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UndoState {
+    /// Only previewed.
+    Planned,
+    Running,
+    Done,
+    Failed,
 }
 
 /// What undoing an import would do, or has done so far.
@@ -38,15 +63,16 @@ pub struct UndoReport {
     /// The import.
     pub import: PastImport,
     /// `planned`, `running`, `done` or `failed`.
-    pub state: String,
+    #[ts(as = "String")]
+    pub state: UndoState,
     /// Subjects dealt with.
     pub done: u32,
     /// Subjects on which the import still has an effect.
     pub of: u32,
     /// By type, the subjects that it created and that leave the lists.
-    pub removed: BTreeMap<String, u32>,
+    pub removed: BTreeMap<SubjectType, u32>,
     /// By type, the subjects that return to what they were.
-    pub restored: BTreeMap<String, u32>,
+    pub restored: BTreeMap<SubjectType, u32>,
     /// The first 500 subjects that stay, wholly or in part.
     pub kept: Vec<KeptSubject>,
     /// How many stay.

@@ -1,6 +1,6 @@
 //! Holds the undoing that runs in the background, which excludes any import.
 
-use super::types::UndoReport;
+use super::types::{UndoReport, UndoState};
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result};
 use parking_lot::Mutex;
@@ -16,7 +16,7 @@ pub(crate) fn newest_report(workspace: &Workspace) -> Option<UndoReport> {
 }
 
 pub(crate) fn running(workspace: &Workspace) -> Option<UndoReport> {
-    newest_report(workspace).filter(|report| report.state == "running")
+    newest_report(workspace).filter(|report| report.state == UndoState::Running)
 }
 
 /// Refuses an import while another is being undone, since it would be compared with rows that are about to go.

@@ -2,6 +2,7 @@
 
 use super::types::{Misread, Uncorrected};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -21,9 +22,9 @@ calls!(
     fn import_misread_correct(
         workspace: &Workspace,
         /// Some of the `subjects` of `import-misread`.
-        subjects: Vec<String>,
+        subjects: Vec<Subject>,
     ) -> Result<Vec<Uncorrected>> {
-        super::correct(workspace, &subjects)
+        super::correct(workspace, &subjects.into_iter().collect())
     }
 
     /// Leave all that `import-misread` lists as it was signed, until its reading changes again.

@@ -10,7 +10,6 @@ use crate::files::readings::changed::{Changes, dismissal};
 use crate::files::readings::usage;
 use crate::history::undo_job;
 use crate::undo;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n::translate;
 use ledger::Subject;
@@ -41,7 +40,7 @@ fn freight_statuses(workspace: &Workspace, shipment: &Subject, changes: &Changes
         found.extend(freight::reread(&one.event, &changes.freight).map(|event| (one.reported.clone(), event)));
     }
     let statuses = found.into_iter().map(|(signed, event)| MisreadStatus {
-        subject: shipment.to_string(),
+        subject: shipment.clone(),
         number: event.number.unwrap_or_default(),
         container: event.container,
         at: signed.at,
@@ -58,7 +57,7 @@ fn parcel_statuses(workspace: &Workspace, subject: &Subject, changed: &ChangedRe
     let destination = trade::shipments::steps::country_place(&order.sale.country);
     let found = parcel::list(&pending, &order, changed)?.into_iter();
     let statuses = found.map(|event| MisreadStatus {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: order.sale.number.clone(),
         container: None,
         at: times::at_place(event.at, &destination),
@@ -81,20 +80,18 @@ fn list(workspace: &Workspace, offset: u32, limit: u32) -> Result<Misread> {
         });
     }
     Ok(Misread {
-        subjects: subjects.iter().map(ToString::to_string).collect(),
+        subjects: subjects.into_iter().collect(),
         statuses,
         imports: usage::affected(workspace, &changes.imports)?,
     })
 }
 
-fn correct(workspace: &Workspace, subjects: &[String]) -> Result<Vec<Uncorrected>> {
+fn correct(workspace: &Workspace, chosen: &BTreeSet<Subject>) -> Result<Vec<Uncorrected>> {
     undo_job::require_idle(workspace)?;
-    let chosen = subjects.iter().map(|subject| parse_subject(subject));
-    let chosen = chosen.collect::<Result<BTreeSet<Subject>>>()?;
     let changes = Changes::find(workspace)?;
     let misread = changes.subjects(workspace)?;
     let (shipments, orders): (Vec<Subject>, Vec<Subject>) =
-        misread.intersection(&chosen).cloned().partition(is_shipment);
+        misread.intersection(chosen).cloned().partition(is_shipment);
     let language = settings::language(&workspace.local_store)?;
     let reason = translate(language, "import.misread.reason", &[]);
     let mut left = Vec::new();
@@ -104,8 +101,8 @@ fn correct(workspace: &Workspace, subjects: &[String]) -> Result<Vec<Uncorrected
             Ok(()) => taken_back.push(shipment),
             Err(error) if undo::is_fatal(&error) => return Err(error),
             Err(error) => left.push(Uncorrected {
-                subject: shipment.to_string(),
                 number: number_of(&shipment),
+                subject: shipment,
                 reason: error.message(language),
             }),
         }
@@ -115,7 +112,7 @@ fn correct(workspace: &Workspace, subjects: &[String]) -> Result<Vec<Uncorrected
     }
     for problem in parcel::correct(workspace, &orders, &changes.parcels)? {
         left.push(Uncorrected {
-            subject: problem.order.to_string(),
+            subject: problem.order,
             number: problem.number,
             reason: problem.reason,
         });

@@ -1,6 +1,7 @@
 //! Reply types of the calls that correct what was misread.
 
 use crate::history::types::PastImport;
+use ledger::Subject;
 use serde::Serialize;
 use systems::shared::goods::EventTime;
 use ts_rs::TS;
@@ -9,7 +10,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Misread {
     /// All shipments and consumers' orders with such a status.
-    pub subjects: Vec<String>,
+    pub subjects: Vec<Subject>,
     /// The statuses of a page of them.
     pub statuses: Vec<MisreadStatus>,
     /// This computer's imports that used an earlier meaning of a column or an earlier answer, newest first.
@@ -20,7 +21,7 @@ pub struct Misread {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct MisreadStatus {
     /// The shipment or the consumer's order.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// The container, if the status is logged for one.
@@ -39,7 +40,7 @@ pub struct MisreadStatus {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Uncorrected {
     /// Its subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// Why, in the language of the settings.

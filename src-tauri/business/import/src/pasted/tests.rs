@@ -6,7 +6,7 @@ use systems::shared::goods::LocalText;
 
 fn products() -> Vec<CatalogProduct> {
     let product = |number: &str, en: &str, zh: &str, gtin: Option<&str>, unit| CatalogProduct {
-        subject: number.to_owned(),
+        subject: ledger::Subject::code("gs1", number).unwrap(),
         number: number.to_owned(),
         gtin: gtin.map(str::to_owned),
         name: LocalText {

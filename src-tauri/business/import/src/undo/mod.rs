@@ -9,7 +9,7 @@ mod steps;
 pub(crate) use run::is_fatal;
 
 use crate::files::readings::answers;
-use crate::history::types::{ImportHistory, UndoReport};
+use crate::history::types::{ImportHistory, UndoReport, UndoState};
 use crate::history::undo_job::{Job, newest_report, running};
 use crate::history::{UNFINISHED_NAMESPACE, past_import, stored};
 use base::background::BackgroundTask;
@@ -35,10 +35,10 @@ fn history(workspace: &Workspace, offset: u32, limit: u32) -> Result<ImportHisto
     Ok(ImportHistory { imports, total })
 }
 
-fn new_report(workspace: &Workspace, import: u32, state: &str) -> Result<UndoReport> {
+fn new_report(workspace: &Workspace, import: u32, state: UndoState) -> Result<UndoReport> {
     Ok(UndoReport {
         import: past_import(workspace, import)?,
-        state: state.to_owned(),
+        state,
         done: 0,
         of: 0,
         removed: BTreeMap::new(),
@@ -55,7 +55,7 @@ fn preview(workspace: &Workspace, import: u32) -> Result<UndoReport> {
     if let Some(report) = running(workspace).filter(|report| report.import.id == import) {
         return Ok(report);
     }
-    let report = Mutex::new(new_report(workspace, import, "planned")?);
+    let report = Mutex::new(new_report(workspace, import, UndoState::Planned)?);
     let (run, units) = Run::load(workspace, &report)?;
     run.preview(&units)?;
     Ok(report.into_inner())
@@ -67,10 +67,12 @@ fn progress(workspace: &Workspace, import: u32) -> Result<UndoReport> {
 }
 
 fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
-    let first = new_report(workspace, import, "running")?;
+    let first = new_report(workspace, import, UndoState::Running)?;
     let job = workspace.extension::<Job>();
     let mut job = job.lock();
-    if job.as_ref().is_some_and(|(report, _)| report.lock().state == "running")
+    if job
+        .as_ref()
+        .is_some_and(|(report, _)| report.lock().state == UndoState::Running)
         || crate::files::jobs::is_importing(workspace)
     {
         return Err(ErrorCode::ImportUndoBusy.into());
@@ -89,7 +91,11 @@ fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
         let error = run_logged("import-undo", || undo(&workspace, import, &report, &is_stopped)).err();
         {
             let mut report = report.lock();
-            report.state = if error.is_some() { "failed" } else { "done" }.to_owned();
+            report.state = if error.is_some() {
+                UndoState::Failed
+            } else {
+                UndoState::Done
+            };
             report.error = error;
         }
         workspace.listeners.emit_session_changed();

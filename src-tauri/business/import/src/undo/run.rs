@@ -11,7 +11,7 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record, Subject};
 use parking_lot::Mutex;
 use std::collections::BTreeSet;
-use systems::SubjectType;
+use systems::{HasSubjectType, SubjectType};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -155,7 +155,7 @@ impl<'a> Run<'a> {
         let kept = match outcome {
             Ok(_) if !unit.invoices.is_empty() => {
                 let count = saturating_u32(unit.invoices.len() as u64);
-                *self.report.lock().removed.entry("invoice".to_owned()).or_default() += count;
+                *self.report.lock().removed.entry(SubjectType::Invoice).or_default() += count;
                 None
             }
             Ok(undoing) => {
@@ -165,7 +165,7 @@ impl<'a> Run<'a> {
                 } else {
                     &mut report.restored
                 };
-                *counts.entry(unit.subject.type_name().to_owned()).or_default() += 1;
+                *counts.entry(unit.subject.subject_type()).or_default() += 1;
                 undoing.edited
             }
             Err(error) if is_fatal(&error) => return Err(error),
@@ -186,7 +186,7 @@ impl<'a> Run<'a> {
             let invoice = unit.invoices.first();
             let mut row = names::row(self.workspace, invoice.map_or(&unit.subject, |(holder, _)| holder))?;
             if let Some((_, number)) = invoice {
-                row.r#type = SubjectType::Invoice.into();
+                row.r#type = SubjectType::Invoice;
                 row.number.clone_from(number);
             }
             report.kept.push(KeptSubject { row, reason });

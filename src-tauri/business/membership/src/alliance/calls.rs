@@ -41,7 +41,7 @@ calls!(
         #[ts(optional)]
         device: Option<bool>,
         /// Our partner that `link` is for. For seven days an application with it is shown to us as that partner's.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         partner: Option<Subject>,
     ) -> Result<InvitationReply> {
         page::invite(workspace, device == Some(true), partner.as_ref())

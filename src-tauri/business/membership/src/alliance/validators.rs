@@ -175,7 +175,7 @@ pub fn works_alone(workspace: &Workspace) -> Result<bool> {
         return Ok(false);
     }
     let parties = RowQuery {
-        type_filter: vec![SubjectType::Party.into()],
+        type_filter: vec![SubjectType::Party],
         ..RowQuery::default()
     };
     Ok(workspace.node.rows(&parties)?.total <= 1)

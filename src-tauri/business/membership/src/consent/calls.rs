@@ -1,8 +1,8 @@
 //! The calls of `consent`.
 
 use super::types::{NeededConsent, VoidRequestPage};
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use systems::Payload;
 use systems::shared::consent::ConsentAnswered;
 use workspace::calls;
@@ -36,23 +36,22 @@ calls!(
     fn void_request(
         workspace: &Workspace,
         /// Its subject.
-        request: String,
+        request: Subject,
     ) -> Result<VoidRequestPage> {
-        super::request::page(workspace, &parse_subject(&request)?)
+        super::request::page(workspace, &request)
     }
 
     /// Review our answer to a request for consent, or the withdrawal of our own.
     fn review_void_answer(
         workspace: &Workspace,
         /// Its subject.
-        request: String,
+        request: Subject,
         /// Whether we agree; false to withdraw.
         agreed: bool,
         /// A note for the other firm.
         #[ts(optional)]
         note: Option<String>,
     ) -> Result<Review> {
-        let request = parse_subject(&request)?;
         let answer = Payload::ConsentAnswered(ConsentAnswered { request, agreed });
         review_changes(workspace, vec![(answer, super::note_field(note.as_deref()))])
     }

@@ -6,7 +6,7 @@ mod request;
 pub mod types;
 
 use base::error::{ErrorCode, Result, UserError};
-use ledger::{Hash, Party, Record};
+use ledger::{Hash, Party, Record, Subject};
 use request::Request;
 use systems::shared::consent::{AskedVoid, ConsentAnswered, ConsentAsked, ConsentStage, MAX_ASKED_VOIDS};
 use systems::shared::goods::PartyRef;
@@ -111,12 +111,12 @@ fn request_for_all(
     party: &Party,
     voids: &[AskedVoid],
     stage: ConsentStage,
-) -> Result<Option<String>> {
+) -> Result<Option<Subject>> {
     let requests = voids
         .iter()
         .map(|void| consent::request_at(workspace, party, void, stage));
     let requests = requests.collect::<Result<Option<Vec<_>>>>()?;
-    Ok(requests.and_then(|requests| requests.first().map(ToString::to_string)))
+    Ok(requests.and_then(|requests| requests.into_iter().next()))
 }
 
 fn needed(workspace: &Workspace, record: String) -> Result<Vec<NeededConsent>> {

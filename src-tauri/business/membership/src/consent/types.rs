@@ -1,5 +1,6 @@
 //! Reply types of consents.
 
+use ledger::Subject;
 use serde::Serialize;
 use systems::shared::goods::LocalText;
 use systems::shared::money::{Bps, Money};
@@ -15,9 +16,9 @@ pub struct NeededConsent {
     /// Its name.
     pub name: LocalText,
     /// Our request that it has not answered.
-    pub asked: Option<String>,
+    pub asked: Option<Subject>,
     /// Our request that it has declined.
-    pub declined: Option<String>,
+    pub declined: Option<Subject>,
 }
 
 /// What has become of a request for consent.

@@ -2,6 +2,7 @@
 
 use super::types::{GrantsPage, SubjectReaders};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -15,7 +16,7 @@ calls!(
     fn readers(
         workspace: &Workspace,
         /// A subject that we read.
-        subject: String,
+        subject: Subject,
     ) -> Result<SubjectReaders> {
         super::readers::of_subject(workspace, &subject)
     }

@@ -2,7 +2,6 @@
 
 use super::parties_to;
 use super::types::{GrantLine, GrantStatus, GrantsPage};
-use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Record, Subject, Time};
 use node::RowQuery;
@@ -70,7 +69,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         let mut announcement = entry_with_party(code, &shared.row, Some(shared.grant.given), shared.other);
         if is_score {
             // A firm's score is on its page.
-            announcement.subject = Some(format!("party:{}:self", shared.grant.owner));
+            announcement.subject = shared.grant.owner.parse().ok().map(|owner| Subject::party(&owner));
             announcement.row = None;
         }
         home.watch.push(announcement);
@@ -107,7 +106,7 @@ pub fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox: &[Rec
     for pair in pairs {
         grants.extend(grants_in(workspace, &pair, outbox)?);
     }
-    grants.retain(|(grant, _)| grant.subject == subject.as_str());
+    grants.retain(|(grant, _)| grant.subject == *subject);
     if is_party || outlasts_grants(workspace, subject, &grants)? {
         grants.retain(|(_, status)| *status != GrantStatus::Ended);
     }
@@ -131,7 +130,7 @@ fn outlasts_grants(workspace: &Workspace, subject: &Subject, grants: &[(GrantVie
 /// The `grant:` subjects of which our firm is owner or reader, including those that only the outbox has.
 fn our_pairs(workspace: &Workspace, outbox: &[Record]) -> Result<BTreeSet<Subject>> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Grant.into()],
+        type_filter: vec![SubjectType::Grant],
         reader: Some(workspace.party()),
         open: true,
         limit: u32::MAX,
@@ -139,7 +138,7 @@ fn our_pairs(workspace: &Workspace, outbox: &[Record]) -> Result<BTreeSet<Subjec
     };
     let rows = workspace.node.rows(&query)?.rows;
     let mut pairs = pending_pairs(workspace, outbox);
-    pairs.extend(rows.iter().filter_map(|row| row.subject.parse::<Subject>().ok()));
+    pairs.extend(rows.into_iter().map(|row| row.subject));
     Ok(pairs)
 }
 
@@ -167,7 +166,7 @@ fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result
         let view = grants_view(pair, &committed, workspace.clock.now());
         view.map(|view| view.grants).unwrap_or_default()
     };
-    let confirmed: BTreeMap<String, GrantView> = fold(&records)
+    let confirmed: BTreeMap<Subject, GrantView> = fold(&records)
         .into_iter()
         .map(|grant| (grant.subject.clone(), grant))
         .collect();
@@ -193,18 +192,18 @@ fn into_lines(workspace: &Workspace, mut grants: Vec<(GrantView, GrantStatus)>) 
 }
 
 fn line(workspace: &Workspace, grant: GrantView, mut status: GrantStatus) -> Result<GrantLine> {
-    let subject = parse_subject(&grant.subject)?;
+    let subject = &grant.subject;
     let is_ours = grant.owner == workspace.party().to_string();
     // A granted credit file is never served; the validators attest its score.
-    if !is_ours && status == GrantStatus::InForce && !systems::is_sink(&subject) {
-        let is_served = workspace.node.entry(&subject)?.is_some() && !workspace.node.is_withheld(&subject)?;
+    if !is_ours && status == GrantStatus::InForce && !systems::is_sink(subject) {
+        let is_served = workspace.node.entry(subject)?.is_some() && !workspace.node.is_withheld(subject)?;
         status = if is_served { status } else { GrantStatus::NotServed };
     }
     let other = if is_ours { &grant.reader } else { &grant.owner };
     let other = other.parse().map(PartyRef::Party).ok();
     let other = other.map(|other| names::display_name(workspace, &other)).transpose()?;
     Ok(GrantLine {
-        row: names::row(workspace, &subject)?,
+        row: names::row(workspace, subject)?,
         other: other.unwrap_or_default(),
         grant,
         status,

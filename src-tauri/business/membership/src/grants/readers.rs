@@ -1,19 +1,18 @@
 //! Lists who reads a subject, by the rule that the validators apply.
 
 use super::types::{ReaderLine, SubjectReaders};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use ledger::Subject;
 use systems::access::Reading;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-pub(super) fn of_subject(workspace: &Workspace, subject: &str) -> Result<SubjectReaders> {
-    let subject = parse_subject(subject)?;
-    if workspace.pending().entry(&subject)?.is_none() {
-        return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
+pub(super) fn of_subject(workspace: &Workspace, subject: &Subject) -> Result<SubjectReaders> {
+    if workspace.pending().entry(subject)?.is_none() {
+        return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
     }
-    let mut readers = workspace.node.readers_of(&subject)?;
+    let mut readers = workspace.node.readers_of(subject)?;
     readers.retain(|(party, _)| *party != workspace.party());
     readers.sort_by_key(|(_, reason)| *reason);
     let mut firms = Vec::new();
@@ -25,7 +24,7 @@ pub(super) fn of_subject(workspace: &Workspace, subject: &str) -> Result<Subject
         });
     }
     Ok(SubjectReaders {
-        anybody: workspace.is_alliance() && workspace.node.may_read(None, &subject)? == Reading::Whole,
+        anybody: workspace.is_alliance() && workspace.node.may_read(None, subject)? == Reading::Whole,
         firms,
     })
 }

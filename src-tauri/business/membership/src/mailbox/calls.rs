@@ -4,6 +4,7 @@ use super::messages;
 use super::types::MailboxPage;
 use base::error::Result;
 use base::replies::Done;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -26,7 +27,7 @@ calls!(
     fn message_send(
         workspace: &Workspace,
         /// The order or shipment.
-        subject: String,
+        subject: Subject,
         /// did:key of the recipient.
         to: String,
         /// 1–4,000 characters.

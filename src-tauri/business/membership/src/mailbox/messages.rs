@@ -1,7 +1,6 @@
 //! Conversations about an order or a shipment: sealed mail between two of its parties, which is not on the ledger.
 
 use super::types::{Conversation, Correspondent, MessageLine};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::replies::Done;
 use ledger::{Hash, Party, Subject};
@@ -131,12 +130,11 @@ pub fn conversation(workspace: &Workspace, subject: &Subject, view: &View) -> Re
 }
 
 /// Saves a message to another party of a subject, and sends it as soon as validators can be reached.
-pub(crate) fn send(workspace: &Workspace, subject: &str, to: &str, text: &str) -> Result<Done> {
+pub(crate) fn send(workspace: &Workspace, subject: &Subject, to: &str, text: &str) -> Result<Done> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
     }
     let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
-    let subject = parse_subject(subject)?;
     let length = text.trim().chars().count();
     if !(1..=MAX_TEXT_CHARS).contains(&length) {
         return Err(ErrorCode::MessageLength
@@ -144,7 +142,7 @@ pub(crate) fn send(workspace: &Workspace, subject: &str, to: &str, text: &str) -
             .with("value", length)
             .with("expected", MAX_TEXT_CHARS));
     }
-    let view = workspace.pending().view(&subject)?;
+    let view = workspace.pending().view(subject)?;
     let found = view
         .map_or(Ok(None), |view| participants(workspace, &view))?
         .zip(to.parse::<Party>().ok());

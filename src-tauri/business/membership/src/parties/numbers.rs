@@ -1,7 +1,6 @@
 //! Keeps a partner's number unique within its series. Many firms number their customers and their suppliers apart, each
 //! from 1.
 
-use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::Subject;
 use node::RowQuery;
@@ -45,7 +44,7 @@ pub fn roles_of(workspace: &Workspace, firm: &Subject) -> Result<Vec<Role>> {
 /// The rules cannot see a sealed number, so its uniqueness is checked here.
 pub(super) fn require_free(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Partner.into()],
+        type_filter: vec![SubjectType::Partner],
         filter: RowFilter {
             numbers: Some(vec![named.number.clone()]),
             ..RowFilter::default()
@@ -55,12 +54,12 @@ pub(super) fn require_free(workspace: &Workspace, named: &PartnerNamed) -> Resul
     };
     let series = NumberSeries::of_roles(&named.profile.roles);
     for row in workspace.node.page(&query)?.rows {
-        let holder = parse_subject(&row.subject)?;
+        let holder = &row.subject;
         let has_number = row.number == named.number && holder.owner() == Some(workspace.party());
-        if has_number && !NumberSeries::of_roles(&roles_of(workspace, &holder)?).is_disjoint(&series) {
+        if has_number && !NumberSeries::of_roles(&roles_of(workspace, holder)?).is_disjoint(&series) {
             return Err(UserError::relayed("shared.already-exists")
                 .at("number")
-                .with("subject", &row.subject));
+                .with("subject", holder));
         }
     }
     Ok(())

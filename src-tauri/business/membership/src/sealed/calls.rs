@@ -3,6 +3,7 @@
 use super::types::{ErasureLine, ErasurePreview, FieldId};
 use base::error::Result;
 use base::logging::run_logged;
+use ledger::Subject;
 use systems::parties::records::ContactPerson;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -12,7 +13,7 @@ calls!(
     fn erase_preview(
         workspace: &Workspace,
         /// Our own party, or one of our partners.
-        subject: String,
+        subject: Subject,
         /// The name of one of its contact persons, present or former; none: the partner itself.
         #[ts(optional)]
         contact: Option<String>,
@@ -27,7 +28,7 @@ calls!(
     fn erase(
         workspace: &Workspace,
         /// As in `erase-preview`.
-        subject: String,
+        subject: Subject,
         /// As in `erase-preview`.
         #[ts(optional)]
         contact: Option<String>,

@@ -4,7 +4,7 @@ use super::mentions::PersonalValues;
 use super::statements::{MAX_FIELDS, Request, Signed};
 use super::types::{ErasureLine, ErasurePreview, FieldId, Mention};
 use super::{SharedProgress, destroy, receipts};
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use formats::spelling::spelling_key;
 use ledger::{Opening, Party, Record, Subject};
@@ -69,12 +69,11 @@ fn namesakes_of(meant: &ContactPerson, entries: &[(FieldId, ContactPerson)]) -> 
 
 fn find_person(
     workspace: &Workspace,
-    subject: &str,
+    subject: &Subject,
     contact: Option<&str>,
     meant: Option<&ContactPerson>,
 ) -> Result<Person> {
-    let subject = parse_subject(subject)?;
-    let versions = PendingVersions::load(workspace, &[])?.versions(workspace, &subject)?;
+    let versions = PendingVersions::load(workspace, &[])?.versions(workspace, subject)?;
     let is_partner = versions.first().map(|(_, first)| first.partner().is_some());
     if subject.owner() != Some(workspace.party()) || !is_partner.is_some_and(|partner| partner || contact.is_some()) {
         return Err(ErrorCode::ErasureNoPerson.at("subject").with("value", subject));
@@ -118,16 +117,16 @@ fn find_person(
     }
     if contact.is_none() {
         for system in workspace.systems.storage {
-            let held = system.personal_fields(workspace, &subject)?.into_iter();
+            let held = system.personal_fields(workspace, subject)?.into_iter();
             fields.extend(held.map(|(record, name)| FieldId {
                 name: name.to_owned(),
                 record,
             }));
         }
     }
-    let values = destroy::personal_values(workspace, &subject, contact.is_some(), &fields)?;
+    let values = destroy::personal_values(workspace, subject, contact.is_some(), &fields)?;
     Ok(Person {
-        subject,
+        subject: subject.clone(),
         versions,
         fields,
         namesakes,
@@ -210,7 +209,7 @@ fn unfinished_business(workspace: &Workspace, partner: &Subject) -> Result<BTree
 /// What erasing a partner, or a contact person of it or of our own firm, would destroy.
 pub(crate) fn preview_erasure(
     workspace: &Workspace,
-    subject: &str,
+    subject: &Subject,
     contact: Option<&str>,
     meant: Option<&ContactPerson>,
 ) -> Result<ErasurePreview> {
@@ -266,7 +265,7 @@ fn archiving_record(workspace: &Workspace, person: &Person) -> Result<Vec<Record
 /// Erases a person and the chosen mentions here, and asks all who hold copies to do so.
 pub(crate) fn erase(
     workspace: &Workspace,
-    subject: &str,
+    subject: &Subject,
     contact: Option<&str>,
     meant: Option<&ContactPerson>,
     chosen: Vec<FieldId>,

@@ -2,7 +2,6 @@
 //! shipment with a forwarder, all firms get each other's freight numbers and free time.
 
 use super::sharing;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Hash, Opening, Party, Record, Subject};
 use node::{Network, RowQuery};
@@ -91,14 +90,12 @@ fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTree
             && rows::catch_up(workspace)
         {
             let mut query = RowQuery {
-                type_filter: vec![SubjectType::Shipment.into()],
+                type_filter: vec![SubjectType::Shipment],
                 limit: u32::MAX,
                 ..RowQuery::default()
             };
-            query.filter.party = Some(linked.partner.to_string());
-            for row in workspace.node.rows(&query)?.rows {
-                found.insert(parse_subject(&row.subject)?);
-            }
+            query.filter.party = Some(linked.partner.clone());
+            found.extend(workspace.node.rows(&query)?.rows.into_iter().map(|row| row.subject));
         }
     }
     found.retain(|subject| subject.is_a(SubjectType::Shipment));

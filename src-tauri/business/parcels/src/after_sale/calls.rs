@@ -4,6 +4,7 @@ use super::types::{ParcelErasure, ParcelRecall, ParcelRetention, ParcelReturnEnt
 use super::{erasure, persons, recalls, retention, returns};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -83,9 +84,9 @@ calls!(
     fn parcels_erase(
         workspace: &Workspace,
         /// Their subjects.
-        orders: Vec<String>,
+        orders: Vec<Subject>,
     ) -> Result<u32> {
-        erasure::erase_chosen(workspace, &orders)
+        erasure::erase_chosen(workspace, orders)
     }
 
     /// How long consumers' data is kept, and how many orders are older.

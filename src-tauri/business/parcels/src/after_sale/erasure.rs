@@ -1,6 +1,6 @@
 //! Erases what orders hold about their consumers. Goods, amounts, countries and statuses stay.
 
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use goods::passport::website;
 use ledger::{Record, Subject};
@@ -96,17 +96,14 @@ pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> 
     Ok(count)
 }
 
-pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u32> {
+pub(super) fn erase_chosen(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> {
     let pending = workspace.pending();
-    let orders = orders.iter().map(|text| {
-        let order = parse_subject(text)?;
-        if order.is_a(SubjectType::Order) && is_shop_subject(&pending, &order)? {
-            Ok(order)
-        } else {
-            Err(ErrorCode::AfterSaleOrder.at("orders").with("value", text))
+    for order in &orders {
+        if !order.is_a(SubjectType::Order) || !is_shop_subject(&pending, order)? {
+            return Err(ErrorCode::AfterSaleOrder.at("orders").with("value", order));
         }
-    });
-    let orders = Vec::from_iter(orders.collect::<Result<BTreeSet<_>>>()?);
+    }
+    let orders = Vec::from_iter(BTreeSet::from_iter(orders));
     stop_keeping(workspace, &orders)?;
     erase(workspace, orders)
 }

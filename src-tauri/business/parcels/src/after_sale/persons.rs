@@ -2,7 +2,6 @@
 
 use super::types::{ParcelErasure, ParcelPerson};
 use super::{find_order, returns};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::spelling::tokenize;
 use ledger::{Hash, Subject, Time};
@@ -151,7 +150,7 @@ fn candidates(
         found.push((
             keys,
             ParcelPerson {
-                order: subject.to_string(),
+                order: subject.clone(),
                 number: number_of(&subject),
                 values: values.into_iter().filter(|value| !value.is_empty()).collect(),
                 is_certain: false,
@@ -186,9 +185,7 @@ pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
     let is_email_shared = same_email.map(|(keys, _)| &keys.name).collect::<BTreeSet<_>>().len() > MAX_NAMES;
     let orders = all.into_iter().filter_map(|(keys, one)| {
         let is_certain = match &chosen {
-            Some(chosen) => {
-                chosen.iter().any(|order| order.as_str() == one.order) || person.is_same(&keys, is_email_shared)?
-            }
+            Some(chosen) => chosen.contains(&one.order) || person.is_same(&keys, is_email_shared)?,
             // The name and address at hand may be those of somebody who got a gift.
             None => person.is_same(&keys, is_email_shared)? && !is_email_shared && keys.email == person.email,
         };
@@ -196,7 +193,7 @@ pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
     });
     let mut orders = Vec::from_iter(orders);
     for one in &mut orders {
-        if let Some(order) = consumers::read(&pending, &parse_subject(&one.order)?)? {
+        if let Some(order) = consumers::read(&pending, &one.order)? {
             one.is_recalled = returns::returnable(&pending, &order)?.iter().any(returns::is_recalled);
         }
     }

@@ -137,7 +137,7 @@ fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeM
             orders.entry(order).or_default().push(line);
         }
         if shipment.orders.is_empty()
-            && let Some(order) = PARCEL_SENT_IN.first(workspace, &shipment.subject)?
+            && let Some(order) = PARCEL_SENT_IN.first(workspace, shipment.subject.as_str())?
         {
             orders.entry(order).or_default().push(line);
         }
@@ -162,7 +162,7 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
             let language = Wording(language_of(&order.sale.country)).language();
             let goods = lines.iter().map(|line| {
                 let count = Decimal::from_minor(line.quantity.value, line.quantity.scale.into());
-                let lot = (!line.goods.lot.is_empty()).then(|| line.goods.numbers());
+                let lot = line.goods.lot.is_some().then(|| line.goods.numbers());
                 (count, in_language(&line.goods.name, language).to_owned(), lot)
             });
             found.push(Recipient {

@@ -1,6 +1,6 @@
 //! Types of the calls after the sale. Amounts are in minor units of the order's currency.
 
-use ledger::{Hash, Time};
+use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use systems::marketplace::records::ReturnReason;
 use ts_rs::TS;
@@ -129,7 +129,7 @@ pub struct ParcelRecall {
 /// An order that may be of the person to erase.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct ParcelPerson {
-    pub order: String,
+    pub order: Subject,
     pub number: String,
     /// Name, address, e-mail address and telephone.
     pub values: Vec<String>,

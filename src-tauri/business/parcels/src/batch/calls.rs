@@ -16,7 +16,6 @@ calls!(
     fn parcels_ship_preview(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// As if a lot were recorded for what is short.
         #[ts(optional)]
@@ -31,7 +30,6 @@ calls!(
     fn parcels_ship(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// Record a lot for what is short.
         #[ts(optional)]
@@ -44,7 +42,6 @@ calls!(
     fn parcels_unship(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// Also those that are declared to customs.
         #[ts(optional)]
@@ -57,7 +54,6 @@ calls!(
     fn parcel_goods(
         workspace: &Workspace,
         /// The order.
-        #[ts(type = "string")]
         order: Subject,
     ) -> Result<Vec<ShopLine>> {
         Ok(consumers::require(&workspace.pending(), &order)?.unreplaced_lines())
@@ -78,7 +74,6 @@ calls!(
     fn parcels_rejoin(
         workspace: &Workspace,
         /// The parts' orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
     ) -> Result<FurtherParcels> {
         super::further::rejoin(workspace, &orders)
@@ -128,7 +123,6 @@ calls!(
     fn parcels_confirmation(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// The carrier of parcels for which neither they nor their shop name one.
         #[ts(optional)]

@@ -154,7 +154,7 @@ impl Numbering<'_> {
             .split(|c: char| !c.is_ascii_hexdigit())
             .filter(|part| part.len() == TOKEN_DIGITS)
         {
-            found.extend(consumers::by_token(self.run.workspace, &token.to_lowercase())?);
+            found.extend(consumers::by_token(self.pending.workspace, &token.to_lowercase())?);
         }
         Ok(found)
     }
@@ -272,7 +272,7 @@ impl Numbering<'_> {
             let lost = lost.filter(|_| has_reports || !self.options.is_edit);
             let mut conflict = lost.map(|old| self.run.text("parcel-batch.has-number", &[("value", &old)]));
             for number in both(numbers) {
-                let holder = consumers::by_tracking(self.run.workspace, &number)?;
+                let holder = consumers::by_tracking(self.pending.workspace, &number)?;
                 let Some(holder) = holder.filter(|holder| *holder != order.order) else {
                     continue;
                 };
@@ -347,26 +347,24 @@ pub(super) fn save(
     })?;
     let exclusive = workspace.extension::<Exclusive>();
     let _held = exclusive.0.lock();
+    // The read model is brought up to date once, below, for all entries.
+    let collected = read_model::without_collecting(workspace);
     let mut numbering = Numbering {
         run: Run::new(workspace)?,
-        pending: workspace.pending(),
+        pending: collected.pending(),
         shops: crate::orders::list::shops_named(workspace, options.shop.as_deref())?,
         options,
         report: NumberedParcels::default(),
     };
     read_model::current(workspace, &[SubjectType::Order])?;
     for entry in typed {
-        let slips = || read_model::without_collecting(|| numbering.candidates(&entry.tracking));
-        let is_slip = !entry.tracking.is_empty() && !slips()?.is_empty();
+        let is_slip = !entry.tracking.is_empty() && !numbering.candidates(&entry.tracking)?.is_empty();
         entries.push((entry, is_slip.then_some("parcel-batch.slip-twice")));
     }
-    let orders = read_each(&entries, |(entry, _)| {
-        Ok(read_model::without_collecting(|| numbering.find_order(&entry.order)))
-    })?;
-    let (losers, assigned) = read_model::without_collecting(|| -> Result<_> {
-        let mut assigned = numbering.assign(&entries, orders)?;
-        Ok((numbering.settle_conflicts(&mut assigned)?, assigned))
-    })?;
+    let orders = read_each(&entries, |(entry, _)| Ok(numbering.find_order(&entry.order)))?;
+    let mut assigned = numbering.assign(&entries, orders)?;
+    let losers = numbering.settle_conflicts(&mut assigned)?;
+    numbering.pending = workspace.pending();
     numbering.store(&losers)?;
     numbering.report.orders = numbering.store(&assigned)?;
     for (order, numbers) in assigned.values() {

@@ -212,7 +212,7 @@ impl Plan {
     /// Explains a shortage of a product whose stock includes single items.
     fn mention_items(&mut self, run: &Run<'_>) -> Result<()> {
         for shortage in &mut self.report.shortages {
-            if if_here(without_collecting(|| items::are_held(run.workspace, &shortage.product)))? == Some(true) {
+            if if_here(items::are_held(&without_collecting(run.workspace), &shortage.product))? == Some(true) {
                 shortage.text = run.text("parcel-batch.short-items", &[("shortage", shortage.text.as_str())]);
             }
         }

@@ -12,7 +12,6 @@ use workspace::signing::types::SigningEffect;
 /// A product of which a selection needs more than is free.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ParcelShortage {
-    #[ts(type = "string")]
     pub product: Subject,
     /// What is missing and what can be done, or which lot was made; in the user's language.
     pub text: String,
@@ -28,7 +27,6 @@ pub struct ParcelShortage {
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct ShippedParcels {
     /// The orders, oldest first.
-    #[ts(type = "Array<string>")]
     pub shipped: Vec<Subject>,
     pub problems: Vec<ParcelProblem>,
     /// What to check about orders that are shipped.
@@ -55,7 +53,6 @@ pub struct ShippedParcels {
 #[serde(deny_unknown_fields)]
 #[ts(optional_fields)]
 pub struct ParcelPart {
-    #[ts(type = "string")]
     pub order: Subject,
     /// The index of a line and a quantity. Without them, all goods.
     pub lines: Option<Vec<(u32, u32)>>,
@@ -67,7 +64,6 @@ pub struct ParcelPart {
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct FurtherParcels {
     /// The orders that now hold the goods.
-    #[ts(type = "Array<string>")]
     pub orders: Vec<Subject>,
     /// Of the further parcels.
     pub numbers: Vec<String>,
@@ -76,11 +72,9 @@ pub struct FurtherParcels {
 
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct UnshippedParcels {
-    #[ts(type = "Array<string>")]
     pub unshipped: Vec<Subject>,
     pub problems: Vec<ParcelProblem>,
     /// The orders among the problems that `force` takes back.
-    #[ts(type = "Array<string>")]
     pub forceable: Vec<Subject>,
 }
 
@@ -110,7 +104,6 @@ pub struct ParcelNumberProblem {
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct NumberedParcels {
     /// The orders that now have the given numbers.
-    #[ts(type = "Array<string>")]
     pub orders: Vec<Subject>,
     /// How many of them had these before.
     pub unchanged: u32,

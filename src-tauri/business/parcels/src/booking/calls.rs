@@ -14,7 +14,6 @@ calls!(
     fn parcels_booking(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// The name of a saved template; without it, the standard sheet.
         #[ts(optional)]
@@ -56,7 +55,6 @@ calls!(
         /// It need not be saved.
         template: BookingTemplate,
         /// The order.
-        #[ts(type = "string")]
         order: Subject,
     ) -> Result<Vec<String>> {
         sheet::sample(workspace, &order, &template)

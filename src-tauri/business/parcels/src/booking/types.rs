@@ -103,7 +103,6 @@ pub struct ParcelBooking {
     pub parcels: u32,
     pub problems: Vec<ParcelProblem>,
     /// The orders among the problems that `force` books.
-    #[ts(type = "Array<string>")]
     pub forceable: Vec<Subject>,
     /// What to check about parcels in the file.
     pub warnings: Vec<ParcelProblem>,

@@ -108,7 +108,8 @@ fn with_others(pending: &PendingView<'_>, mut packed: ParcelBox) -> Result<Parce
     if !may_share_box(&packed.lead) {
         return Ok(packed);
     }
-    for subject in read_model::without_collecting(|| consumers::in_same_box(pending, &packed.lead))? {
+    let collected = read_model::without_collecting(pending.workspace);
+    for subject in consumers::in_same_box(&collected.pending(), &packed.lead)? {
         let mut other = consumers::require(pending, &subject)?;
         if other.stage == ParcelStage::Cancelled {
             continue;

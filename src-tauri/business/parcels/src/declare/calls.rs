@@ -4,7 +4,6 @@ use super::status::ParcelCustomsStatus;
 use super::types::{
     ParcelBorder, ParcelCustomsValue, ParcelDeclarations, ParcelDeclareMode, ParcelDeclared, ParcelWritten,
 };
-use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::Done;
 use formats::day::Day;
@@ -18,7 +17,7 @@ calls!(
     fn parcels_declare_preview(
         workspace: &Workspace,
         /// Consumers' orders; null for all that are under way and undeclared.
-        orders: Option<Vec<String>>,
+        orders: Option<Vec<Subject>>,
         /// What becomes of those that are declared already.
         mode: ParcelDeclareMode,
     ) -> Result<ParcelDeclarations> {
@@ -29,7 +28,7 @@ calls!(
     fn parcels_declare(
         workspace: &Workspace,
         /// Consumers' orders; null for all that are under way and undeclared.
-        orders: Option<Vec<String>>,
+        orders: Option<Vec<Subject>>,
         /// What becomes of those that are declared already.
         mode: ParcelDeclareMode,
         /// Whether the files come in one ZIP archive.
@@ -63,7 +62,7 @@ calls!(
     fn parcels_customs_mark(
         workspace: &Workspace,
         /// Consumers' orders.
-        orders: Vec<String>,
+        orders: Vec<Subject>,
         /// Which declaration; null for both.
         border: Option<ParcelBorder>,
         /// Whether somebody else declares; false opens them again.
@@ -76,7 +75,6 @@ calls!(
     fn parcels_customs_status(
         workspace: &Workspace,
         /// Up to 500 consumers' orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
     ) -> Result<Vec<ParcelCustomsStatus>> {
         super::status::of_orders(workspace, &orders)
@@ -86,7 +84,7 @@ calls!(
     fn parcels_sent_from(
         workspace: &Workspace,
         /// Consumers' orders.
-        orders: Vec<String>,
+        orders: Vec<Subject>,
         /// ISO 3166-1 alpha-2; null takes a correction back.
         country: Option<String>,
     ) -> Result<Done> {
@@ -97,8 +95,8 @@ calls!(
     fn parcel_declared(
         workspace: &Workspace,
         /// A consumer's order.
-        order: String,
+        order: Subject,
     ) -> Result<ParcelDeclared> {
-        Ok(details::read(workspace, &parse_subject(&order)?)?.unwrap_or_default())
+        Ok(details::read(workspace, &order)?.unwrap_or_default())
     }
 );

@@ -5,7 +5,6 @@ use super::entries::stored_entries;
 use super::route::Route;
 use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated, ParcelWritten};
 use crate::selection::Exclusive;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use customs::cases::receipts::{QUOTED_AS, parcels as receipts};
 use customs::data_sets::types::CustomsOutcome;
@@ -226,9 +225,9 @@ pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Re
 }
 
 /// These orders and the others in their boxes.
-fn with_their_boxes(workspace: &Workspace, orders: &[String]) -> Result<Vec<Subject>> {
+fn with_their_boxes(workspace: &Workspace, orders: &[Subject]) -> Result<Vec<Subject>> {
     let pending = workspace.pending();
-    let orders = read_each(orders, |order| consumers::require(&pending, &parse_subject(order)?))?;
+    let orders = read_each(orders, |order| consumers::require(&pending, order))?;
     let mut all = Vec::new();
     for packed in boxes::of_orders(&pending, orders)? {
         all.extend(packed?.orders().map(|own| own.order.clone()));
@@ -238,7 +237,7 @@ fn with_their_boxes(workspace: &Workspace, orders: &[String]) -> Result<Vec<Subj
 
 pub(super) fn mark(
     workspace: &Workspace,
-    orders: &[String],
+    orders: &[Subject],
     only: Option<ParcelBorder>,
     is_elsewhere: bool,
 ) -> Result<()> {
@@ -260,7 +259,7 @@ pub(super) fn mark(
     receipts::settle(workspace, chosen.keys().filter(|order| chosen[*order]))
 }
 
-pub(super) fn set_sent_from(workspace: &Workspace, orders: &[String], country: Option<String>) -> Result<()> {
+pub(super) fn set_sent_from(workspace: &Workspace, orders: &[Subject], country: Option<String>) -> Result<()> {
     let country = country.map(|code| code.trim().to_uppercase());
     if let Some(unknown) = country.as_deref().filter(|code| country_name(code).is_none()) {
         return Err(ErrorCode::DeclarationOrigin.with("value", unknown).at("country"));

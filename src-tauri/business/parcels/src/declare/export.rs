@@ -162,7 +162,7 @@ impl OrderNumbers {
             read_model::current(workspace, QUOTED_AS.types)?;
             self.is_model_current = true;
         }
-        let holders = read_model::without_collecting(|| QUOTED_AS.subjects(workspace, original))?;
+        let holders = QUOTED_AS.subjects(&read_model::without_collecting(workspace), original)?;
         let is_free = holders.iter().all(|holder| *holder == order.order);
         if wants_original && is_free && self.used.insert(original.clone()) {
             return Ok(original.clone());

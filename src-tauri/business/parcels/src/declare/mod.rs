@@ -32,6 +32,7 @@ use base::replies::GeneratedFile;
 use customs::messages::ceb;
 use draft::Purpose;
 use formats::day::Day;
+use ledger::Subject;
 use trade::papers::set::zip_files;
 use types::{ParcelDeclarations, ParcelDeclareMode};
 use workspace::local::settings;
@@ -47,7 +48,7 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<entries::Stored>(),
 ];
 
-fn preview(workspace: &Workspace, orders: Option<&[String]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
+fn preview(workspace: &Workspace, orders: Option<&[Subject]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
     let output = run::run(workspace, orders, mode, Purpose::Preview)?;
     Ok(ParcelDeclarations {
         concerns: goods::concerns::review::of_shipments(workspace, &output.shipments),
@@ -57,7 +58,7 @@ fn preview(workspace: &Workspace, orders: Option<&[String]>, mode: ParcelDeclare
 
 fn declare(
     workspace: &Workspace,
-    orders: Option<&[String]>,
+    orders: Option<&[Subject]>,
     mode: ParcelDeclareMode,
     is_archive: bool,
     export_day: Option<Day>,

@@ -14,7 +14,6 @@ use super::types::{
 };
 use super::{export, full, sheet};
 use crate::selection::CHUNK;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
 use customs::cases::receipts::parcels as receipts;
@@ -89,17 +88,13 @@ impl Exceptions {
     }
 }
 
-pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode, purpose: Purpose) -> Result<Output> {
+pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode, purpose: Purpose) -> Result<Output> {
     let mut form = Form::new(workspace)?;
     let packs = customs::cases::packs(workspace)?;
     let scopes = Rule::Choice(&["both", "export", "import"]);
     let scope = form.ask(&form.firm(ParcelEntryGroup::General), "scope", "both", scopes)?;
     let borders = Border::in_scope(if mode == Mode::Broker { "import" } else { &scope });
-    let mut selected: BTreeSet<Subject> = orders
-        .into_iter()
-        .flatten()
-        .map(|order| parse_subject(order))
-        .collect::<Result<_>>()?;
+    let mut selected: BTreeSet<Subject> = orders.into_iter().flatten().cloned().collect();
     for border in borders.iter().filter(|_| orders.is_none()) {
         selected.extend(UNDECLARED_UNDER_WAY.subjects(workspace, border.target())?);
     }

@@ -16,7 +16,7 @@ const MAX_ORDERS: u32 = 500;
 /// Where a parcel stands with customs.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ParcelCustomsStatus {
-    pub order: String,
+    pub order: Subject,
     /// Null if it cannot be read.
     pub declared: Option<ParcelDeclared>,
     pub unreadable: Option<UserError>,
@@ -34,7 +34,7 @@ pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec
     for order in orders {
         let declared = ParcelDeclared::read(&pending, order);
         statuses.push(ParcelCustomsStatus {
-            order: order.to_string(),
+            order: order.clone(),
             unreadable: declared.as_ref().err().cloned(),
             declared: declared.ok(),
             open: Vec::new(),
@@ -42,8 +42,8 @@ pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec
     }
     for (target, _) in PARCEL_UNDECLARED.targets(workspace, "")? {
         let mut query = RowQuery {
-            type_filter: vec![SubjectType::Order.into()],
-            among: Some(orders.iter().map(ToString::to_string).collect()),
+            type_filter: vec![SubjectType::Order],
+            among: Some(orders.iter().cloned().collect()),
             sort: "number".to_owned(),
             limit: MAX_ORDERS,
             ..RowQuery::default()

@@ -49,7 +49,6 @@ pub enum ParcelEntryGroup {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ParcelCustomsEntry {
     pub group: ParcelEntryGroup,
-    #[ts(type = "string")]
     pub about: Subject,
     /// The shop's code or the article number; empty for our firm.
     pub owner: String,
@@ -66,7 +65,6 @@ pub struct ParcelCustomsEntry {
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ParcelCustomsValue {
-    #[ts(type = "string")]
     pub about: Subject,
     pub name: String,
     pub value: String,
@@ -116,7 +114,6 @@ pub struct ParcelException {
     /// With the remedy, in the user's language.
     pub reason: String,
     /// Each order with our number of it.
-    #[ts(type = "Array<[string, string]>")]
     pub orders: Vec<(Subject, String)>,
 }
 
@@ -146,7 +143,6 @@ pub struct ParcelDeclarations {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ParcelWritten {
-    #[ts(type = "string")]
     pub order: Subject,
     pub border: ParcelBorder,
     pub stated: ParcelStated,
@@ -191,7 +187,7 @@ pub struct ParcelStated {
     pub checksum: String,
     /// The order in the same box whose declaration covers this one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(as = "Option<String>", optional)]
+    #[ts(optional)]
     pub under: Option<Subject>,
     /// The orders that the declaration covers beside the one whose number it bears.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

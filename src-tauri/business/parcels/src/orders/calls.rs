@@ -33,7 +33,7 @@ calls!(
         workspace: &Workspace,
         /// Which orders.
         filter: ParcelFilter,
-    ) -> Result<Vec<String>> {
+    ) -> Result<Vec<Subject>> {
         list::select(workspace, &filter)
     }
 
@@ -55,7 +55,6 @@ calls!(
     fn parcel(
         workspace: &Workspace,
         /// Its subject.
-        #[ts(type = "string")]
         order: Subject,
     ) -> Result<ParcelSheet> {
         edit::sheet(workspace, &order)
@@ -65,7 +64,6 @@ calls!(
     fn parcel_edit(
         workspace: &Workspace,
         /// Its subject.
-        #[ts(type = "string")]
         order: Subject,
         /// What changes.
         changes: ParcelEdit,
@@ -77,7 +75,6 @@ calls!(
     fn parcel_refund_assign(
         workspace: &Workspace,
         /// Its subject.
-        #[ts(type = "string")]
         order: Subject,
         /// That of the question. If the order has changed since, nothing is saved.
         version: String,
@@ -92,7 +89,6 @@ calls!(
     fn parcels_mark(
         workspace: &Workspace,
         /// Their subjects.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// What is said of them.
         mark: ParcelMark,

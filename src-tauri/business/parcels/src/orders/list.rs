@@ -4,7 +4,7 @@ use super::types::{ParcelFilter, ParcelRow, ParcelRows};
 use crate::declare::PARCEL_UNDECLARED;
 use crate::related;
 use crate::tracking::{self, PARCEL_STATUS, recalled};
-use base::convert::{any_language, check_limit, parse_subject};
+use base::convert::{any_language, check_limit};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use formats::cell_value::{ImportValue, money_value};
@@ -52,13 +52,13 @@ pub(crate) fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<V
     }
 }
 
-fn order_numbered(workspace: &Workspace, shops: &[(Subject, Shop)], number: &str) -> Result<String> {
+fn order_numbered(workspace: &Workspace, shops: &[(Subject, Shop)], number: &str) -> Result<Subject> {
     let mut found = consumers::by_number_in(&workspace.pending(), shops, number)?;
     if found.is_empty() {
         found.extend(consumers::by_tracking(workspace, number)?);
     }
     match &found[..] {
-        [order] => Ok(order.to_string()),
+        [order] => Ok(order.clone()),
         [] => Err(ErrorCode::ConsumerOrderUnknown.with("value", number)),
         _ => {
             let ours = Vec::from_iter(found.iter().map(names::number_of)).join(", ");
@@ -106,7 +106,7 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
 fn rows(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -> Result<RowPage> {
     check_choices(filter)?;
     let mut query = RowQuery {
-        type_filter: vec![SubjectType::Order.into()],
+        type_filter: vec![SubjectType::Order],
         text: filter
             .text
             .as_deref()
@@ -173,7 +173,7 @@ fn all_rows(workspace: &Workspace, filter: &ParcelFilter) -> Result<Vec<Row>> {
     }
 }
 
-pub(super) fn select(workspace: &Workspace, filter: &ParcelFilter) -> Result<Vec<String>> {
+pub(super) fn select(workspace: &Workspace, filter: &ParcelFilter) -> Result<Vec<Subject>> {
     Ok(all_rows(workspace, filter)?
         .into_iter()
         .map(|row| row.subject)
@@ -186,7 +186,7 @@ fn shop_name(row: &Row) -> String {
 
 /// One order that cannot be read does not fail the list.
 fn list_row(pending: &PendingView<'_>, row: Row) -> ParcelRow {
-    let order = parse_subject(&row.subject).and_then(|order| consumers::require(pending, &order));
+    let order = consumers::require(pending, &row.subject);
     let events = order
         .as_ref()
         .map_err(Clone::clone)
@@ -211,7 +211,7 @@ fn list_row(pending: &PendingView<'_>, row: Row) -> ParcelRow {
 pub(super) fn page(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -> Result<ParcelRows> {
     let page = rows(workspace, filter, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
     let pending = workspace.pending();
-    let counts = |role: Role| read_model::without_collecting(|| role.targets(workspace, ""));
+    let counts = |role: Role| role.targets(&read_model::without_collecting(workspace), "");
     Ok(ParcelRows {
         rows: page.rows.into_iter().map(|row| list_row(&pending, row)).collect(),
         total: page.total,
@@ -227,7 +227,7 @@ pub(super) fn sheet(workspace: &Workspace, filter: &ParcelFilter, language: Lang
     let pending = workspace.pending();
     let word = |key: String| translate(language, &key, &[]);
     let cells = |row: &Row| -> Result<Vec<Cell>> {
-        let order = consumers::require(&pending, &parse_subject(&row.subject)?)?;
+        let order = consumers::require(&pending, &row.subject)?;
         let sale = &order.sale;
         let sums = &order.sale.amounts;
         let stage = word(format!("states.{}", order.stage.name()));

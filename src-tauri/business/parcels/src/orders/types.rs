@@ -39,7 +39,7 @@ pub struct ParcelFilter {
 
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ParcelRow {
-    pub subject: String,
+    pub subject: Subject,
     /// Our number.
     pub number: String,
     /// The shop's name.
@@ -80,7 +80,7 @@ pub struct ParcelSheet {
     #[ts(optional)]
     pub is_lot_unknown: Option<bool>,
     /// Further shipments with their numbers: a second parcel, and those that book goods sent elsewhere.
-    #[ts(optional, type = "Array<[string, string]>")]
+    #[ts(optional)]
     pub shipments: Option<Vec<(Subject, String)>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -90,7 +90,6 @@ pub struct ParcelSheet {
 /// A refund of an unshipped order, of which the shop has not said what it was for.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct RefundQuestion {
-    #[ts(type = "string")]
     pub order: Subject,
     pub number: String,
     pub version: String,
@@ -157,7 +156,6 @@ pub struct ParcelsMarked {
 
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ShopEntry {
-    #[ts(type = "string")]
     pub partner: Subject,
     pub shop: Shop,
 }

@@ -4,19 +4,19 @@ use super::gaps::{self, GapFinder};
 use super::types::{ParcelPageStatus, ParcelSite, ParcelSiteStatus, PrintedCodes};
 use super::{address, content, reminders, set_base_url, site};
 use crate::after_sale;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::passport::printed::{Printed, set_served};
 use goods::passport::types::PassportContact;
 use goods::passport::website;
+use ledger::Subject;
 use trade::consumers;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
-fn page_status(workspace: &Workspace, order: &str) -> Result<ParcelPageStatus> {
+fn page_status(workspace: &Workspace, order: &Subject) -> Result<ParcelPageStatus> {
     let pending = workspace.pending();
     let mut gaps = GapFinder::default();
-    let order = consumers::require(&pending, &parse_subject(order)?)?;
+    let order = consumers::require(&pending, order)?;
     let requests = after_sale::requests::read(&pending, &order.order)?;
     gaps.add(&order);
     Ok(ParcelPageStatus {
@@ -39,7 +39,7 @@ calls!(
     fn parcel_page(
         workspace: &Workspace,
         /// The order.
-        order: String,
+        order: Subject,
     ) -> Result<ParcelPageStatus> {
         page_status(workspace, &order)
     }
@@ -48,10 +48,10 @@ calls!(
     fn parcel_page_preview(
         workspace: &Workspace,
         /// The order.
-        order: String,
+        order: Subject,
     ) -> Result<String> {
         let pending = workspace.pending();
-        let mut data = content::current(&pending, &consumers::require(&pending, &parse_subject(&order)?)?)?;
+        let mut data = content::current(&pending, &consumers::require(&pending, &order)?)?;
         if site::target(workspace)?.is_some() || website::on_labels(workspace)?.is_some() {
             data["returns"] = serde_json::Value::Null;
         }
@@ -62,11 +62,11 @@ calls!(
     fn parcel_request_set(
         workspace: &Workspace,
         /// The order.
-        order: String,
+        order: Subject,
         /// Whether it still needs an answer.
         is_open: bool,
     ) -> Result<ParcelPageStatus> {
-        after_sale::requests::set_open(workspace, &parse_subject(&order)?, is_open)?;
+        after_sale::requests::set_open(workspace, &order, is_open)?;
         page_status(workspace, &order)
     }
 
@@ -74,7 +74,7 @@ calls!(
     fn parcels_responsible(
         workspace: &Workspace,
         /// The products.
-        products: Vec<String>,
+        products: Vec<Subject>,
         /// All three members are required.
         responsible: PassportContact,
     ) -> Result<()> {

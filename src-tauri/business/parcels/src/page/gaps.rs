@@ -1,7 +1,6 @@
 //! Finds what pages should show and cannot, and enters a missing responsible person.
 
 use super::types::ParcelPageGaps;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::passport::content;
 use goods::passport::types::{PassportContact, PassportContent};
@@ -51,7 +50,7 @@ impl GapFinder {
             match content::read(workspace, product)? {
                 Some(saved) if missing_member(&saved.content.responsible).is_none() => {}
                 _ if product.owner() != Some(workspace.party()) => gaps.foreign_products.push(number_of(product)),
-                _ => gaps.products.push((product.to_string(), number_of(product))),
+                _ => gaps.products.push((product.clone(), number_of(product))),
             }
         }
         let is_blank = |text: &Option<String>| text.as_deref().is_none_or(|text| text.trim().is_empty());
@@ -65,17 +64,17 @@ impl GapFinder {
 }
 
 /// Names the responsible person in the passports of products; the rest of each stays.
-pub(super) fn set_responsible(workspace: &Workspace, products: &[String], contact: &PassportContact) -> Result<()> {
+pub(super) fn set_responsible(workspace: &Workspace, products: &[Subject], contact: &PassportContact) -> Result<()> {
     if let Some(member) = missing_member(contact) {
         return Err(ErrorCode::PassportContactIncomplete.at(&format!("responsible.{member}")));
     }
     for product in products {
-        let saved = content::read(workspace, &parse_subject(product)?)?;
+        let saved = content::read(workspace, product)?;
         let completed = PassportContent {
             responsible: contact.clone(),
             ..saved.map(|saved| saved.content).unwrap_or_default()
         };
-        content::save(workspace, product, &completed, None)?;
+        content::save(workspace, product.as_str(), &completed, None)?;
     }
     Ok(())
 }

@@ -35,7 +35,7 @@ pub(super) fn printed_codes(workspace: &Workspace, most: usize) -> Result<Printe
     let rows = labels.iter().map(|goods| names::row(workspace, goods));
     Ok(PrintedCodes {
         labels: rows.collect::<Result<_>>()?,
-        slips: slips.iter().map(Subject::to_string).collect(),
+        slips,
     })
 }
 

@@ -3,6 +3,7 @@
 use crate::after_sale::types::ParcelReturnRequest;
 use base::replies::GeneratedFile;
 use goods::passport::types::PassportContact;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::view::Row;
 use ts_rs::TS;
@@ -28,7 +29,7 @@ pub struct ParcelPageStatus {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
 pub struct ParcelPageGaps {
     /// Our products that go to the EU without a responsible person: subject and article number.
-    pub products: Vec<(String, String)>,
+    pub products: Vec<(Subject, String)>,
     /// The article numbers of such products of other firms, which only they can complete.
     pub foreign_products: Vec<String>,
     /// The responsible person that was saved last.
@@ -56,7 +57,7 @@ pub struct PrintedCodes {
     /// The products and lots of labels.
     pub labels: Vec<Row>,
     /// The orders of packing slips.
-    pub slips: Vec<String>,
+    pub slips: Vec<Subject>,
 }
 
 /// Static pages that were written.

@@ -14,7 +14,6 @@ calls!(
     fn parcels_print(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// Without it: pick list, slips, and CN22 or CN23.
         #[ts(optional)]
@@ -38,7 +37,6 @@ calls!(
     fn parcels_print_saved(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
     ) -> Result<()> {
         crate::unprinted::settle(workspace, &orders)

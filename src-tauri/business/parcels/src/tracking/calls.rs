@@ -12,7 +12,6 @@ calls!(
     fn parcel_events(
         workspace: &Workspace,
         /// The consumer's order.
-        #[ts(type = "string")]
         order: Subject,
         /// Begin with the reports of replaced tracking numbers, which give no status.
         #[ts(optional)]
@@ -25,7 +24,6 @@ calls!(
     fn parcels_set_status(
         workspace: &Workspace,
         /// The orders.
-        #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
         /// Their status.
         status: ParcelStatus,
@@ -40,7 +38,6 @@ calls!(
     fn parcel_remove_event(
         workspace: &Workspace,
         /// The consumer's order.
-        #[ts(type = "string")]
         order: Subject,
         /// The time of the event.
         #[ts(type = "string")]

@@ -16,7 +16,7 @@ calls!(
     fn unknown_lots(
         workspace: &Workspace,
         /// Only this product, and what was packed with it.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         product: Option<Subject>,
     ) -> Result<UnknownLots> {
         super::list::list(workspace, product)
@@ -26,7 +26,6 @@ calls!(
     fn unknown_lots_total(
         workspace: &Workspace,
         /// The product.
-        #[ts(type = "string")]
         product: Subject,
         /// At the end of this day; without it, now.
         #[ts(optional)]
@@ -52,7 +51,6 @@ calls!(
     fn unknown_lots_settle(
         workspace: &Workspace,
         /// Shipments and orders, as `unknown-lots` lists them.
-        #[ts(type = "Array<string>")]
         subjects: Vec<Subject>,
         /// What is known of them.
         answer: UnknownLotAnswer,
@@ -60,7 +58,7 @@ calls!(
         #[ts(optional)]
         lots: Option<Vec<NamedLot>>,
         /// Of goods sent elsewhere, only these products.
-        #[ts(optional, type = "Array<string>")]
+        #[ts(optional)]
         products: Option<Vec<Subject>>,
     ) -> Result<UnknownLotsSettled> {
         super::settle::settle(

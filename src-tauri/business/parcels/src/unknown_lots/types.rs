@@ -20,13 +20,11 @@ pub struct UnknownLots {
 #[derive(Debug, Serialize, TS)]
 pub struct UnknownLotRow {
     /// The shipment, or the order if there is none.
-    #[ts(type = "string")]
     pub subject: Subject,
     pub number: String,
     pub customer: LocalText,
     pub day: String,
     pub cause: UnknownLotCause,
-    #[ts(type = "string")]
     pub product: Subject,
     pub quantity: Quantity,
     /// The numbers of the lots on the pick list.
@@ -39,7 +37,6 @@ pub struct UnknownLotRow {
 
 #[derive(Debug, Serialize, TS)]
 pub struct UnknownLotProduct {
-    #[ts(type = "string")]
     pub product: Subject,
     pub number: String,
     pub name: LocalText,
@@ -65,7 +62,6 @@ pub enum UnknownLotAnswer {
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct NamedLot {
-    #[ts(type = "string")]
     pub product: Subject,
     /// Its number.
     pub lot: String,

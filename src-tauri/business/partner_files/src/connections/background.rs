@@ -7,6 +7,7 @@ use super::post::Post;
 use base::background::BackgroundTask;
 use base::error::Result;
 use base::logging::warn_on_error;
+use ledger::Subject;
 use membership::parties::mandates::require_root;
 use recall::cases::by_file::{self, AddressedRecall};
 use std::sync::mpsc::{RecvTimeoutError, TryRecvError};
@@ -99,7 +100,7 @@ impl Watcher {
 }
 
 /// Runs a round if it is time for one, or if news have made a letter.
-fn visit(round: &Round<'_>, partner: &str, has_news: bool) -> Result<()> {
+fn visit(round: &Round<'_>, partner: &Subject, has_news: bool) -> Result<()> {
     let workspace = round.post.workspace;
     let turn = channel::turn_of(workspace, partner);
     let mut next_poll = turn.lock();

@@ -31,7 +31,6 @@ calls!(
     fn partner_invite(
         workspace: &Workspace,
         /// The partner's subject.
-        #[ts(type = "string")]
         partner: Subject,
     ) -> Result<PartnerConnection> {
         invitations::invite(workspace, &partner)
@@ -43,7 +42,7 @@ calls!(
         /// The link, alone or within a message.
         link: String,
         /// Our partner that the inviter is; none: the one of its name, or a new one.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         partner: Option<Subject>,
     ) -> Result<LinkPreview> {
         invitations::preview(workspace, &link, partner)
@@ -55,7 +54,7 @@ calls!(
         /// The link, alone or within a message.
         link: String,
         /// As in `partner-link-preview`.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         partner: Option<Subject>,
         /// Go on despite the preview's `conflict`.
         #[ts(optional)]
@@ -68,7 +67,6 @@ calls!(
     fn partner_confirm(
         workspace: &Workspace,
         /// The partner's subject.
-        #[ts(type = "string")]
         partner: Subject,
         /// The code that the partner sees. It must then be ours.
         #[ts(optional)]
@@ -84,7 +82,7 @@ calls!(
     fn partner_sync(
         workspace: &Workspace,
         /// Only with this partner.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         partner: Option<Subject>,
     ) -> Result<PartnerConnections> {
         exchange::sync_now(workspace, partner.as_ref())?;
@@ -95,7 +93,6 @@ calls!(
     fn partner_disconnect(
         workspace: &Workspace,
         /// The partner's subject.
-        #[ts(type = "string")]
         partner: Subject,
     ) -> Result<PartnerConnections> {
         invitations::disconnect(workspace, &partner)?;
@@ -106,10 +103,8 @@ calls!(
     fn partner_send(
         workspace: &Workspace,
         /// An order, an invoice or a shipment.
-        #[ts(type = "string")]
         about: Subject,
         /// The partner's subject.
-        #[ts(type = "string")]
         partner: Subject,
     ) -> Result<Vec<LetterDelivery>> {
         outbox::share(workspace, &about, &partner)?;

@@ -6,6 +6,7 @@ use super::mailbag::Upload;
 use super::status;
 use crate::advice::ChannelKeys;
 use crate::file::comparison_code;
+use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Subject, Time};
 use parking_lot::Mutex;
@@ -109,17 +110,18 @@ pub(super) struct Outgoing {
 
 /// By partner, when its storage is next looked at. Whoever works on a channel holds its lock.
 #[derive(Default)]
-struct Turns(Mutex<BTreeMap<String, Arc<Mutex<Option<Instant>>>>>);
+struct Turns(Mutex<BTreeMap<Subject, Arc<Mutex<Option<Instant>>>>>);
 
-pub(super) fn turn_of(workspace: &Workspace, partner: &str) -> Arc<Mutex<Option<Instant>>> {
+pub(super) fn turn_of(workspace: &Workspace, partner: &Subject) -> Arc<Mutex<Option<Instant>>> {
     let turns = workspace.extension::<Turns>();
     let mut turns = turns.0.lock();
-    Arc::clone(turns.entry(partner.to_owned()).or_default())
+    Arc::clone(turns.entry(partner.clone()).or_default())
 }
 
 /// The partners that have a channel.
-pub(super) fn partners(workspace: &Workspace) -> Result<Vec<String>> {
-    Ok(workspace.local_store.newest_keys(NAMESPACE, u32::MAX)?)
+pub(super) fn partners(workspace: &Workspace) -> Result<Vec<Subject>> {
+    let keys = workspace.local_store.newest_keys(NAMESPACE, u32::MAX)?;
+    keys.iter().map(|key| parse_subject(key)).collect()
 }
 
 /// The partner under which a channel with this one is stored: itself, or a duplicate that was merged into it.
@@ -127,7 +129,7 @@ pub(super) fn holder_for(workspace: &Workspace, partner: &Subject) -> Result<Sub
     let survivor = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
     let aliases = workspace::query::parties::with_duplicates(workspace, vec![names::subject_of(&survivor)])?;
     let stored = partners(workspace)?;
-    let holder = aliases.into_iter().find(|alias| stored.contains(&alias.to_string()));
+    let holder = aliases.into_iter().find(|alias| stored.contains(alias));
     Ok(holder.unwrap_or_else(|| names::subject_of(&survivor)))
 }
 
@@ -149,8 +151,8 @@ impl Channel {
         })
     }
 
-    pub fn load(workspace: &Workspace, partner: &str) -> Result<Option<Self>> {
-        Ok(workspace.local_store.get_as(NAMESPACE, partner)?)
+    pub fn load(workspace: &Workspace, partner: &Subject) -> Result<Option<Self>> {
+        Ok(workspace.local_store.get_as(NAMESPACE, partner.as_str())?)
     }
 
     /// Writes nothing unless it has changed, since an idle connection is looked at hundreds of times a day.

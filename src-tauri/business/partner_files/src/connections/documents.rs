@@ -14,7 +14,8 @@ use recall::cases::by_file::AddressedRecall;
 use serde_json::json;
 use shipping::receiving::outcome::ReportedCounts;
 use systems::shared::goods::{PartyRef, Quantity};
-use systems::{HasSubjectType, RowStatus, State, Status, SubjectType};
+use systems::view::Row;
+use systems::{HasSubjectType, RowStatus, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{days, names, twins};
@@ -22,16 +23,17 @@ use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
 
 pub(super) const TYPES: &[SubjectType] = &[SubjectType::Order, SubjectType::Shipment];
-/// Our documents by each connected partner that they concern, the last derived first. The data is the status.
+/// Our documents by each connected partner that they concern, the last derived first.
 const CONCERNS: Role = Role::new("concerns-connected", TYPES);
 /// Our open orders with connected partners, by [`likeness`].
 const OPEN_ORDERS: Role = Role::new("open-with-connected", &[SubjectType::Order]);
+/// The data of a document in [`CONCERNS`] that [`is_finished`].
+const FINISHED: &str = "finished";
 const PAGE_SIZE: u32 = 256;
 
-/// Whether the goods of an order or shipment with this status have arrived, or never will.
-pub(super) fn is_finished(status: &str) -> bool {
-    let finished = [RowStatus::Delivered, RowStatus::Received, RowStatus::Cancelled];
-    finished.iter().any(|one| one.status_name() == status)
+/// Whether the goods of an order or shipment have arrived, or never will.
+pub(super) fn is_finished(row: &Row) -> bool {
+    row.has_any_status(&[RowStatus::Delivered, RowStatus::Received, RowStatus::Cancelled])
 }
 
 /// What two firms' entries of one order share, even if their numbers and articles differ.
@@ -48,7 +50,6 @@ fn likeness<'a>(partner: &Subject, we_sell: bool, quantities: impl Iterator<Item
 /// whatever any system has read for the document brings it to the top.
 pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<()> {
     let workspace = derivation.workspace;
-    let status = &derivation.row.status;
     for firm in firms.iter().filter(|firm| matches!(firm, PartyRef::Partner(_))) {
         // Most documents of a batch are with the same few firms.
         let key = format!("{} connected as", names::id_of(firm));
@@ -57,9 +58,14 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
             continue;
         };
         let rank = -workspace.clock.now().millis();
-        derivation.relate_ranked(CONCERNS, partner.as_str(), rank, Some(status.clone()));
+        derivation.relate_ranked(
+            CONCERNS,
+            partner.as_str(),
+            rank,
+            is_finished(derivation.row).then(|| FINISHED.to_owned()),
+        );
         if let Some(View::Order(order)) = derivation.view()?
-            && !is_finished(status)
+            && !is_finished(derivation.row)
         {
             let we_sell = order.seller == PartyRef::Party(workspace.party());
             let quantities = order.lines.iter().map(|line| &line.ordered);
@@ -142,7 +148,7 @@ pub(super) fn find_due(
         outgoing.checked_until = -newest.rank;
     }
     for related in page.rows {
-        let is_open = !is_finished(related.data.as_deref().unwrap_or_default());
+        let is_open = related.data.as_deref() != Some(FINISHED);
         if is_new(related.rank) || (is_thorough && is_open) {
             outgoing.due.insert(related.subject.to_string());
         }
@@ -209,7 +215,7 @@ fn news_of_document<'a>(
     was_sent: bool,
 ) -> Result<News<'a>> {
     let row = names::row(workspace, subject)?;
-    let is_unsent_history = is_finished(&row.status) && !was_sent;
+    let is_unsent_history = is_finished(&row) && !was_sent;
     if is_unsent_history && row.at.parse().is_ok_and(|changed: Time| changed < channel.since) {
         return Ok(News::Nothing);
     }

@@ -279,7 +279,7 @@ fn pause(workspace: &Workspace, channel: &Channel) -> Duration {
 }
 
 /// Runs one round for a person. Returns whether it has left letters to write, and written some.
-fn sync_one(workspace: &Workspace, partner: &str, recalls: &[AddressedRecall], is_first: bool) -> Result<bool> {
+fn sync_one(workspace: &Workspace, partner: &Subject, recalls: &[AddressedRecall], is_first: bool) -> Result<bool> {
     let turn = channel::turn_of(workspace, partner);
     let mut next_poll = turn.lock();
     let Some(mut channel) = Channel::load(workspace, partner)? else {
@@ -297,14 +297,14 @@ fn sync_one(workspace: &Workspace, partner: &str, recalls: &[AddressedRecall], i
 
 /// One round with a partner. What is left to write then goes in the background.
 pub(super) fn sync_briefly(workspace: &Workspace, partner: &Subject) -> Result<()> {
-    sync_one(workspace, partner.as_str(), &by_file::addressed(workspace)?, false).map(drop)
+    sync_one(workspace, partner, &by_file::addressed(workspace)?, false).map(drop)
 }
 
 /// Rounds with one partner or all, until every letter is written.
 pub(super) fn sync_now(workspace: &Workspace, partner: Option<&Subject>) -> Result<()> {
     require_root(workspace)?;
     let partners = match partner {
-        Some(partner) => vec![channel::holder_for(workspace, partner)?.to_string()],
+        Some(partner) => vec![channel::holder_for(workspace, partner)?],
         None => channel::partners(workspace)?,
     };
     // What one partner has told us may be news for one whose turn is over.

@@ -4,7 +4,6 @@ use super::channel::{self, Channel};
 use super::inbox::{self, QuestionKind};
 use super::types::{ConnectionStage, PartnerConnection};
 use super::{HOUR_MILLIS, documents, mailbag, notes, status};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
 use serde_json::json;
@@ -37,7 +36,7 @@ fn entry(
 }
 
 fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerConnection) -> Result<()> {
-    let partner = parse_subject(&connection.partner)?;
+    let partner = connection.partner;
     let entry = |code, time, values: &[(&str, String)]| entry(workspace, (code, time), (None, &partner), values);
     let has_lasted = |since: &Option<String>, millis: i64| {
         let since = since.as_ref().and_then(|since| since.parse::<Time>().ok());
@@ -92,7 +91,7 @@ fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> R
 }
 
 fn is_open(workspace: &Workspace, document: &Subject) -> Result<bool> {
-    Ok(!documents::is_finished(&names::row(workspace, document)?.status))
+    Ok(!documents::is_finished(&names::row(workspace, document)?))
 }
 
 /// While a partner ignores our version of open business, we may be working to terms that it does not share.

@@ -6,7 +6,7 @@ use super::types::DeliveryState;
 use super::{documents, entries_of, key_of, notes};
 use crate::file::PartnerFile;
 use crate::links::Target;
-use crate::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
+use crate::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
 use crate::{preview_file, take_file};
 use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
@@ -221,8 +221,11 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
     report
         .warnings
         .retain(|warning| warning.code != ErrorCode::PartnerFileDiffers);
-    let mut entries = report.entries.iter();
-    if entries.any(|entry| matches!(&*entry.kind, "sale" | "purchase") && entry.outcome == PartnerFileOutcome::New) {
+    let mut new = report
+        .entries
+        .iter()
+        .filter(|entry| entry.outcome == PartnerFileOutcome::New);
+    if new.any(|entry| matches!(entry.kind, EntryKind::Sale | EntryKind::Purchase)) {
         question.orders = documents::orders_like(workspace, &question.partner, &file.advice)?;
     }
     if crate::needs_person(&report) || !question.orders.is_empty() {
@@ -395,7 +398,7 @@ pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Res
         return Ok(false);
     };
     let partner = &question.partner.clone();
-    let turn = channel::turn_of(workspace, partner.as_str());
+    let turn = channel::turn_of(workspace, partner);
     let mut next_poll = turn.lock();
     let letter = workspace
         .local_store
@@ -403,7 +406,7 @@ pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Res
     let Some(letter) = letter.filter(|letter| letter.id() == id) else {
         return Ok(false);
     };
-    if let Some(mut channel) = Channel::load(workspace, partner.as_str())? {
+    if let Some(mut channel) = Channel::load(workspace, partner)? {
         expect_receipt(workspace, &mut channel)?;
     }
     decide(workspace, question, &letter, decision)?;

@@ -76,7 +76,7 @@ fn take_card(workspace: &Workspace, card: &str, partner: Option<Subject>, replac
     let name = any_language(&planned.sender);
     crate::take(workspace, name, decode_base64(card, "card")?, &choices)?;
     let pinned = preview_card(workspace, card, partner)?.partner;
-    base::convert::parse_subject(&pinned.unwrap_or_default())
+    pinned.ok_or_else(|| ErrorCode::BadSubject.at("subject").with("value", ""))
 }
 
 fn name_of(workspace: &Workspace, partner: &Subject) -> Result<String> {
@@ -90,9 +90,9 @@ pub(super) fn invite(workspace: &Workspace, partner: &Subject) -> Result<Partner
         return Err(ErrorCode::UnknownSubject.at("partner").with("value", partner));
     }
     let partner = channel::holder_for(workspace, partner)?;
-    let turn = channel::turn_of(workspace, partner.as_str());
+    let turn = channel::turn_of(workspace, &partner);
     let mut next_poll = turn.lock();
-    let earlier = Channel::load(workspace, partner.as_str())?;
+    let earlier = Channel::load(workspace, &partner)?;
     if matches!(earlier.as_ref().map(|one| &one.stage), Some(Stage::Connected)) {
         return Err(ErrorCode::ConnectionsConnected.with("name", name_of(workspace, &partner)?));
     }
@@ -246,9 +246,9 @@ fn begin_as_invited(
     let invitation = read_invitation(&post, &link)?;
     let partner = take_card(workspace, &invitation.card, partner, replace)?;
     let partner = channel::holder_for(workspace, &partner)?;
-    let turn = channel::turn_of(workspace, partner.as_str());
+    let turn = channel::turn_of(workspace, &partner);
     let _alone = turn.lock();
-    if let Some(mut earlier) = Channel::load(workspace, partner.as_str())? {
+    if let Some(mut earlier) = Channel::load(workspace, &partner)? {
         // If two firms invite each other and both accept, each would wait for the other's confirmation.
         warn_on_error("look for an acceptance", watch(&post, &mut earlier));
         if matches!(earlier.stage, Stage::ToConfirm { .. }) {
@@ -291,9 +291,9 @@ pub(super) fn confirm(
     require_root(workspace)?;
     let partner = channel::holder_for(workspace, partner)?;
     let name = name_of(workspace, &partner)?;
-    let turn = channel::turn_of(workspace, partner.as_str());
+    let turn = channel::turn_of(workspace, &partner);
     let alone = turn.lock();
-    let channel = Channel::load(workspace, partner.as_str())?;
+    let channel = Channel::load(workspace, &partner)?;
     let mut channel = channel.ok_or_else(|| ErrorCode::ConnectionsNone.with("name", &name))?;
     let watched = watch(&Post::for_call(workspace), &mut channel);
     channel.save(workspace)?;
@@ -332,9 +332,9 @@ pub(super) fn leave(post: &Post<'_>, channel: &mut Channel) -> Result<()> {
 pub(super) fn disconnect(workspace: &Workspace, partner: &Subject) -> Result<()> {
     require_root(workspace)?;
     let partner = channel::holder_for(workspace, partner)?;
-    let turn = channel::turn_of(workspace, partner.as_str());
+    let turn = channel::turn_of(workspace, &partner);
     let _alone = turn.lock();
-    let Some(mut channel) = Channel::load(workspace, partner.as_str())? else {
+    let Some(mut channel) = Channel::load(workspace, &partner)? else {
         return status::withdraw_lost(workspace, &partner, &name_of(workspace, &partner)?);
     };
     outbox::discard_unsent(workspace, &partner)?;

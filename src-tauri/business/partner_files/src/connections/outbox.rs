@@ -254,11 +254,11 @@ pub(super) fn share(workspace: &Workspace, about: &Subject, partner: &Subject) -
         state: DeliveryState::UnderWay,
         written: workspace.clock.now(),
     };
-    let turn = channel::turn_of(workspace, partner.as_str());
+    let turn = channel::turn_of(workspace, &partner);
     let mut next_poll = turn.lock();
     let key = key_of(&partner, &topic);
     workspace.local_store.put(SENT_NAMESPACE, &key, &json!(lost))?;
-    if let Some(mut channel) = Channel::load(workspace, partner.as_str())?
+    if let Some(mut channel) = Channel::load(workspace, &partner)?
         && matches!(channel.stage, Stage::Connected)
     {
         channel.outgoing.due.insert(topic);

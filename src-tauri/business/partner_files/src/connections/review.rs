@@ -2,7 +2,6 @@
 
 use super::{Connections, documents, outbox, status};
 use crate::links::Links;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Subject;
@@ -27,17 +26,20 @@ fn other_side(workspace: &Workspace, sides: [&PartyRef; 2]) -> Option<PartyRef> 
 
 /// The firms that follow an existing order or shipment.
 fn followers(workspace: &Workspace, row: &Row, is_invoiced: bool) -> Result<Vec<PartyRef>> {
-    let subject = parse_subject(&row.subject)?;
-    let side = match workspace.pending().state(&subject)?.as_deref() {
+    let subject = &row.subject;
+    let side = match workspace.pending().state(subject)?.as_deref() {
         Some(State::Order(order)) if order.stage == OrderStage::Agreed => {
             other_side(workspace, [&order.buyer, &order.seller])
         }
         Some(State::Shipment(shipment)) => other_side(workspace, [&shipment.consignor, &shipment.consignee]),
         _ => None,
     };
-    let mut firms = Vec::from_iter(side.filter(|_| is_invoiced || !documents::is_finished(&row.status)));
-    for partner in if_here(Links::read(workspace, &subject))?.unwrap_or_default().by.keys() {
-        let partner = parse_subject(partner)?;
+    let mut firms = Vec::from_iter(side.filter(|_| is_invoiced || !documents::is_finished(row)));
+    for partner in if_here(Links::read(workspace, subject))?
+        .unwrap_or_default()
+        .by
+        .into_keys()
+    {
         if outbox::sent(workspace, &partner, subject.as_str())?.is_some() {
             firms.push(PartyRef::Partner(partner));
         }

@@ -5,7 +5,6 @@ use super::mailbag::RECALL_PREFIX;
 use super::storage::VALIDITY_MILLIS;
 use super::types::{ConnectionStage, DeliveryState, LetterDelivery, PartnerConnection, PartnerConnections};
 use super::{documents, inbox, outbox};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::passport::storage::letters::LetterStorage;
 use ledger::{Subject, Time};
@@ -44,7 +43,7 @@ fn describe(channel: &Channel) -> Result<Option<PartnerConnection>> {
         Stage::Leaving => return Ok(None),
     };
     Ok(Some(PartnerConnection {
-        partner: channel.partner.to_string(),
+        partner: channel.partner.clone(),
         name: LocalText::default(),
         stage,
         link: None,
@@ -123,9 +122,9 @@ fn complete(workspace: &Workspace, mut connection: PartnerConnection, is_main: b
             None => connection.problem = Some(ErrorCode::ConnectionsLost.into()),
         }
     }
-    let firm = names::survivor(workspace, &PartyRef::Partner(parse_subject(&connection.partner)?))?;
+    let firm = names::survivor(workspace, &PartyRef::Partner(connection.partner))?;
     connection.name = names::display_name(workspace, &firm)?;
-    connection.partner = names::id_of(&firm);
+    connection.partner = names::subject_of(&firm);
     Ok(connection)
 }
 
@@ -176,12 +175,12 @@ pub(super) fn deliveries(workspace: &Workspace, about: &str) -> Result<Vec<Lette
         };
         let firm = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
         if names::id_of(&firm) == survivor {
-            let is_outdated = match Channel::load(workspace, partner.as_str())? {
+            let is_outdated = match Channel::load(workspace, &partner)? {
                 Some(channel) => documents::may_have_changed(workspace, &channel, &topic)?,
                 None => false,
             };
             deliveries.push(LetterDelivery {
-                partner: survivor,
+                partner: names::subject_of(&firm),
                 name: names::display_name(workspace, &firm)?,
                 state: if is_outdated {
                     DeliveryState::UnderWay

@@ -2,6 +2,7 @@
 
 use base::error::UserError;
 use goods::passport::storage::types::StorageSetting;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
@@ -28,7 +29,7 @@ pub enum ConnectionStage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, TS)]
 pub struct PartnerConnection {
     /// Our partner's subject.
-    pub partner: String,
+    pub partner: Subject,
     /// Our name for it.
     pub name: LocalText,
     /// How far it is.
@@ -78,7 +79,7 @@ pub struct LinkPreview {
     /// Its name for the firm that it has invited.
     pub invited: Option<LocalText>,
     /// Our partner for the inviter; null if one is added.
-    pub partner: Option<String>,
+    pub partner: Option<Subject>,
     /// What contradicts the files that we have taken before.
     pub conflict: Option<UserError>,
 }
@@ -101,7 +102,7 @@ pub enum DeliveryState {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct LetterDelivery {
     /// Our partner's subject.
-    pub partner: String,
+    pub partner: Subject,
     /// Its name.
     pub name: LocalText,
     /// What has become of it.

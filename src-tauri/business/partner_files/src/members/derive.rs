@@ -111,13 +111,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
             firms.extend(state.forwarder.clone());
             if_here(super::bookings::derive(derivation, state))?;
         }
-        firms.extend(
-            links
-                .by
-                .keys()
-                .filter_map(|partner| partner.parse().ok())
-                .map(PartyRef::Partner),
-        );
+        firms.extend(links.by.keys().cloned().map(PartyRef::Partner));
     }
     if !row.is_a(SubjectType::Invoice) && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
         crate::connections::derive(derivation, &firms)?;
@@ -131,7 +125,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
                 MAILED_TO,
                 &member.to_string(),
                 derivation.newest_first(),
-                Some(row.status.clone()),
+                Some(row.status.name().to_owned()),
             );
         }
     }

@@ -3,7 +3,7 @@
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC, is_done, mark_done};
 use crate::file::{PartnerFile, unreadable};
 use crate::senders::Pin;
-use crate::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
+use crate::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
 use crate::{preview_file, take_file};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
@@ -101,7 +101,7 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
     let adds = report
         .entries
         .iter()
-        .any(|entry| entry.kind != "lot" && entry.outcome == PartnerFileOutcome::New);
+        .any(|entry| entry.kind != EntryKind::Lot && entry.outcome == PartnerFileOutcome::New);
     if report.warnings.iter().all(crate::is_repeated_later) && (is_ordered || !adds) {
         take(workspace, about, &file, None).map(|_| None)
     } else {

@@ -10,8 +10,9 @@ use ledger::{Hash, Party, Subject};
 use node::{Network, PrivateValue};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use systems::marketplace::view::InvoiceStatus;
 use systems::view::Stage;
-use systems::{HasSubjectType, State, SubjectType};
+use systems::{HasSubjectType, RowStatus, State, Status, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{timeline, twins};
 use workspace::reads::Lookups;
@@ -22,6 +23,12 @@ use workspace::signing::review::sign_changes;
 const SENT_NAMESPACE: &str = "partner-mail-sent";
 /// Just within the size of a mail.
 const MAX_BYTES: usize = 63 * 1024;
+
+/// Whether business of this status is over, so that it needs no mail until it changes.
+fn is_final(status: &str) -> bool {
+    let ends = [RowStatus::Delivered, RowStatus::Received, RowStatus::Cancelled];
+    ends.iter().any(|end| end.status_name() == status) || InvoiceStatus::Settled.status_name() == status
+}
 
 pub(super) fn send_if_changed(
     (workspace, network): (&Workspace, &Network),
@@ -163,12 +170,7 @@ pub(super) fn send(
             let sent = send_amounts(workspace, network, subject, member)
                 .and_then(|()| send_advice(workspace, network, subject, (member, &partner)))
                 .and_then(|()| send_receipts(workspace, network, subject, (member, &partner)));
-            if sent.is_ok()
-                && matches!(
-                    related.data.as_deref(),
-                    Some("delivered" | "received" | "cancelled" | "settled")
-                )
-            {
+            if sent.is_ok() && related.data.as_deref().is_some_and(is_final) {
                 finished.insert(key, related.rank);
             }
             result = result.and(sent);

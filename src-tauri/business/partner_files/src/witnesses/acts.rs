@@ -13,6 +13,7 @@ use shipping::containers::events::event_time;
 use shipping::journey::types::StatusEvent;
 use shipping::receiving::outcome::own_receipt;
 use systems::customs::records::Decision;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::{MovementView, ShipmentView};
 use systems::shared::goods::{EventTime, Outcome, PartyRef, Place};
 use systems::view::Stage;
@@ -56,9 +57,9 @@ fn own_movements<'a>(
     let links = Links::read(workspace, shipment)?;
     let us = workspace.party().to_string();
     let is_copied = |movement: &MovementView| {
-        let kinds: &[StatusKind] = match movement.event.as_str() {
-            "departed" => &[StatusKind::Departed, StatusKind::Loaded],
-            "arrived" => &[StatusKind::Arrived, StatusKind::Discharged],
+        let kinds: &[StatusKind] = match movement.event {
+            MovementKind::Departed => &[StatusKind::Departed, StatusKind::Loaded],
+            MovementKind::Arrived => &[StatusKind::Arrived, StatusKind::Discharged],
             _ => &[StatusKind::Delivered, StatusKind::GateOut],
         };
         let status = |kind: &StatusKind| StatusEvent {
@@ -77,11 +78,15 @@ fn own_movements<'a>(
 
 /// As a forwarder or carrier: our first departure and our last arrival. The place of delivery would name the customer.
 fn carried(movements: &[&MovementView]) -> Option<Witnessed> {
-    let departure = movements.iter().find(|movement| movement.event == "departed");
-    let arrival = movements.iter().rfind(|movement| movement.event == "arrived");
+    let departure = movements
+        .iter()
+        .find(|movement| movement.event == MovementKind::Departed);
+    let arrival = movements
+        .iter()
+        .rfind(|movement| movement.event == MovementKind::Arrived);
     let ends = departure.into_iter().chain(arrival);
     let stops = Vec::from_iter(ends.map(|movement| Stop {
-        what: Some(movement.event.clone()),
+        what: Some(movement.event.name().to_owned()),
         ..stop(&movement.at, Some(&movement.place))
     }));
     (!stops.is_empty()).then_some(Witnessed {
@@ -106,7 +111,9 @@ fn received(pending: &PendingView<'_>, shipment: &Subject, movements: &[&Movemen
     }
     if receipts.is_empty() {
         let count = own_receipt(pending.workspace, shipment)?.filter(|count| count.counted > 0);
-        let delivery = movements.iter().find(|movement| movement.event == "delivered");
+        let delivery = movements
+            .iter()
+            .find(|movement| movement.event == MovementKind::Delivered);
         let at = count
             .as_ref()
             .map(|count| &count.at)

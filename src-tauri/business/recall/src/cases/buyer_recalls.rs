@@ -3,7 +3,6 @@
 use super::responsible_buyers;
 use crate::impact::impact;
 use crate::impact::types::RecallImpact;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::lot_records::LotRecords;
@@ -91,8 +90,8 @@ pub(super) fn suppliers_of(
     let pending = workspace.pending();
     let us = PartyRef::Party(workspace.party());
     let mut found = BTreeMap::<PartyRef, BTreeSet<Subject>>::new();
-    for named in impact.lots.iter().filter(|lot| lot.tier == 0 && notice.is_none()) {
-        let lot = parse_subject(&named.goods.lot)?;
+    let named = impact.lots.iter().filter(|lot| lot.tier == 0 && notice.is_none());
+    for lot in named.filter_map(|lot| lot.goods.lot.clone()) {
         let supplier = match lot.owner().map(PartyRef::Party).filter(|owner| *owner != us) {
             None => LotRecords::read(&pending, &lot)?.and_then(|records| records.maker),
             owner => owner,
@@ -170,13 +169,13 @@ pub(super) fn lots_named(workspace: &Workspace, report: &Report) -> Result<BTree
 
 /// Those of the named lots that the buyer got from us. Anybody can name a lot.
 pub(super) fn lots_sold(workspace: &Workspace, report: &Report) -> Result<BTreeSet<Subject>> {
-    let named = BTreeSet::from_iter(lots_named(workspace, report)?.iter().map(Subject::to_string));
+    let named = lots_named(workspace, report)?;
     let mut sold = BTreeSet::new();
     if named.is_empty() {
         return Ok(sold);
     }
     let scope = RecallScope {
-        subjects: Vec::from_iter(named.iter().cloned()),
+        subjects: named.iter().map(Subject::to_string).collect(),
         ..RecallScope::default()
     };
     let buyer = names::resolve(workspace, &report.buyer)?;
@@ -184,9 +183,8 @@ pub(super) fn lots_sold(workspace: &Workspace, report: &Report) -> Result<BTreeS
     for customer in &holdings.customers {
         let member = super::mail::party_of(workspace, &customer.id)?.map(PartyRef::Party);
         if member.as_ref() == Some(&buyer) || customer.id == names::id_of(&buyer) {
-            for line in customer.lines.iter().filter(|line| named.contains(&line.goods.lot)) {
-                sold.insert(parse_subject(&line.goods.lot)?);
-            }
+            let lots = customer.lines.iter().filter_map(|line| line.goods.lot.clone());
+            sold.extend(lots.filter(|lot| named.contains(lot)));
         }
     }
     Ok(sold)

@@ -3,7 +3,6 @@
 use super::mail::{self, Notice};
 use super::types::RecallHoldings;
 use super::{file_answers, page};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
 use goods::supply_chain::lot_identity::{LotNumber, Matches, all_numbers, carton_number};
@@ -74,7 +73,7 @@ pub(super) fn hide_supplier(
         return Ok(());
     };
     let lines = holdings.customers.iter().flat_map(|customer| &customer.lines);
-    let sold: BTreeSet<&str> = lines.map(|line| line.goods.lot.as_str()).collect();
+    let sold: BTreeSet<&Subject> = lines.filter_map(|line| line.goods.lot.as_ref()).collect();
     let name = names::display_name(workspace, &PartyRef::Partner(notice.supplier.clone()))?;
     let theirs = &notice.recall.terms;
     let mut hidden: Vec<String> = name
@@ -88,8 +87,7 @@ pub(super) fn hide_supplier(
         let carton = notice.recall.cartons.iter().find(|one| one.lot == *lot);
         let number = carton.map_or_else(|| names::number_of(lot), |carton| carton.number.clone());
         for ours in supplier_recalls::deliveries_of(workspace, &notice, lot)?.same {
-            if (sold.is_empty() || sold.contains(ours.as_str())) && carton_number(&pending, &ours)?.starts_with(&number)
-            {
+            if (sold.is_empty() || sold.contains(&ours)) && carton_number(&pending, &ours)?.starts_with(&number) {
                 shown.insert(number.clone());
             }
         }
@@ -125,24 +123,25 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
     };
     let partial = holdings.partial_lots();
     let mut items = BTreeSet::new();
-    for line in holder.lines.iter().filter(|line| partial.contains(&line.goods.lot)) {
-        if let Some(shipment) = &line.shipment {
+    for line in &holder.lines {
+        if let (Some(lot), Some(shipment)) = (&line.goods.lot, &line.shipment)
+            && partial.contains(lot)
+        {
             items.insert(RecalledItems {
-                lot: parse_subject(&line.goods.lot)?,
-                shipment: parse_subject(&shipment.subject)?,
+                lot: lot.clone(),
+                shipment: shipment.subject.clone(),
                 serials: line.serials.clone(),
             });
         }
     }
     let pending = workspace.pending();
-    let articles: BTreeMap<&String, &String> = holder
+    let articles: BTreeMap<Subject, &String> = holder
         .lines
         .iter()
-        .map(|line| (&line.goods.lot, &line.goods.article))
+        .filter_map(|line| Some((line.goods.lot.clone()?, &line.goods.article)))
         .collect();
     let mut cartons = Vec::new();
     for (lot, article) in articles {
-        let lot = parse_subject(lot)?;
         let LotNumber { number, former } = all_numbers(&pending, &lot)?;
         cartons.push(RecalledCarton {
             lot,

@@ -5,6 +5,7 @@ use super::{files, page, templates};
 use base::error::Result;
 use base::replies::GeneratedFile;
 use goods::supply_chain::recalls::recall_types::{RecallProgress, RecallScope, RecallTerms};
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Review, SignResult};
@@ -67,9 +68,9 @@ calls!(
         /// Its id or number.
         id: String,
         /// The goods, such as the lots that its gaps name.
-        subjects: Vec<String>,
+        subjects: Vec<Subject>,
     ) -> Result<RecallReview> {
-        super::extension::review(workspace, &id, subjects)
+        super::extension::review(workspace, &id, &subjects)
     }
 
     /// Sign that lots which a recall asks about do not hold its goods, so that they are picked again.
@@ -147,7 +148,7 @@ calls!(
     fn recall_allow(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// False blocks it again.
         allowed: bool,
     ) -> Result<SignResult> {

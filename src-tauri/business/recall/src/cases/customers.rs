@@ -146,20 +146,12 @@ pub(super) fn remember(
     let shipments = lines
         .filter_map(|line| line.shipment.as_ref())
         .map(|shipment| &shipment.subject);
-    let named = holdings
-        .lots
-        .iter()
-        .map(|lot| &lot.goods.lot)
-        .chain(shipments)
-        .chain(customers.keys());
-    let subjects: BTreeSet<Subject> = named.filter_map(|text| text.parse().ok()).collect();
+    let lots = holdings.lots.iter().filter_map(|lot| lot.goods.lot.as_ref());
+    let partners = customers.keys().filter_map(|id| id.parse().ok());
+    let subjects: BTreeSet<Subject> = lots.chain(shipments).cloned().chain(partners).collect();
     let waiting = records_about(&outbox, &subjects);
-    let goods = holdings
-        .lots
-        .iter()
-        .map(|lot| &lot.goods.product)
-        .chain(&scope.subjects);
-    let mut products: BTreeSet<Subject> = goods.filter_map(|text| text.parse().ok()).collect();
+    let mut products = BTreeSet::from_iter(holdings.lots.iter().filter_map(|lot| lot.goods.product.clone()));
+    products.extend(scope.subjects.iter().filter_map(|text| text.parse::<Subject>().ok()));
     products.retain(|subject| subject.is_a(SubjectType::Product));
     let sources = other_sources(workspace, case, scope, &products)?;
     let is_settled = workspace.height() == height && workspace.node.outbox()?.len() == outbox.len();

@@ -4,7 +4,6 @@ use super::types::RecallReview;
 use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled, suspects, warnings};
 use crate::impact::impact;
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::publications::Publication as _;
 use goods::supply_chain::lot_identity::{LotIndex, LotNumber, carton_number};
@@ -52,7 +51,7 @@ fn is_marked(workspace: &Workspace, goods: &Subject, case: &Case, all: &[Case]) 
 pub(super) fn unmarked(workspace: &Workspace, impact: &RecallImpact) -> Result<Vec<ImpactGap>> {
     let mut faulty = Vec::new();
     for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole && lot.tier == 0) {
-        faulty.push((parse_subject(&lot.goods.lot)?, &lot.goods.number));
+        faulty.extend(lot.goods.lot.as_ref().zip(Some(&lot.goods.number)));
     }
     Ok(workspace.node.with_outbox(|tables| {
         let mut gaps = Vec::new();
@@ -70,17 +69,18 @@ pub(super) fn unmarked(workspace: &Workspace, impact: &RecallImpact) -> Result<V
 }
 
 /// Prepares the inclusion of more goods, and marks all affected goods that do not carry the recall yet.
-pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> Result<RecallReview> {
+pub(super) fn review(workspace: &Workspace, id: &str, subjects: &[Subject]) -> Result<RecallReview> {
     let all = recall_cases::all(workspace)?;
     let mut case = recall_cases::require(workspace, id)?;
     if case.status() == RecallStatus::Withdrawn {
         return Err(ErrorCode::RecallWithdrawn.with("value", case.details.number));
     }
-    let named: BTreeSet<String> = case.details.scope.subjects.drain(..).chain(subjects).collect();
+    let added = subjects.iter().map(Subject::to_string);
+    let named: BTreeSet<String> = case.details.scope.subjects.drain(..).chain(added).collect();
     case.details.scope.subjects = named.into_iter().collect();
     let impact = impact(workspace, &page::scope_of(&case, &mail::notices(workspace)?))?;
     let mut goods = Vec::new();
-    for one in goods_to_name(&impact)? {
+    for one in goods_to_name(&impact) {
         if !is_marked(workspace, &one, &case, &all)? {
             goods.push(one);
         }
@@ -159,10 +159,8 @@ impl CorrectionHooks for LaterDeliveries {
         let notices = mail::notices(correction.after())?;
         for (lot, same) in with_same_lots(correction.after(), &lots)? {
             for case in &standing {
-                let named = page::scope_of(case, &notices).subjects;
-                if !same.iter().any(|one| named.contains(&one.to_string()))
-                    || is_marked(correction.after(), lot, case, &all)?
-                {
+                let named = page::named_goods(case, &notices);
+                if same.is_disjoint(&named) || is_marked(correction.after(), lot, case, &all)? {
                     continue;
                 }
                 let recall = recalled(std::slice::from_ref(lot), &case.details.terms);

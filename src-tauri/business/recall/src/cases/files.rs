@@ -15,6 +15,7 @@ use formats::list_file::{self, Cell, Sheet};
 use goods::passport;
 use goods::supply_chain::recalls::recall_cases;
 use goods::supply_chain::recalls::recall_types::RecallScope;
+use ledger::Subject;
 use print::letterhead::Letterhead;
 use print::picture::Picture;
 use serde_json::json;
@@ -57,7 +58,7 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
     let day = |day: Option<&String>| day.and_then(|day| day.parse().ok()).map_or(Cell::Empty, Cell::Day);
     let shipment = line.shipment.as_ref();
     let stage = json!(line.stage);
-    let lot = if line.goods.lot.is_empty() {
+    let lot = if line.goods.lot.is_none() {
         translate(language, "after-sale.list.lot-unknown", &[])
     } else {
         line.goods.numbers()
@@ -125,13 +126,13 @@ pub(crate) fn spreadsheet(
 }
 
 fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPapers<'a>> {
-    let gtin = |lookups: &Lookups, product: &String| {
-        let state = lookups.value(workspace.confirmed_state(&product.parse().ok()?))?;
+    let gtin = |lookups: &Lookups, product: &Subject| {
+        let state = lookups.value(workspace.confirmed_state(product))?;
         Some((product.clone(), state.product()?.gtin?.to_owned()))
     };
     // A picture that is missing or cannot be printed must not hold up a recall.
-    let picture = |product: &String| {
-        let content = passport::content::picture(workspace, Some(&product.parse().ok()?)).ok()?;
+    let picture = |product: &Subject| {
+        let content = passport::content::picture(workspace, Some(product)).ok()?;
         let picture = Picture::parse(decode_base64(&content, "").ok()?)?;
         picture.is_printable().then(|| (product.clone(), picture))
     };
@@ -140,7 +141,7 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
     let goods = lots
         .map(|lot| &lot.goods)
         .chain(untraced.iter().map(|line| &line.goods));
-    let products: BTreeSet<String> = goods.map(|one| one.product.clone()).collect();
+    let products: BTreeSet<Subject> = goods.filter_map(|one| one.product.clone()).collect();
     Ok(RecallPapers {
         page,
         firm: trade::orders::letterhead::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,

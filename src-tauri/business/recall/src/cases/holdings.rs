@@ -6,6 +6,7 @@ use crate::impact::types::{HolderRole, ImpactHolder, ImpactLine, ImpactStage, Re
 use base::convert::{parse_language, parse_party, parse_subject};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallProgress};
+use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::{HasSubjectType, SubjectType};
@@ -30,7 +31,7 @@ pub(super) fn holder_ref(id: &str) -> Option<PartyRef> {
     parse_party(id).or_else(|| {
         parse_subject(id)
             .ok()
-            .filter(|_| id.is_a(SubjectType::Partner))
+            .filter(|firm| firm.is_a(SubjectType::Partner))
             .map(PartyRef::Partner)
     })
 }
@@ -64,7 +65,7 @@ pub(super) fn amounts_held(holder: &RecallHolding) -> Vec<RecallAmount> {
 }
 
 fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
-    let mut sums: BTreeMap<(&String, &String, Unit), (&ImpactLine, [i64; 3])> = BTreeMap::new();
+    let mut sums: BTreeMap<(&String, &Subject, Unit), (&ImpactLine, [i64; 3])> = BTreeMap::new();
     let is_own = role == HolderRole::Own;
     for line in lines
         .iter()
@@ -72,10 +73,8 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
     {
         let goods = &line.goods;
         let unit = line.quantity.unit;
-        let product = if goods.product.is_empty() {
-            &goods.lot
-        } else {
-            &goods.product
+        let Some(product) = goods.product_or_lot() else {
+            continue;
         };
         let (_, [held, returned, taken_back]) = sums.entry((&goods.article, product, unit)).or_insert((line, [0; 3]));
         if is_own && line.is_return {
@@ -235,7 +234,8 @@ pub(super) fn add_progress(
     for amount in &mut holder.amounts {
         let unit = amount.affected.unit;
         let mut all = entered.recovered.iter();
-        if let Some((_, quantity)) = all.find(|(product, quantity)| *product == amount.product && quantity.unit == unit)
+        if let Some((_, quantity)) =
+            all.find(|(product, quantity)| product.as_str() == amount.product.as_str() && quantity.unit == unit)
             && quantity.millionths() > amount.recovered.millionths()
         {
             amount.recovered = quantity.clone();

@@ -240,7 +240,7 @@ fn notice_lines(
     {
         let item = parse_subject(item)?;
         if let Some((lot, serial)) = links::unit_of(workspace, &item)? {
-            items.insert((lot.to_string(), serial), item);
+            items.insert((lot, serial), item);
         }
     }
     let partial = page.holdings.partial_lots();
@@ -253,8 +253,8 @@ fn notice_lines(
         else {
             continue;
         };
-        let lot = &line.goods.lot;
-        let shipment = parse_subject(&shipment.subject)?;
+        let Some(lot) = &line.goods.lot else { continue };
+        let shipment = &shipment.subject;
         if partial.contains(lot) {
             let held = line
                 .serials
@@ -262,7 +262,7 @@ fn notice_lines(
                 .filter_map(|serial| items.get(&(lot.clone(), serial.clone())));
             found.extend(held.map(|item| (item.clone(), shipment.clone())));
         } else {
-            found.insert((parse_subject(lot)?, shipment));
+            found.insert((lot.clone(), shipment.clone()));
         }
     }
     Ok(found.into_iter().collect())

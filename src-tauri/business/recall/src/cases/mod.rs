@@ -26,7 +26,6 @@ pub mod wording;
 
 use crate::impact::types::RecallImpact;
 use crate::impact::{impact, impact_to_sign};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::recalls::blocking::CarriesRecalled;
 use goods::supply_chain::recalls::recall_cases::{self, Case, CaseDetails, ProgressDetails};
@@ -79,14 +78,20 @@ fn one_line(text: &str, field: &str, most: usize) -> Result<String> {
 
 /// The goods that the records name. Buyers read the reason only in a recall of their own lot, so the lots that
 /// would merely inherit it are named too, unless they are used up.
-fn goods_to_name(impact: &RecallImpact) -> Result<Vec<Subject>> {
-    let mut named: BTreeSet<&String> = impact.about.iter().collect();
+fn goods_to_name(impact: &RecallImpact) -> Vec<Subject> {
+    let mut named: BTreeSet<&Subject> = impact.about.iter().collect();
     for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole) {
-        if lot.used != lot.quantity && !named.contains(&lot.goods.product) {
-            named.insert(&lot.goods.lot);
+        if lot.used != lot.quantity
+            && lot
+                .goods
+                .product
+                .as_ref()
+                .is_none_or(|product| !named.contains(product))
+        {
+            named.extend(&lot.goods.lot);
         }
     }
-    named.into_iter().map(|subject| parse_subject(subject)).collect()
+    named.into_iter().cloned().collect()
 }
 
 /// The scope as the lots that meet it now, since later lots of a supplier or site are not recalled.
@@ -97,10 +102,17 @@ fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
     {
         // Every delivery is named, so that none leaves the recall by getting another number.
         let mut fixed = scope.clone();
-        let mut named: BTreeSet<&String> = scope.subjects.iter().collect();
+        let mut named: BTreeSet<&str> = scope.subjects.iter().map(|one| one.as_str()).collect();
         for lot in impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole) {
-            if !named.contains(&lot.goods.product) && named.insert(&lot.goods.lot) {
-                fixed.subjects.push(lot.goods.lot.clone());
+            if let Some(subject) = &lot.goods.lot
+                && lot
+                    .goods
+                    .product
+                    .as_ref()
+                    .is_none_or(|product| !named.contains(product.as_str()))
+                && named.insert(subject.as_str())
+            {
+                fixed.subjects.push(subject.to_string());
             }
         }
         if fixed != *scope {
@@ -109,7 +121,7 @@ fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
         return fixed;
     }
     let lots = impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole);
-    let mut subjects: Vec<String> = lots.map(|lot| lot.goods.lot.clone()).collect();
+    let mut subjects: Vec<String> = lots.flat_map(|lot| &lot.goods.lot).map(Subject::to_string).collect();
     let count = subjects.len();
     subjects.extend(scope.subjects.iter().filter(|one| one.is_a(SubjectType::Item)).cloned());
     // The conditions still choose among single items.
@@ -167,7 +179,7 @@ pub(crate) fn review(
     } else {
         impact_to_sign(workspace, scope)?
     };
-    let goods = goods_to_name(&impact)?;
+    let goods = goods_to_name(&impact);
     let scope = fixed_scope(scope, &impact);
     // A notice of which we may have nothing can be acknowledged all the same.
     let is_doubtful = notice.is_some() && !impact.gaps.is_empty();
@@ -197,7 +209,9 @@ pub(crate) fn review(
     }
     // A dealer has no goods of its own to name, and its texts must meet the same rules.
     let us = workspace.party();
-    let example = parse_subject(&format!("lot:{}:1", workspace.party()))?;
+    let example = SubjectType::Lot
+        .subject(&us, "1")
+        .map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
     recalled(&[example], &terms).access_set(&us)?;
     let records = goods.chunks(GOODS_PER_RECORD).map(|about| recalled(about, &terms));
     let mut changes: Vec<Change> = records.map(|payload| (payload, PrivateValues::new())).collect();
@@ -243,7 +257,8 @@ pub(crate) fn save_progress(
     let known = known.ok_or_else(|| ErrorCode::RecallHolder.at("holder").with("value", holder))?;
     for (at, (product, quantity)) in progress.recovered.iter().enumerate() {
         let mut amounts = known.amounts.iter();
-        let amount = amounts.find(|amount| amount.product == *product && amount.affected.unit == quantity.unit);
+        let amount =
+            amounts.find(|amount| amount.product.as_str() == product.as_str() && amount.affected.unit == quantity.unit);
         let most = amount.and_then(|amount| holdings::most(amount).millionths());
         if quantity.millionths().is_none_or(|entered| Some(entered) > most) {
             let most = amount.map_or_else(|| "0".to_owned(), |amount| holdings::most(amount).to_string());
@@ -284,11 +299,10 @@ fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Chan
     let all = recall_cases::all(workspace)?;
     let scope = page::read(workspace, &case.details.id)?.scope;
     let impact = page::impact_with_notice(workspace, &scope, None, || impact(workspace, &scope))?;
-    let lots = impact.lots.iter().filter(|lot| lot.own).map(|lot| &lot.goods.lot);
+    let lots = impact.lots.iter().filter(|lot| lot.own).flat_map(|lot| &lot.goods.lot);
     let mut records: BTreeMap<Hash, Vec<Subject>> = BTreeMap::new();
     for goods in impact.about.iter().chain(lots).collect::<BTreeSet<_>>() {
-        let goods = parse_subject(goods)?;
-        for record in open_recalls(workspace, &goods)? {
+        for record in open_recalls(workspace, goods)? {
             records.entry(record).or_default().push(goods.clone());
         }
     }
@@ -332,16 +346,15 @@ pub(crate) fn review_end(workspace: &Workspace, id: &str, note: &str, withdrawn:
 }
 
 /// Allows a shipment to carry recalled goods, or no longer.
-pub(crate) fn allow_shipment(workspace: &Workspace, shipment: &str, allowed: bool) -> Result<SignResult> {
-    let subject = parse_subject(shipment)?;
+pub(crate) fn allow_shipment(workspace: &Workspace, shipment: &Subject, allowed: bool) -> Result<SignResult> {
     if !matches!(
-        workspace.pending().state(&subject)?.as_deref(),
+        workspace.pending().state(shipment)?.as_deref(),
         Some(State::Shipment(_))
     ) {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
     }
     sign_changes(
         workspace,
-        vec![details::change(workspace, &subject, &CarriesRecalled(allowed))?],
+        vec![details::change(workspace, shipment, &CarriesRecalled(allowed))?],
     )
 }

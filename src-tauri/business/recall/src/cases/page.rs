@@ -26,7 +26,7 @@ fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
         name: names::display_name(workspace, &notice.from)?,
         as_of: notice.as_of.map(|time| time.to_string()),
         status: notice.status,
-        partner: file_answers::addressee(workspace, notice)?.map(|partner| partner.to_string()),
+        partner: file_answers::addressee(workspace, notice)?,
         released: (blocked.same.is_empty() && blocked.possible.is_empty()).then_some(true),
         unlocated: notice.unlocated.iter().cloned().collect(),
     })
@@ -68,7 +68,10 @@ pub(super) fn impact_with_notice(
             subject: lot.to_string(),
             number: names::row(workspace, lot)?.number,
         };
-        let is_included = impact.lots.iter().any(|one| one.whole && one.goods.lot == gap.subject);
+        let is_included = impact
+            .lots
+            .iter()
+            .any(|one| one.whole && one.goods.lot.as_ref() == Some(lot));
         if !is_included && !impact.gaps.contains(&gap) {
             impact.gaps.push(gap);
         }
@@ -175,16 +178,16 @@ pub(crate) fn list(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
 }
 
 /// The id of the recall or notice that names some goods. Of several, it is one that is still under way.
-pub fn ids_by_goods(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
+pub fn ids_by_goods(workspace: &Workspace) -> Result<BTreeMap<Subject, String>> {
     let notices = mail::notices(workspace)?;
     let mut cases = recall_cases::all(workspace)?;
     cases.order_by_key(|case| case.status() == RecallStatus::Open);
     let mut ids = BTreeMap::new();
     for notice in &notices {
-        ids.extend(notice.goods.iter().map(|goods| (goods.to_string(), notice.id.clone())));
+        ids.extend(notice.goods.iter().map(|goods| (goods.clone(), notice.id.clone())));
     }
     for case in &cases {
-        let named = scope_of(case, &notices).subjects.into_iter();
+        let named = named_goods(case, &notices).into_iter();
         ids.extend(named.map(|goods| (goods, case.details.id.clone())));
     }
     Ok(ids)

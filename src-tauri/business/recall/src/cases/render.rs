@@ -7,7 +7,7 @@ use crate::impact::types::ImpactLine;
 use base::error::Result;
 use base::i18n::{Language, translate};
 use formats::serial_ranges::{run_text, runs_of};
-use ledger::Time;
+use ledger::{Subject, Time};
 use print::form;
 use print::format::LocaleFormat;
 use print::letterhead::Letterhead;
@@ -32,9 +32,9 @@ pub(crate) struct RecallPapers<'a> {
     pub(crate) firm: Letterhead,
     pub(crate) stationery: Stationery,
     /// By product.
-    pub(crate) pictures: BTreeMap<String, Picture>,
+    pub(crate) pictures: BTreeMap<Subject, Picture>,
     /// By product.
-    pub(crate) gtins: BTreeMap<String, String>,
+    pub(crate) gtins: BTreeMap<Subject, String>,
     pub(crate) time: Time,
     /// What a letter embeds.
     pub(crate) evidence: Option<&'a [u8]>,
@@ -278,7 +278,7 @@ impl RecallPapers<'_> {
 
     /// The affected and recovered quantities of each product, over all holders.
     fn result_table(&self, f: &LocaleFormat, language: Language) -> Section {
-        let mut sums: BTreeMap<(&String, Unit), RecallAmount> = BTreeMap::new();
+        let mut sums: BTreeMap<(&Subject, Unit), RecallAmount> = BTreeMap::new();
         for amount in self.holders().flat_map(|holder| &holder.amounts) {
             let unit = amount.affected.unit;
             // What comes back of unknown lots must not hide what another customer still has.
@@ -352,7 +352,7 @@ impl RecallPapers<'_> {
 
     /// The lot numbers by which consumers recognise the goods.
     fn marks(&self, wording: Wording<'_>, lines: &[&ImpactLine]) -> String {
-        if lines.iter().any(|line| line.goods.lot.is_empty()) {
+        if lines.iter().any(|line| line.goods.lot.is_none()) {
             return wording.message("all-lots");
         }
         let partial = self.page.holdings.partial_lots();
@@ -360,7 +360,7 @@ impl RecallPapers<'_> {
         for line in lines {
             let serials = lots.entry(line.goods.numbers()).or_default();
             // Serial numbers matter only where the rest of their lot is sound.
-            if partial.contains(&line.goods.lot) {
+            if line.goods.lot.as_ref().is_some_and(|lot| partial.contains(lot)) {
                 serials.extend(&line.serials);
             }
         }
@@ -405,16 +405,19 @@ impl RecallPapers<'_> {
                 f.long_date(day)
             }
         };
-        let row = |(product, lines): (&String, Vec<&ImpactLine>)| {
+        let row = |(product, lines): (Option<&Subject>, Vec<&ImpactLine>)| {
             let marks = self.marks(wording, &lines);
-            let is_traced = self.untraced.iter().all(|line| line.goods.product != *product);
+            let is_traced = self.untraced.iter().all(|line| line.goods.product.as_ref() != product);
             let since = lines.iter().copied().filter_map(day_of).min().filter(|_| is_traced);
             let name = lines
                 .first()
                 .map(|line| product_cell(f, &line.goods.name, &line.goods.article));
-            let gtin = self.gtins.get(product).map(|gtin| format!("GTIN {gtin}"));
+            let picture = product.and_then(|product| self.pictures.get(product));
+            let gtin = product
+                .and_then(|product| self.gtins.get(product))
+                .map(|gtin| format!("GTIN {gtin}"));
             vec![
-                Cell::default().with_picture(self.pictures.get(product), PRODUCT_BOUNDS),
+                Cell::default().with_picture(picture, PRODUCT_BOUNDS),
                 name.unwrap_or_default()
                     .with_line(Style::Compact, gtin.unwrap_or_default()),
                 Cell::new(Style::Strong, marks),
@@ -441,10 +444,12 @@ impl RecallPapers<'_> {
     }
 }
 
-fn by_product<'l>(lines: impl IntoIterator<Item = &'l ImpactLine>) -> BTreeMap<&'l String, Vec<&'l ImpactLine>> {
-    let mut products: BTreeMap<&String, Vec<&ImpactLine>> = BTreeMap::new();
+fn by_product<'l>(
+    lines: impl IntoIterator<Item = &'l ImpactLine>,
+) -> BTreeMap<Option<&'l Subject>, Vec<&'l ImpactLine>> {
+    let mut products: BTreeMap<Option<&Subject>, Vec<&ImpactLine>> = BTreeMap::new();
     for line in lines {
-        products.entry(&line.goods.product).or_default().push(line);
+        products.entry(line.goods.product.as_ref()).or_default().push(line);
     }
     products
 }

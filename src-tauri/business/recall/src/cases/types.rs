@@ -2,6 +2,7 @@
 
 use crate::impact::types::{ImpactGap, ImpactHolder, ImpactLine, ImpactLot, RecallBalance};
 use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallClosing, RecallScope, RecallStatus, RecallTerms};
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, Quantity};
@@ -22,7 +23,7 @@ pub struct RecallTemplate {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct RecallAmount {
     /// The product's subject, or the lot's if that is not disclosed to us.
-    pub product: String,
+    pub product: Subject,
     /// Its article number.
     pub article: String,
     /// Its name.
@@ -130,9 +131,9 @@ impl RecallHoldings {
     }
 
     /// The lots of which only single items are affected.
-    pub(crate) fn partial_lots(&self) -> BTreeSet<&String> {
+    pub(crate) fn partial_lots(&self) -> BTreeSet<&Subject> {
         let partial = self.lots.iter().filter(|lot| !lot.whole);
-        partial.map(|lot| &lot.goods.lot).collect()
+        partial.filter_map(|lot| lot.goods.lot.as_ref()).collect()
     }
 }
 
@@ -161,7 +162,7 @@ pub struct RecallSupplier {
     /// Our partner for it, if our answer goes by file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub partner: Option<String>,
+    pub partner: Option<Subject>,
     /// Serial numbers that it recalls and that are no items here, so that their whole lots are affected.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]

@@ -15,7 +15,7 @@ fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
     let scope = &page.scope;
     let lots = page.holdings.lots.iter();
     let mut all: BTreeMap<Subject, bool> = lots
-        .filter_map(|lot| Some((lot.goods.product.parse().ok()?, false)))
+        .filter_map(|lot| Some((lot.goods.product.clone()?, false)))
         .collect();
     if [&scope.supplier, &scope.site, &scope.from, &scope.to]
         .iter()
@@ -59,19 +59,22 @@ pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Impa
             .iter()
             .flatten()
             .flat_map(|holder| &holder.totals);
-        if possible.all(|total| total.product != product.as_str()) {
+        if possible.all(|total| total.product.as_ref() != Some(&product)) {
             continue;
         }
         if is_whole {
             lines.push(line(ImpactGoods {
-                product: product.to_string(),
+                product: Some(product.clone()),
                 article: names::number_of(&product),
                 name: names::row(workspace, &product)?.name,
                 ..ImpactGoods::default()
             }));
             continue;
         }
-        let lots = holdings.lots.iter().filter(|lot| lot.goods.product == product.as_str());
+        let lots = holdings
+            .lots
+            .iter()
+            .filter(|lot| lot.goods.product.as_ref() == Some(&product));
         lines.extend(lots.map(|lot| line(lot.goods.clone())));
         let held = holdings
             .customers
@@ -79,7 +82,7 @@ pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Impa
             .chain([&holdings.own])
             .flat_map(|holder| &holder.lines);
         lines.extend(
-            held.filter(|one| one.goods.product == product.as_str() && !one.serials.is_empty())
+            held.filter(|one| one.goods.product.as_ref() == Some(&product) && !one.serials.is_empty())
                 .cloned(),
         );
     }

@@ -47,7 +47,7 @@ pub(crate) fn impact_to_sign(workspace: &Workspace, scope: &RecallScope) -> Resu
     }
     let (mut impact, mut products) = without_possible(workspace, scope, None)?;
     for lot in &impact.lots {
-        products.extend(lot.goods.product.parse::<Subject>().ok());
+        products.extend(lot.goods.product.clone());
     }
     impact.gaps.extend(products.iter().map(|product| ImpactGap {
         code: GapCode::SalesUpdating,

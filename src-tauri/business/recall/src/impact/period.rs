@@ -63,7 +63,10 @@ pub(super) fn first_day(
     product: &Subject,
     impact: &RecallImpact,
 ) -> Result<Option<NaiveDate>> {
-    let lots = impact.lots.iter().filter(|lot| lot.goods.product == product.as_str());
+    let lots = impact
+        .lots
+        .iter()
+        .filter(|lot| lot.goods.product.as_ref() == Some(product));
     let made = lots
         .map(|lot| lot.made.as_ref()?.parse::<NaiveDate>().ok())
         .min()

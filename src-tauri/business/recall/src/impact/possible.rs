@@ -24,7 +24,7 @@ use workspace::query::pending::PendingView;
 /// The shipment, or the order or invoice that stands in for one.
 fn document(workspace: &Workspace, subject: &Subject) -> ImpactShipment {
     ImpactShipment {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: number_of(subject),
         consignor: workspace.party().to_string(),
         reference: None,
@@ -80,7 +80,7 @@ fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit
 }
 
 fn holder(workspace: &Workspace, who: &PartyRef, lines: Vec<ImpactLine>) -> Result<ImpactHolder> {
-    let mut totals = BTreeMap::<&String, ImpactTotal>::new();
+    let mut totals = BTreeMap::<&Option<Subject>, ImpactTotal>::new();
     for ImpactLine { goods, quantity, .. } in &lines {
         totals
             .entry(&goods.product)
@@ -135,7 +135,7 @@ fn sales_of(
 ) -> Result<UntracedSales> {
     let mut sales = UntracedSales::read(pending.workspace, product, case)?;
     // The recall of an overdrawn lot lists these customers as holders already.
-    let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot == lot.as_str());
+    let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot.as_ref() == Some(lot));
     sales
         .shipped
         .retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
@@ -172,12 +172,7 @@ pub(super) fn add(
 ) -> Result<()> {
     let pending = workspace.pending();
     let mut products = whole.clone();
-    products.extend(
-        impact
-            .lots
-            .iter()
-            .filter_map(|lot| lot.goods.product.parse::<Subject>().ok()),
-    );
+    products.extend(impact.lots.iter().filter_map(|lot| lot.goods.product.clone()));
     let mut by_holder = BTreeMap::<PartyRef, Vec<ImpactLine>>::new();
     for product in &products {
         let UntracedSales { shipped, sold } = sales_of(&pending, product, whole.contains(product), case, impact)?;
@@ -186,7 +181,7 @@ pub(super) fn add(
         }
         let unit = pending.state(product)?.and_then(|state| Some(state.product()?.unit));
         let goods = ImpactGoods {
-            product: product.to_string(),
+            product: Some(product.clone()),
             article: number_of(product),
             name: names::row(workspace, product)?.name,
             ..ImpactGoods::default()

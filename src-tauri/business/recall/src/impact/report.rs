@@ -9,7 +9,7 @@ use super::types::{
     GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactLot, ImpactShipment, ImpactStage,
     ImpactTotal, RecallImpact,
 };
-use base::convert::{any_language, parse_subject};
+use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use goods::serials;
@@ -67,16 +67,11 @@ fn sum<'a>(quantities: impl Iterator<Item = &'a Quantity>, unit: Unit) -> Quanti
 }
 
 fn totals(lines: &[ImpactLine]) -> Vec<ImpactTotal> {
-    let mut by_product: BTreeMap<(&str, &str, Unit), Vec<&ImpactLine>> = BTreeMap::new();
+    let mut by_product: BTreeMap<(&str, Option<&Subject>, Unit), Vec<&ImpactLine>> = BTreeMap::new();
     for line in lines {
         let goods = &line.goods;
         // Lots of undisclosed products are not added up.
-        let product = if goods.product.is_empty() {
-            &goods.lot
-        } else {
-            &goods.product
-        };
-        let key = (goods.article.as_str(), product.as_str(), line.quantity.unit);
+        let key = (goods.article.as_str(), goods.product_or_lot(), line.quantity.unit);
         by_product.entry(key).or_default().push(line);
     }
     let totals = by_product.into_iter().map(|((_, _, unit), lines)| ImpactTotal {
@@ -100,7 +95,7 @@ fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consign
         stage: ImpactStage::Delivered,
         is_return: false,
         shipment: Some(ImpactShipment {
-            subject: delivery.event.to_string(),
+            subject: delivery.event.clone(),
             number: "EPCIS".to_owned(),
             consignor,
             reference: None,
@@ -243,9 +238,9 @@ impl<'a> Report<'a> {
         };
         Ok(ImpactGoods {
             former: goods::supply_chain::lot_identity::all_numbers(&self.pending, subject)?.former,
-            lot: subject.to_string(),
+            lot: Some(subject.clone()),
             number: carton_number(&self.pending, subject)?,
-            product: product.map(Subject::to_string).unwrap_or_default(),
+            product: product.cloned(),
             article: product.map(number_of).unwrap_or_default(),
             name,
         })
@@ -461,20 +456,21 @@ impl<'a> Report<'a> {
     fn add_entered_serials(&mut self, lots: &[ImpactLot]) -> Result<()> {
         let mut numbered = BTreeSet::new();
         for lot in lots.iter().filter(|lot| lot.whole) {
-            if !lot.series.is_empty() || !filed_serials(&self.pending, &parse_subject(&lot.goods.lot)?)?.is_empty() {
-                numbered.insert(lot.goods.lot.as_str());
+            if let Some(subject) = &lot.goods.lot
+                && (!lot.series.is_empty() || !filed_serials(&self.pending, subject)?.is_empty())
+            {
+                numbered.insert(subject);
             }
         }
         let mut entered: BTreeMap<Subject, BTreeMap<Subject, Vec<String>>> = BTreeMap::new();
         for line in self.lines.values_mut().flat_map(|(lines, _)| lines) {
-            let is_wanted = line.quantity.value > 0 && numbered.contains(line.goods.lot.as_str());
-            let Some(shipment) = line.shipment.as_ref().filter(|_| is_wanted) else {
+            let is_wanted = |lot: &&Subject| line.quantity.value > 0 && numbered.contains(lot);
+            let Some((lot, shipment)) = line.goods.lot.as_ref().filter(is_wanted).zip(line.shipment.as_ref()) else {
                 continue;
             };
-            let shipment = parse_subject(&shipment.subject)?;
-            let lot = parse_subject(&line.goods.lot)?;
-            if !entered.contains_key(&shipment) {
-                let found = match serials::shipped_query::shipped(self.snapshot.workspace, &shipment) {
+            let shipment = &shipment.subject;
+            if !entered.contains_key(shipment) {
+                let found = match serials::shipped_query::shipped(self.snapshot.workspace, shipment) {
                     Err(error) if error.code == ErrorCode::DetailsNotHere => {
                         self.gaps.insert((GapCode::Incomplete, shipment.clone()));
                         BTreeMap::new()
@@ -483,7 +479,7 @@ impl<'a> Report<'a> {
                 };
                 entered.insert(shipment.clone(), found);
             }
-            if let Some(serials) = entered.get_mut(&shipment).and_then(|by_lot| by_lot.remove(&lot)) {
+            if let Some(serials) = entered.get_mut(shipment).and_then(|by_lot| by_lot.remove(lot)) {
                 line.serials.extend(serials);
                 line.serials.sort();
                 line.serials.dedup();
@@ -559,7 +555,7 @@ impl<'a> Report<'a> {
 }
 
 /// The fewest of our goods whose recall all our affected goods inherit.
-fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<String> {
+fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<Subject> {
     let products = faulty.products.iter().filter(|product| snapshot.is_ours(product));
     let mut about: BTreeSet<&Subject> = products.collect();
     for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
@@ -573,7 +569,7 @@ fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<S
             about.insert(subject);
         }
     }
-    about.into_iter().map(Subject::to_string).collect()
+    about.into_iter().cloned().collect()
 }
 
 pub(super) fn build(

@@ -227,12 +227,12 @@ impl Conditions {
 /// All subjects of a type that pass a query, with those of the outbox.
 fn listed(snapshot: &Snapshot<'_>, subject_type: SubjectType, query: RowQuery) -> Result<BTreeSet<Subject>> {
     let query = RowQuery {
-        type_filter: vec![subject_type.into()],
+        type_filter: vec![subject_type],
         limit: u32::MAX,
         ..query
     };
     let rows = snapshot.workspace.node.rows(&query)?.rows.into_iter();
-    let confirmed = rows.filter_map(|row| row.subject.parse().ok());
+    let confirmed = rows.map(|row| row.subject);
     Ok(confirmed.chain(snapshot.pending_subjects(subject_type)?).collect())
 }
 
@@ -240,7 +240,7 @@ fn listed(snapshot: &Snapshot<'_>, subject_type: SubjectType, query: RowQuery) -
 fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
     let query = RowQuery {
         filter: RowFilter {
-            party: Some(Subject::party(&snapshot.us).to_string()),
+            party: Some(Subject::party(&snapshot.us)),
             ..RowFilter::default()
         },
         ..RowQuery::default()
@@ -284,12 +284,11 @@ fn lot_of(snapshot: &Snapshot<'_>, goods: &Subject) -> Result<Option<Subject>> {
 }
 
 /// The goods that the scope names, a product standing for its lots.
-fn named_goods(snapshot: &Snapshot<'_>, texts: &[String]) -> Result<Faulty> {
+fn named_goods(snapshot: &Snapshot<'_>, subjects: &[Subject]) -> Result<Faulty> {
     let mut faulty = Faulty::default();
-    for text in texts {
-        let subject = parse_subject(text)?;
-        let is_disclosed = snapshot.workspace.node.disclosed_goods(&subject)?.is_some();
-        match (subject.subject_type(), snapshot.state(&subject)?.as_deref()) {
+    for subject in subjects {
+        let is_disclosed = snapshot.workspace.node.disclosed_goods(subject)?.is_some();
+        match (subject.subject_type(), snapshot.state(subject)?.as_deref()) {
             (_, Some(State::Serial(item))) if item.void => {}
             (_, Some(State::Serial(item))) => {
                 if let Some(lot) = link(&item.links, SubjectType::Lot) {
@@ -297,13 +296,13 @@ fn named_goods(snapshot: &Snapshot<'_>, texts: &[String]) -> Result<Faulty> {
                 }
             }
             (SubjectType::Lot, state) if state.is_some() || is_disclosed => faulty.lots.extend([subject.clone()]),
-            (SubjectType::Product, state) if state.is_some() || !snapshot.is_ours(&subject) => {
-                let derived = snapshot.derived_from(&subject)?.into_iter();
+            (SubjectType::Product, state) if state.is_some() || !snapshot.is_ours(subject) => {
+                let derived = snapshot.derived_from(subject)?.into_iter();
                 faulty.lots.extend(derived.filter(|lot| lot.is_a(SubjectType::Lot)));
                 faulty.products.insert(subject.clone());
             }
-            (_, Some(_)) => return Err(ErrorCode::ImpactNotGoods.at("subjects").with("value", text)),
-            (_, None) => return Err(ErrorCode::UnknownSubject.at("subjects").with("value", text)),
+            (_, Some(_)) => return Err(ErrorCode::ImpactNotGoods.at("subjects").with("value", subject)),
+            (_, None) => return Err(ErrorCode::UnknownSubject.at("subjects").with("value", subject)),
         }
     }
     Ok(faulty)
@@ -363,9 +362,13 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     if is_open && conditions.is_empty() {
         return Err(ErrorCode::ImpactNoScope.at("subjects"));
     }
-    let mut faulty = named_goods(snapshot, &scope.subjects)?;
-    let named_lots = scope.subjects.iter().filter(|text| text.is_a(SubjectType::Lot));
-    let named_lots = named_lots.map(|text| parse_subject(text)).collect::<Result<Vec<_>>>()?;
+    let named = scope
+        .subjects
+        .iter()
+        .map(|text| parse_subject(text))
+        .collect::<Result<Vec<_>>>()?;
+    let mut faulty = named_goods(snapshot, &named)?;
+    let named_lots = Vec::from_iter(named.into_iter().filter(|one| one.is_a(SubjectType::Lot)));
     add_deliveries(snapshot, &mut faulty, &named_lots)?;
     // The index links a member's lot neither to our product for it nor, if it is disclosed, to its own.
     let is_alliance = snapshot.workspace.is_alliance();

@@ -2,6 +2,7 @@
 
 use super::types::{ImpactGoods, RecallBalance};
 use base::sort::IndirectSort;
+use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
 
@@ -22,26 +23,21 @@ pub(super) enum Part {
 struct Sum {
     goods: ImpactGoods,
     tier: u32,
-    lots: Vec<String>,
+    lots: Vec<Subject>,
     parts: BTreeMap<Part, i64>,
 }
 
 /// By lot number, product and unit.
 #[derive(Default)]
-pub(super) struct Sums(BTreeMap<(String, String, Unit), Sum>);
+pub(super) struct Sums(BTreeMap<(String, Option<Subject>, Unit), Sum>);
 
 impl Sums {
     /// Adds the millionths of one lot.
     pub(super) fn add(&mut self, goods: &ImpactGoods, tier: u32, unit: Unit, parts: Vec<(Part, i64)>) {
         // Lots of undisclosed products are not added up.
-        let product = if goods.product.is_empty() {
-            &goods.lot
-        } else {
-            &goods.product
-        };
         let sum = self
             .0
-            .entry((goods.number.clone(), product.clone(), unit))
+            .entry((goods.number.clone(), goods.product_or_lot().cloned(), unit))
             .or_insert_with(|| Sum {
                 goods: goods.clone(),
                 tier,
@@ -49,7 +45,7 @@ impl Sums {
                 parts: BTreeMap::new(),
             });
         sum.tier = sum.tier.min(tier);
-        sum.lots.push(goods.lot.clone());
+        sum.lots.extend(goods.lot.clone());
         for (part, amount) in parts {
             let total = sum.parts.entry(part).or_default();
             *total = total.saturating_add(amount);

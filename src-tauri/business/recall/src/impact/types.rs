@@ -1,8 +1,10 @@
 //! The scope of a recall and its impact: every affected lot, unit and holder. Days are written `2026-11-03`.
 
-use serde::{Deserialize, Serialize};
+use ledger::Subject;
+use serde::{Deserialize, Deserializer, Serialize, de};
 use systems::shared::goods::{LocalText, Quantity};
 use systems::supply_chain::records::SerialSeries;
+use systems::view::empty_if_none;
 use ts_rs::TS;
 
 /// All that a recall reaches, as far as our own business goes. What customers with their own keys did with the goods
@@ -10,7 +12,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
 pub struct RecallImpact {
     /// Our products, lots and items that a recall must name so that all our affected goods inherit it; sorted.
-    pub about: Vec<String>,
+    pub about: Vec<Subject>,
     /// The faulty lots and all that were made from them, each once, by tier and number.
     pub lots: Vec<ImpactLot>,
     /// Where the goods of these lots are, by the number on their cartons.
@@ -33,7 +35,9 @@ pub struct RecallImpact {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct ImpactGoods {
     /// The lot's subject.
-    pub lot: String,
+    #[serde(serialize_with = "empty_if_none", deserialize_with = "none_if_empty")]
+    #[ts(as = "String")]
+    pub lot: Option<Subject>,
     /// Its number.
     pub number: String,
     /// The numbers that cartons may show which left before it was renumbered.
@@ -41,7 +45,9 @@ pub struct ImpactGoods {
     #[ts(as = "Option<Vec<String>>", optional)]
     pub former: Vec<String>,
     /// The product's subject; empty if it is not disclosed to us.
-    pub product: String,
+    #[serde(serialize_with = "empty_if_none", deserialize_with = "none_if_empty")]
+    #[ts(as = "String")]
+    pub product: Option<Subject>,
     /// Its article number.
     pub article: String,
     /// Its name.
@@ -49,6 +55,11 @@ pub struct ImpactGoods {
 }
 
 impl ImpactGoods {
+    /// What quantities are summed by: the lot stands in for a product that is not disclosed to us.
+    pub(crate) fn product_or_lot(&self) -> Option<&Subject> {
+        self.product.as_ref().or(self.lot.as_ref())
+    }
+
     /// All numbers for which a holder must look.
     #[must_use]
     pub fn numbers(&self) -> String {
@@ -99,7 +110,7 @@ pub struct RecallBalance {
     /// The first of its lots.
     pub goods: ImpactGoods,
     /// All of them: a bought-in lot has one for each delivery.
-    pub lots: Vec<String>,
+    pub lots: Vec<Subject>,
     /// What we have made or received, or is on its way to us.
     pub total: Quantity,
     /// With us and accepted, customers' returns included.
@@ -156,7 +167,9 @@ pub enum HolderRole {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct ImpactTotal {
     /// The product's subject.
-    pub product: String,
+    #[serde(serialize_with = "empty_if_none", deserialize_with = "none_if_empty")]
+    #[ts(as = "String")]
+    pub product: Option<Subject>,
     /// Its article number.
     pub article: String,
     /// Its name.
@@ -224,7 +237,7 @@ pub struct ImpactLine {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct ImpactShipment {
     /// Its subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// The consignor: a did:key, or the subject of a partner.
@@ -290,4 +303,13 @@ pub enum GapCode {
     SalesUpdating,
     /// A lot is left out that may meet the conditions, since nobody has stated when or where it was made.
     MakingUnknown,
+}
+
+/// Reads what [`empty_if_none`] writes.
+fn none_if_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Subject>, D::Error> {
+    let text = String::deserialize(deserializer)?;
+    (!text.is_empty())
+        .then(|| text.parse())
+        .transpose()
+        .map_err(de::Error::custom)
 }

@@ -3,6 +3,7 @@
 use super::types::{BulkDraft, BulkInput, BulkPreview, BulkResult, Train, TrainPage, TrainRun};
 use base::convert::check_limit;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListQuery;
@@ -15,7 +16,7 @@ calls!(
         workspace: &Workspace,
         /// The shipments.
         #[ts(optional)]
-        shipments: Option<Vec<String>>,
+        shipments: Option<Vec<Subject>>,
         /// A train or voyage, whose open shipments are added.
         #[ts(optional)]
         train: Option<TrainRun>,

@@ -1,6 +1,6 @@
 //! Finds what the shipments of a bulk action have in common, to prefill it.
 
-use super::parse_shipments;
+use super::distinct_shipments;
 use super::rolled_etas::rolled_apart;
 use super::route::{MAX_STOPS, place_key};
 use super::shipment::Shipment;
@@ -8,6 +8,7 @@ use super::trains::shipments_of;
 use super::types::{BulkDraft, TrainRun};
 use base::error::Result;
 use formats::gazetteer::is_same_place;
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::view::Stage;
 use systems::shared::goods::Place;
@@ -25,14 +26,14 @@ fn most_common<'a>(places: impl Iterator<Item = &'a Place>) -> Option<Place> {
 /// The values with which the dialog for these shipments starts.
 pub(crate) fn draft(
     workspace: &Workspace,
-    shipments: Option<Vec<String>>,
+    shipments: Option<Vec<Subject>>,
     train: Option<&TrainRun>,
 ) -> Result<BulkDraft> {
     let mut shipments = shipments.unwrap_or_default();
     if let Some(train) = train {
         shipments.extend(shipments_of(workspace, train)?);
     }
-    let found = Shipment::load_all(&workspace.pending(), &parse_shipments(&shipments)?)?;
+    let found = Shipment::load_all(&workspace.pending(), &distinct_shipments(&shipments)?)?;
     let mut open = Vec::from_iter(found.into_values());
     open.retain(|shipment| shipment.require_open().is_ok());
     let mut stops: Vec<Place> = Vec::new();

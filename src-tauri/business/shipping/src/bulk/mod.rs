@@ -13,7 +13,7 @@ mod trains;
 pub mod types;
 
 use crate::outlook::contracts::contracts_at_risk;
-use base::convert::{parse_subject, saturating_u32, short_hash};
+use base::convert::{saturating_u32, short_hash};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use cargo_moves::move_cargo;
@@ -26,7 +26,7 @@ use shipment::Shipment;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use systems::shared::goods::Place;
+use systems::shared::goods::{LocalText, Place};
 use trains::trains;
 use types::{BulkAction, BulkChange, BulkInput, BulkLine, BulkPreview, BulkResult, BulkValue};
 use workspace::open_ledger::Workspace;
@@ -103,14 +103,14 @@ fn pass_over(lines: &mut [BulkLine], index: usize, reason: UserError) {
 }
 
 /// The subjects of a call, without repeats.
-fn parse_shipments(shipments: &[String]) -> Result<Vec<Subject>> {
+fn distinct_shipments(shipments: &[Subject]) -> Result<Vec<Subject>> {
     if shipments.is_empty() || shipments.len() > MAX_SHIPMENTS {
         let error = ErrorCode::BulkSize.at("shipments");
         return Err(error.with("expected", MAX_SHIPMENTS).with("value", shipments.len()));
     }
     let mut seen = BTreeSet::new();
-    let distinct = shipments.iter().filter(|text| seen.insert(text.as_str()));
-    distinct.map(|text| parse_subject(text)).collect()
+    let distinct = shipments.iter().filter(|shipment| seen.insert(*shipment));
+    Ok(distinct.cloned().collect())
 }
 
 fn check_action(action: &BulkAction) -> Result<()> {
@@ -174,7 +174,7 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
 }
 
 fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
-    let subjects = parse_shipments(&input.shipments)?;
+    let subjects = distinct_shipments(&input.shipments)?;
     check_action(&input.action)?;
     let identity = workspace.identity();
     let pending = workspace.pending();
@@ -183,9 +183,13 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let (mut lines, mut owners, mut drafts, mut content) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for (index, subject) in subjects.iter().enumerate() {
         let mut line = BulkLine {
-            shipment: subject.to_string(),
+            shipment: subject.clone(),
             number: systems::view::Row::from_subject(subject).number,
-            ..BulkLine::default()
+            container: None,
+            consignee: LocalText::default(),
+            changes: Vec::new(),
+            contracts_at_risk: Vec::new(),
+            passed_over: None,
         };
         let Some(shipment) = found.remove(subject) else {
             line.passed_over = Some(ErrorCode::UnknownSubject.with("value", &line.number));

@@ -15,6 +15,7 @@ use ledger::{DAY_MILLIS, Time};
 use systems::logistics::records::{
     Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,
 };
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::Stage;
 use systems::shared::goods::{EventTime, Place};
 use systems::{Payload, State};
@@ -195,7 +196,11 @@ pub(super) fn end_delay(shipment: &Shipment, note: &str) -> Step {
 }
 
 pub(super) fn undo(workspace: &Workspace, shipment: &Shipment, note: &str) -> Result<Step> {
-    let last = shipment.view.movements.last().filter(|last| last.event != "packed");
+    let last = shipment
+        .view
+        .movements
+        .last()
+        .filter(|last| last.event != MovementKind::Packed);
     let Some((last, Ok(record))) = last.map(|last| (last, last.record.parse())) else {
         return Ok(Step::default());
     };
@@ -208,7 +213,7 @@ pub(super) fn undo(workspace: &Workspace, shipment: &Shipment, note: &str) -> Re
         note: note.to_owned(),
         cites: None,
     }));
-    step.show(&last.event, one_place(&last.place), None);
+    step.show(last.event.name(), one_place(&last.place), None);
     step.show("at", Some(time_at(last.at.time, &last.place)), None);
     let journey = shipment.journey()?;
     if let Some(undone) = journey.movements.iter().find(|moved| moved.record == record)

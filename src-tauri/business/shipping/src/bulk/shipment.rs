@@ -11,6 +11,7 @@ use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::Leg;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::{MovementView, ShipmentView, Stage, shipment_view};
 use systems::shared::goods::Place;
 use systems::{Entry, Payload};
@@ -63,7 +64,11 @@ impl Shipment {
     ) -> Option<Self> {
         let committed: Vec<_> = found.records.iter().map(DecodedRecord::as_committed).collect();
         let view = shipment_view(subject, &found.entry, &committed)?;
-        let moved = || view.movements.iter().filter(|movement| movement.event != "packed");
+        let moved = || {
+            view.movements
+                .iter()
+                .filter(|movement| movement.event != MovementKind::Packed)
+        };
         let is_done = |leg: &Leg| moved().any(|movement| is_same_place(&movement.place, &leg.to));
         let legs_done = view.legs.iter().rposition(is_done).map_or(0, |last| last + 1);
         let last = view.legs.last()?;
@@ -139,7 +144,7 @@ impl Shipment {
         self.view
             .movements
             .iter()
-            .rfind(|movement| movement.event == "departed")
+            .rfind(|movement| movement.event == MovementKind::Departed)
     }
 
     /// Its train or vessel, as on the board: that of the latest departure that names one, unless the plan has named

@@ -7,6 +7,7 @@ use crate::freight::facts::Freight;
 use crate::journey::log::is_same_conveyance;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
+use ledger::Subject;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use systems::view::{Row, RowFilter, Stage};
@@ -142,7 +143,7 @@ pub(crate) fn trains(workspace: &Workspace, list: Option<&ListQuery>, offset: u3
 }
 
 /// The open shipments of a run, by number.
-pub(super) fn shipments_of(workspace: &Workspace, run: &TrainRun) -> Result<Vec<String>> {
+pub(super) fn shipments_of(workspace: &Workspace, run: &TrainRun) -> Result<Vec<Subject>> {
     let filter = RowFilter {
         conveyance: Some(run.conveyance.clone()),
         run: Some(run.day.clone().unwrap_or_default()),

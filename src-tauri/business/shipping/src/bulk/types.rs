@@ -2,7 +2,7 @@
 
 use crate::outlook::types::ContractAtRisk;
 use base::error::UserError;
-use ledger::Time;
+use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use systems::logistics::view::Stage;
 use systems::shared::goods::{EventTime, LocalText, Mode, Place};
@@ -15,7 +15,7 @@ use workspace::signing::types::SigningEffect;
 #[serde(deny_unknown_fields)]
 pub struct BulkInput {
     /// The shipments, 1–2,000.
-    pub shipments: Vec<String>,
+    pub shipments: Vec<Subject>,
     /// What happens to each.
     pub action: BulkAction,
 }
@@ -169,7 +169,7 @@ pub struct StopChange {
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct BulkDraft {
     /// The shipments.
-    pub shipments: Vec<String>,
+    pub shipments: Vec<Subject>,
     /// Where most of those that can depart are.
     pub departs_from: Option<Place>,
     /// The next stop of most of those that are under way.
@@ -204,10 +204,10 @@ pub struct BulkPreview {
 }
 
 /// What an action does to one shipment.
-#[derive(Clone, Debug, Default, Serialize, TS)]
+#[derive(Clone, Debug, Serialize, TS)]
 pub struct BulkLine {
     /// The shipment.
-    pub shipment: String,
+    pub shipment: Subject,
     /// Its number.
     pub number: String,
     /// Its first container.

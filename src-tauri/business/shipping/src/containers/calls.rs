@@ -2,8 +2,8 @@
 
 use super::eta_slips;
 use super::types::ShipmentProgress;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -13,9 +13,9 @@ calls!(
     fn shipment_progress(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<Option<ShipmentProgress>> {
-        let Some(journey) = super::load(&workspace.pending(), &parse_subject(&shipment)?)? else {
+        let Some(journey) = super::load(&workspace.pending(), &shipment)? else {
             return Ok(None);
         };
         Ok(Some(super::summarise(&journey.with_sources(workspace)?).of_boxes()))
@@ -25,22 +25,22 @@ calls!(
     fn eta_slip_settle(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// The first ETA was entered wrongly, so the next one counts as the first.
         is_mistake: bool,
     ) -> Result<SignResult> {
-        eta_slips::settle(workspace, &parse_subject(&shipment)?, is_mistake)
+        eta_slips::settle(workspace, &shipment, is_mistake)
     }
 
     /// Take back `eta-slip-settle`.
     fn eta_slip_reopen(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// One of the `mistaken_etas` of its progress, which counts again. None: the slip alerts again.
         #[ts(optional)]
         day: Option<String>,
     ) -> Result<SignResult> {
-        eta_slips::reopen(workspace, &parse_subject(&shipment)?, day.as_deref())
+        eta_slips::reopen(workspace, &shipment, day.as_deref())
     }
 );

@@ -1,8 +1,8 @@
 //! The calls of `freight`.
 
 use super::facts::Freight;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::freight_types::FreeTime;
@@ -12,9 +12,9 @@ calls!(
     fn free_time(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<Vec<FreeTime>> {
-        let freight = Freight::read(&workspace.pending(), &parse_subject(&shipment)?)?;
+        let freight = Freight::read(&workspace.pending(), &shipment)?;
         Ok(freight.facts.free_time)
     }
 );

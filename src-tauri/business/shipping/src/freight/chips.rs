@@ -2,6 +2,7 @@
 
 use super::facts::Freight;
 use crate::containers::types::CargoStatus;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::{RowTransport, ShipmentView, Stage};
 use workspace::query::shipments::{ARRIVING, DEPARTING, EXCEPTION, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
@@ -16,7 +17,10 @@ fn list_if(derivation: &Derivation<'_>, chip: &str, belongs: bool) {
 /// Whoever enters a shipment holds it on the ledger. It is in their house only once it was handed over to them after
 /// its last departure, or a truck has brought it.
 fn is_in_house(derivation: &Derivation<'_>, view: &ShipmentView) -> bool {
-    let departure = view.movements.iter().rfind(|movement| movement.event == "departed");
+    let departure = view
+        .movements
+        .iter()
+        .rfind(|movement| movement.event == MovementKind::Departed);
     let handover = view.custody.last().filter(|link| link.from.is_some());
     let is_taken_over = handover.is_some_and(|link| departure.is_none_or(|moved| link.at.time >= moved.at.time));
     let is_trucked = view.legs.last().is_some_and(|leg| leg.mode == Mode::Truck);

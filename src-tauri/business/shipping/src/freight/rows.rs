@@ -1,7 +1,6 @@
 //! Puts the working status into the rows of shipments, which the tables store without it.
 
 use super::facts::Freight;
-use base::convert::parse_subject;
 use base::error::Result;
 use systems::shared::goods::LocalText;
 use systems::shared::places::localised_name;
@@ -17,7 +16,7 @@ impl Freight {
         if row.transport.is_none() {
             return Ok(None);
         }
-        let freight = or_mark_row(Self::read(pending, &parse_subject(&row.subject)?).map(Some), row)?;
+        let freight = or_mark_row(Self::read(pending, &row.subject).map(Some), row)?;
         if let Some(freight) = &freight {
             freight.show_in(row);
             freight.end_delay_of(row);
@@ -55,7 +54,7 @@ impl Freight {
 
 /// A row whose sealed details are still on their way keeps only its stage.
 fn show_if_here(pending: &PendingView<'_>, row: &mut Row) -> Result<Option<Freight>> {
-    let freight = or_mark_row(if_here(Freight::read(pending, &parse_subject(&row.subject)?)), row)?;
+    let freight = or_mark_row(if_here(Freight::read(pending, &row.subject)), row)?;
     Ok(freight.inspect(|freight| freight.show_in(row)))
 }
 

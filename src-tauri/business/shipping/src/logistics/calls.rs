@@ -1,8 +1,8 @@
 //! The calls of `logistics`.
 
 use super::twin_jobs;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -12,10 +12,10 @@ calls!(
     fn merge_jobs(
         workspace: &Workspace,
         /// Our job.
-        job: String,
+        job: Subject,
         /// The shipment that names us as its forwarder.
-        shared: String,
+        shared: Subject,
     ) -> Result<()> {
-        twin_jobs::merge(workspace, &parse_subject(&job)?, &parse_subject(&shared)?)
+        twin_jobs::merge(workspace, &job, &shared)
     }
 );

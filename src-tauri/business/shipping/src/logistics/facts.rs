@@ -41,7 +41,7 @@ fn orders_of(row: &Row) -> Vec<Subject> {
         .transport
         .iter()
         .flat_map(|transport| transport.orders.iter().flatten());
-    orders.filter_map(|order| order.parse().ok()).collect()
+    orders.cloned().collect()
 }
 
 pub(super) fn read(pending: &PendingView<'_>, row: &Row) -> Result<TradeFacts> {
@@ -59,22 +59,27 @@ pub(super) fn derive(derivation: &Derivation<'_>, lateness: Option<&Lateness>) -
     let mut facts = read(derivation.pending, row)?;
     facts.days_late = days_late(derivation.workspace, row, lateness);
     if row.reference.is_none() && facts.order.is_some() {
-        derivation.relate_ranked(ORDER_REFERENCES, &row.subject, 0, facts.reference.clone());
+        derivation.relate_ranked(ORDER_REFERENCES, row.subject.as_str(), 0, facts.reference.clone());
     }
     derivation.set_facts(facts, lateness.map(|lateness| delay_grows_after(row, lateness)));
     Ok(())
 }
 
 /// The references that the read model has for rows of the board, by subject. They spare reading the orders.
-pub fn derived_references(workspace: &Workspace, rows: &[Row]) -> Result<BTreeMap<String, Option<String>>> {
+pub fn derived_references(workspace: &Workspace, rows: &[Row]) -> Result<BTreeMap<Subject, Option<String>>> {
     let rows = Vec::from_iter(rows.iter().filter(|row| !orders_of(row).is_empty()));
     let mut found = BTreeMap::new();
     if rows.is_empty() {
         return Ok(found);
     }
-    let model = read_model::without_collecting(|| read_model::current(workspace, ORDER_REFERENCES.types))?;
+    let workspace = &read_model::without_collecting(workspace);
+    let model = read_model::current(workspace, ORDER_REFERENCES.types)?;
     for row in rows {
-        if let Some(related) = model.related(ORDER_REFERENCES.name, &row.subject, 0, 1)?.rows.pop() {
+        if let Some(related) = model
+            .related(ORDER_REFERENCES.name, row.subject.as_str(), 0, 1)?
+            .rows
+            .pop()
+        {
             found.insert(row.subject.clone(), related.data);
         }
     }

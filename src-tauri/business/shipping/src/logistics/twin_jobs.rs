@@ -4,7 +4,6 @@ use super::shared_jobs::{Job, is_unnumbered};
 use crate::containers::events::as_events;
 use crate::freight::is_forwarder;
 use crate::tracking;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::Serialize;
@@ -31,10 +30,8 @@ use workspace::signing::{review, versions};
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct TwinJobs {
     /// The one that we have entered, and that nobody else sees.
-    #[ts(type = "string")]
     pub job: Subject,
     /// The one that our customer has booked with us.
-    #[ts(type = "string")]
     pub shared: Subject,
 }
 
@@ -94,7 +91,6 @@ fn twin_of(pending: &PendingView<'_>, one: &Candidate) -> Result<Option<Subject>
     }
     let mut found = Vec::new();
     for subject in others {
-        let subject = parse_subject(&subject)?;
         let state = workspace.pending().state(&subject)?;
         let is_shared = matches!(state.as_deref(), Some(systems::State::Shipment(state)) if state.is_forwarded_by(&us));
         if is_shared != one.is_shared

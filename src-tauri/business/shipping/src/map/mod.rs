@@ -5,13 +5,15 @@ mod types;
 
 use crate::containers::types::CargoStatus;
 use crate::freight::facts::Freight;
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::Result;
 use formats::gazetteer;
 use formats::gazetteer::types::PlaceList;
+use ledger::Subject;
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::SubjectType;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::ShipmentView;
 use systems::shared::goods::Place;
 use systems::view::{Row, Stage};
@@ -46,7 +48,7 @@ impl PlaceIndex {
 }
 
 fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut PlaceIndex) -> MappedShipment {
-    let moves = view.movements.iter().filter(|one| one.event != "packed");
+    let moves = view.movements.iter().filter(|one| one.event != MovementKind::Packed);
     let moves: Vec<_> = moves
         .filter_map(|one| Some((index.index_of(&one.place)?, one)))
         .collect();
@@ -77,7 +79,7 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
         })
     });
     let last = moves.last().filter(|_| reported.is_none());
-    let departure = last.filter(|(_, one)| one.event == "departed" && row.has_status(Stage::UnderWay));
+    let departure = last.filter(|(_, one)| one.event == MovementKind::Departed && row.has_status(Stage::UnderWay));
     MappedShipment {
         at: reached
             .last()
@@ -91,7 +93,7 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
 }
 
 /// The subjects of all pages of a query.
-fn late_or_held(workspace: &Workspace, query: &RowQuery) -> Result<Vec<String>> {
+fn late_or_held(workspace: &Workspace, query: &RowQuery) -> Result<Vec<Subject>> {
     let mut subjects = BTreeSet::new();
     for chip in ["late", "held"] {
         let all = RowQuery {
@@ -108,7 +110,7 @@ fn late_or_held(workspace: &Workspace, query: &RowQuery) -> Result<Vec<String>> 
 /// A page of our shipments that are neither delivered nor cancelled and contain the words of `text`.
 pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only: bool) -> Result<ShipmentMap> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Shipment.into()],
+        type_filter: vec![SubjectType::Shipment],
         text: text.to_owned(),
         reader: Some(workspace.party()),
         open: true,
@@ -137,7 +139,7 @@ pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only:
     let mut index = PlaceIndex::default();
     let mut shipments = Vec::new();
     for mut row in page.rows {
-        if let Some(View::Shipment(view)) = pending.view(&parse_subject(&row.subject)?)? {
+        if let Some(View::Shipment(view)) = pending.view(&row.subject)? {
             let freight = Freight::of_row(&pending, &mut row)?.unwrap_or_default();
             shipments.push(place_shipment(row, &view, freight, &mut index));
         }

@@ -2,6 +2,7 @@
 
 use super::types::ShipmentOutlook;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -10,7 +11,7 @@ calls!(
     fn shipment_outlook(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<ShipmentOutlook> {
         super::outlook(workspace, &shipment)
     }

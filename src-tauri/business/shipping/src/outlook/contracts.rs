@@ -2,7 +2,6 @@
 
 use super::types::ContractAtRisk;
 use crate::containers;
-use base::convert::parse_subject;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
@@ -41,7 +40,7 @@ pub(super) fn agreed_orders(pending: &PendingView<'_>, shipment: &Subject) -> Re
 /// The delivery deadline of an order of ours that awaits a shipment.
 pub(super) struct Deadline {
     /// The binding contract, or else the order.
-    pub(super) subject: String,
+    pub(super) subject: Subject,
     pub(super) number: String,
     pub(super) party: LocalText,
     pub(super) by: Time,
@@ -128,7 +127,7 @@ pub(super) fn deadlines(
             continue;
         };
         let mut tracked = order.shipments.iter();
-        let is_there = tracked.any(|one| one.subject == shipment.as_str() && one.arrived.is_some());
+        let is_there = tracked.any(|one| one.subject == *shipment && one.arrived.is_some());
         if is_there || order.complete || ![&order.buyer, &order.seller].contains(&&us) {
             continue;
         }
@@ -142,12 +141,12 @@ pub(super) fn deadlines(
             order,
             contract: None,
         };
-        if let Some(subject) = deadline.order.contract.as_deref().map(parse_subject).transpose()?
-            && let Some(state) = pending.state(&subject)?
+        if let Some(subject) = &deadline.order.contract
+            && let Some(state) = pending.state(subject)?
             && matches!(&*state, State::Contract(contract) if contract.stage == Stage::Binding)
         {
-            deadline.subject = subject.to_string();
-            deadline.number = names::row(workspace, &subject)?.number;
+            deadline.subject = subject.clone();
+            deadline.number = names::row(workspace, subject)?.number;
             deadline.contract = Some(state);
         }
         found.push(deadline);

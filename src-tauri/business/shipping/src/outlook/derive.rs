@@ -52,7 +52,7 @@ fn derive_missed_deadlines(derivation: &Derivation<'_>, journey: &Journey) -> Re
         if deadline.is_missed(arrival) {
             let rank = -arrival.map_or(0, Time::millis);
             let data = json!([deadline.number, deadline.party, deadline.by]).to_string();
-            derivation.relate_ranked(MISSES_DEADLINE, &deadline.subject, rank, Some(data));
+            derivation.relate_ranked(MISSES_DEADLINE, deadline.subject.as_str(), rank, Some(data));
         }
     }
     Ok(())

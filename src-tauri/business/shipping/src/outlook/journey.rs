@@ -6,6 +6,7 @@ use formats::spelling::spelling_key;
 use ledger::{Subject, Time};
 use systems::Payload;
 use systems::logistics::plan::plan_of;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::MovementView;
 use systems::shared::goods::{Mode, Place};
 use systems::view::{ShipmentView, Stage};
@@ -37,16 +38,21 @@ impl Journey {
     /// None for a shipment that is cancelled or delivered, or has reached its destination.
     pub(super) fn unfinished(view: &ShipmentView, records: &[DecodedRecord]) -> Option<Self> {
         let destination = place_key(&view.legs.last()?.to);
-        let moves: Vec<&MovementView> = view.movements.iter().filter(|one| one.event != "packed").collect();
-        let has_arrived = moves
+        let moves: Vec<&MovementView> = view
+            .movements
             .iter()
-            .any(|one| one.event == "delivered" || (one.event == "arrived" && place_key(&one.place) == destination));
+            .filter(|one| one.event != MovementKind::Packed)
+            .collect();
+        let has_arrived = moves.iter().any(|one| {
+            one.event == MovementKind::Delivered
+                || (one.event == MovementKind::Arrived && place_key(&one.place) == destination)
+        });
         if has_arrived || view.stage == Stage::Cancelled {
             return None;
         }
         let uses = |mode: Mode| view.legs.iter().any(|leg| leg.mode == mode);
         let stop = match moves.last() {
-            Some(last) if last.event != "departed" => Some(stop_after(view, last)),
+            Some(last) if last.event != MovementKind::Departed => Some(stop_after(view, last)),
             _ => None,
         };
         let latest_eta = records.iter().rev().find_map(stated_eta);

@@ -7,6 +7,7 @@ use base::error::Result;
 use formats::incoterms::{names_origin, parse_with_place};
 use ledger::Subject;
 use systems::logistics::plan::plan_of;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::MovementView;
 use systems::shared::goods::{Mode, Place};
 use systems::shared::order_terms::Incoterm;
@@ -96,10 +97,10 @@ fn transfer(view: &ShipmentView, (incoterm, named): Terms) -> Option<RiskTransfe
         None => (stops[usual].clone(), usual),
     };
     let on_arrival = matches!(incoterm, DAP | DDP);
-    let shows_it = |one: &&MovementView| match (one.event.as_str(), index_of(&one.place)) {
-        ("packed", _) => false,
-        ("delivered", _) => true,
-        (event, Some(at)) => at > index || (at == index && (on_arrival || event == "departed")),
+    let shows_it = |one: &&MovementView| match (one.event, index_of(&one.place)) {
+        (MovementKind::Packed, _) => false,
+        (MovementKind::Delivered, _) => true,
+        (event, Some(at)) => at > index || (at == index && (on_arrival || event == MovementKind::Departed)),
         (_, None) => index == 0 || (!is_at_end && one.mode == Some(Mode::Vessel)),
     };
     Some(RiskTransfer {

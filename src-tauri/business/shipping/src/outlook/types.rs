@@ -1,6 +1,6 @@
 //! Reply types of a shipment's outlook: dwell, contracts at risk and the transfer of risk.
 
-use ledger::Time;
+use ledger::{Subject, Time};
 use serde::Serialize;
 use systems::shared::goods::{LocalText, Place};
 use systems::shared::money::{Bps, Money};
@@ -38,7 +38,7 @@ pub struct DwellAlert {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ContractAtRisk {
     /// Its binding contract, or else the order.
-    pub subject: String,
+    pub subject: Subject,
     /// The number of that subject.
     pub number: String,
     /// The buyer, or the seller if we buy.

@@ -2,6 +2,7 @@
 
 use super::types::{CountChange, CountOf, CountSheet, ReceiptInput, ReceiptPreview, ReceivingPage, ScanAnswer};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Correcting, Review, SignResult};
@@ -80,8 +81,8 @@ calls!(
     fn receipts(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<ReceivingPage> {
-        super::page(workspace, &shipment)
+        super::page(workspace, shipment)
     }
 );

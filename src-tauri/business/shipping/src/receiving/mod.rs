@@ -13,7 +13,6 @@ mod scan;
 pub(crate) mod shortage;
 pub(crate) mod types;
 
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use count::Count;
 use expected::Expected;
@@ -238,8 +237,7 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
 }
 
 /// The receipts and pallets of a shipment.
-pub(crate) fn page(workspace: &Workspace, shipment: &str) -> Result<ReceivingPage> {
-    let shipment = parse_subject(shipment)?;
+pub(crate) fn page(workspace: &Workspace, shipment: Subject) -> Result<ReceivingPage> {
     Ok(ReceivingPage {
         receipts: receipts(workspace, &shipment)?,
         pallets: query::pallets(workspace, &shipment)?,

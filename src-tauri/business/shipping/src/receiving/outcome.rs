@@ -8,6 +8,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::Payload;
+use systems::logistics::view::MovementKind;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Place};
 use systems::view::ShipmentView;
@@ -107,7 +108,10 @@ pub fn own_receipt(workspace: &Workspace, shipment: &Subject) -> Result<Option<G
 /// delivery.
 pub(crate) fn final_receipt(view: &ShipmentView, all: Vec<SignedReceipt>) -> Option<SignedReceipt> {
     let consignee = names::id_of(&view.consignee);
-    let delivery = view.movements.iter().find(|moved| moved.event == "delivered");
+    let delivery = view
+        .movements
+        .iter()
+        .find(|moved| moved.event == MovementKind::Delivered);
     let ends = || {
         delivery
             .map(|moved| &moved.place)

@@ -60,7 +60,7 @@ fn look_up(workspace: &Workspace, expected: &Expected, code: &str) -> Result<Opt
     }
     // An item's number is that of its product, a dot and the serial number.
     let query = RowQuery {
-        type_filter: vec![SubjectType::Item.into()],
+        type_filter: vec![SubjectType::Item],
         text: format!(".{code}"),
         limit: u32::MAX,
         ..RowQuery::default()
@@ -68,7 +68,7 @@ fn look_up(workspace: &Workspace, expected: &Expected, code: &str) -> Result<Opt
     let mut rows = workspace.node.rows(&query)?.rows;
     rows.retain(|row| row.number.split_once('.').is_some_and(|(_, serial)| serial == code));
     Ok(match rows.as_slice() {
-        [row] => row.subject.parse().ok(),
+        [row] => Some(row.subject.clone()),
         _ => None,
     })
 }

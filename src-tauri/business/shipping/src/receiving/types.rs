@@ -15,7 +15,6 @@ use workspace::attachments::types::DocumentLine;
 #[ts(optional_fields)]
 pub struct CountOf {
     /// The shipment.
-    #[ts(type = "string")]
     pub shipment: Subject,
     /// True if the count ends in pallets alone, without a receipt.
     pub repack: Option<bool>,
@@ -42,7 +41,7 @@ pub struct CountEntry {
     pub mark: String,
     /// The item, if it is one. Items do not count as packages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "string")]
+    #[ts(optional)]
     pub item: Option<Subject>,
     /// Its condition.
     pub condition: PackageCondition,
@@ -65,7 +64,7 @@ pub enum CountChange {
         mark: String,
         /// Its item, if it is one.
         #[serde(default)]
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         item: Option<Subject>,
         /// The condition; none removes the entry.
         condition: Option<PackageCondition>,

@@ -1,8 +1,8 @@
 //! The calls of `split`.
 
 use super::types::SplitInput;
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::Review;
@@ -12,19 +12,19 @@ calls!(
     fn review_split(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// What goes.
         input: Box<SplitInput>,
     ) -> Result<Review> {
-        super::review(workspace, &parse_subject(&shipment)?, &input)
+        super::review(workspace, &shipment, &input)
     }
 
     /// Review taking back a split.
     fn review_split_undo(
         workspace: &Workspace,
         /// The shipment that was split off.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<Review> {
-        super::review_join(workspace, &parse_subject(&shipment)?)
+        super::review_join(workspace, &shipment)
     }
 );

@@ -2,6 +2,7 @@
 
 use super::types::{TemperatureInput, TemperaturePage};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -11,7 +12,7 @@ calls!(
     fn temperature(
         workspace: &Workspace,
         /// The shipment.
-        subject: String,
+        subject: Subject,
     ) -> Result<TemperaturePage> {
         super::page(workspace, &subject)
     }

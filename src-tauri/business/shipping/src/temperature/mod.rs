@@ -4,7 +4,7 @@ pub mod calls;
 pub mod logger;
 pub(crate) mod types;
 
-use base::convert::{decode_base64, parse_subject};
+use base::convert::decode_base64;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use ledger::{Party, Subject};
@@ -258,12 +258,11 @@ fn build_page(workspace: &Workspace, shipment: &Subject, ours: FirmData) -> Resu
 }
 
 /// The temperature data of a shipment, ours and that of its other parties.
-pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<TemperaturePage> {
-    let shipment = parse_subject(subject)?;
+pub(crate) fn page(workspace: &Workspace, shipment: &Subject) -> Result<TemperaturePage> {
     build_page(
         workspace,
-        &shipment,
-        FirmData::read(workspace, &workspace.party(), &shipment)?,
+        shipment,
+        FirmData::read(workspace, &workspace.party(), shipment)?,
     )
 }
 
@@ -297,8 +296,7 @@ fn add_file(log: &mut TemperatureLog, file: &LoggerFile, setting: LoggerSetting<
 
 /// Applies the input to our data.
 fn apply(workspace: &Workspace, input: &TemperatureInput, ours: &mut FirmData) -> Result<Option<LoggerFileReport>> {
-    let shipment = parse_subject(&input.subject)?;
-    let Some(View::Shipment(view)) = workspace.pending().view(&shipment)? else {
+    let Some(View::Shipment(view)) = workspace.pending().view(&input.subject)? else {
         return Err(ErrorCode::UnknownSubject.with("value", &input.subject));
     };
     if let Some(limits) = input.limits {
@@ -326,12 +324,12 @@ fn apply(workspace: &Workspace, input: &TemperatureInput, ours: &mut FirmData) -
 
 /// The page as it would be after [`save`].
 pub(crate) fn preview(workspace: &Workspace, input: &TemperatureInput) -> Result<TemperaturePage> {
-    let shipment = parse_subject(&input.subject)?;
-    let mut ours = FirmData::read(workspace, &workspace.party(), &shipment)?;
+    let shipment = &input.subject;
+    let mut ours = FirmData::read(workspace, &workspace.party(), shipment)?;
     let file = apply(workspace, input, &mut ours)?;
     Ok(TemperaturePage {
         file,
-        ..build_page(workspace, &shipment, ours)?
+        ..build_page(workspace, shipment, ours)?
     })
 }
 
@@ -348,8 +346,8 @@ fn require_stated(file: &LoggerFile, report: &LoggerFileReport) -> Result<()> {
 
 /// Signs what the input changes; nothing if it changes nothing.
 pub(crate) fn save(workspace: &Workspace, input: &TemperatureInput) -> Result<Option<SignResult>> {
-    let shipment = parse_subject(&input.subject)?;
-    let before = FirmData::read(workspace, &workspace.party(), &shipment)?;
+    let shipment = &input.subject;
+    let before = FirmData::read(workspace, &workspace.party(), shipment)?;
     let mut after = before.clone();
     let mut changes = Vec::new();
     if let Some((report, file)) = apply(workspace, input, &mut after)?.zip(input.file.as_ref()) {
@@ -359,10 +357,10 @@ pub(crate) fn save(workspace: &Workspace, input: &TemperatureInput) -> Result<Op
         .limits
         .filter(|limits| *limits != before.limits.unwrap_or_default())
     {
-        changes.push(details::change(workspace, &shipment, &limits)?);
+        changes.push(details::change(workspace, shipment, &limits)?);
     }
     if after.log != before.log {
-        changes.push(details::change(workspace, &shipment, &after.log)?);
+        changes.push(details::change(workspace, shipment, &after.log)?);
     }
     (!changes.is_empty())
         .then(|| review::sign_changes(workspace, changes))

@@ -1,5 +1,6 @@
 //! Types of a shipment's temperature series, limits and excursions. Temperatures are in hundredths of a degree Celsius.
 
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
@@ -22,7 +23,7 @@ pub struct TemperatureLimits {
 #[ts(optional_fields)]
 pub struct TemperatureInput {
     /// The shipment.
-    pub subject: String,
+    pub subject: Subject,
     /// A logger's export or an EPCIS document to add.
     pub file: Option<LoggerFile>,
     /// New limits.

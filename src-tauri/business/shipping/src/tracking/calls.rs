@@ -2,8 +2,8 @@
 
 use super::types::{StatusEntry, StatusProblems, StatusResolution};
 use super::{by_hand, problems};
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Review, SignResult};
@@ -34,7 +34,7 @@ calls!(
     fn review_status(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// What to enter.
         #[ts(optional)]
         entry: Option<Box<StatusEntry>>,
@@ -42,20 +42,15 @@ calls!(
         #[ts(optional)]
         removes: Option<String>,
     ) -> Result<Review> {
-        by_hand::review(
-            workspace,
-            &parse_subject(&shipment)?,
-            entry.as_deref(),
-            removes.as_deref(),
-        )
+        by_hand::review(workspace, &shipment, entry.as_deref(), removes.as_deref())
     }
 
     /// End the alert about the rolled containers of a shipment.
     fn rollovers_settle(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<SignResult> {
-        by_hand::settle_rollovers(workspace, &parse_subject(&shipment)?)
+        by_hand::settle_rollovers(workspace, &shipment)
     }
 );

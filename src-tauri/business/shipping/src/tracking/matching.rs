@@ -6,7 +6,6 @@ use crate::journey::log::is_same_conveyance;
 use crate::journey::route::port_of_loading;
 use crate::journey::types::StatusEvent;
 use crate::journey::{Journey, times};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use formats::gazetteer::is_same_place;
 use formats::status_words::StatusKind;
@@ -62,7 +61,7 @@ pub(super) fn match_events(workspace: &Workspace, events: &[StatusEvent]) -> Res
                 );
                 for journey in journeys {
                     let mut line = line.clone();
-                    line.shipment = Some((journey.subject.to_string(), journey.plan.number.clone()));
+                    line.shipment = Some((journey.subject.clone(), journey.plan.number.clone()));
                     line.reported = journey.complete(event, now);
                     matched
                         .entry(journey.subject.clone())
@@ -118,7 +117,7 @@ impl Index {
                 .map(|subject| (NumberKind::Number, subject));
             let mut named = Vec::from_iter(whole.filter(|(_, subject)| subject.is_a(SubjectType::Shipment)));
             for (kind, row) in rows {
-                named.push((kind, parse_subject(&row.subject)?));
+                named.push((kind, row.subject));
             }
             let mut subjects = Vec::new();
             for (kind, subject) in named {

@@ -8,7 +8,6 @@ use crate::journey::Journey;
 use crate::journey::log::Report;
 use crate::journey::origin::{ChangedReadings, Origin, UsedReading};
 use crate::journey::types::{ShipmentStatus, StatusEvent};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::answers::StoredAnswer;
 use formats::status_words::{Qualifier, StatusKind};
@@ -91,9 +90,9 @@ pub fn waiting_events(workspace: &Workspace) -> Result<Vec<WaitingEvent>> {
         .local_store
         .list_as::<StatusProblem>(STATUS_PROBLEMS_NAMESPACE)?
     {
-        if let (Some((subject, number)), Some(reported)) = (line.shipment, line.reported) {
+        if let (Some((shipment, number)), Some(reported)) = (line.shipment, line.reported) {
             found.push(WaitingEvent {
-                shipment: parse_subject(&subject)?,
+                shipment,
                 reported,
                 event: StatusEvent {
                     number: Some(number),
@@ -180,7 +179,7 @@ pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedRea
         return Ok(());
     };
     let waiting = replacements(&before, changed).into_iter().map(|(_, event)| StatusLine {
-        shipment: Some((shipment.to_string(), before.plan.number.clone())),
+        shipment: Some((shipment.clone(), before.plan.number.clone())),
         ..StatusLine::unmatched(&event)
     });
     let waiting = Vec::from_iter(waiting);
@@ -219,7 +218,7 @@ pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedRea
 /// Applies the waiting events of these shipments, also those that a wrong status had contradicted, and any other
 /// waiting event that was misread.
 pub fn take_in_again(workspace: &Workspace, shipments: &[Subject], changed: &ChangedReadings) -> Result<()> {
-    let shipments: BTreeSet<&str> = shipments.iter().map(Subject::as_str).collect();
+    let shipments = BTreeSet::from_iter(shipments);
     let mut ids = Vec::new();
     for (id, problem, _) in workspace
         .local_store
@@ -230,7 +229,7 @@ pub fn take_in_again(workspace: &Workspace, shipments: &[Subject], changed: &Cha
             || problem
                 .line
                 .shipment
-                .is_some_and(|(subject, _)| shipments.contains(subject.as_str()))
+                .is_some_and(|(subject, _)| shipments.contains(&subject))
         {
             ids.push(id);
         }

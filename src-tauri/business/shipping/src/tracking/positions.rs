@@ -3,7 +3,6 @@
 
 use crate::journey::log::Report;
 use crate::journey::query::{open_hold, read_logs};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
@@ -96,7 +95,7 @@ impl<'a> Positions<'a> {
         if !is_travelling(row) {
             return Ok(None);
         }
-        let position = or_mark_row(self.of(&parse_subject(&row.subject)?), row)?;
+        let position = or_mark_row(self.of(&row.subject), row)?;
         if let Some(position) = &position {
             row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
         }

@@ -3,6 +3,7 @@
 use crate::journey::types::{ShipmentStatus, StatusEvent};
 use base::error::UserError;
 use formats::status_words::StatusKind;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::working_status::EtaSlip;
 use ts_rs::TS;
@@ -31,7 +32,7 @@ pub struct StatusLine {
     /// Its outcome.
     pub outcome: StatusOutcome,
     /// Subject and number of its shipment.
-    pub shipment: Option<(String, String)>,
+    pub shipment: Option<(Subject, String)>,
     /// The event with its place and time completed from the shipment.
     pub reported: Option<ShipmentStatus>,
     /// What it contradicts.

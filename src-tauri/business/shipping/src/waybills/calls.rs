@@ -3,9 +3,9 @@
 use super::live_page::{self, TrackingLink};
 use super::types::{SsccSettings, StatusReportRequest, TransportFile, TransportOptions, TransportPaperRequest};
 use super::{sscc, status};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -14,21 +14,21 @@ calls!(
     fn tracking_link(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<Option<TrackingLink>> {
-        live_page::read(workspace, &parse_subject(&shipment)?)
+        live_page::read(workspace, &shipment)
     }
 
     /// Keep the status report of a shipment on the connected website, or take it off.
     fn tracking_link_set(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// The language of the page: `en`, `zh` or `de`. Without it, the link ends.
         #[ts(optional)]
         language: Option<String>,
     ) -> Result<()> {
-        live_page::set(workspace, &parse_subject(&shipment)?, language)
+        live_page::set(workspace, &shipment, language)
     }
 
     /// Make one file with a transport document for each of some shipments. Labels get SSCCs.
@@ -43,7 +43,7 @@ calls!(
     fn transport_options(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<TransportOptions> {
         super::options(workspace, &shipment)
     }

@@ -5,6 +5,7 @@ use ledger::{DAY_MILLIS, Subject};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::SubjectType;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::{LocalText, PartyRef};
 use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::PlanFields;
@@ -57,7 +58,10 @@ fn relate_to_customers(derivation: &Derivation<'_>) -> Result<()> {
     let has_held_it = view.custody.iter().any(|link| link.to == us);
     let is_forwarder = view.plan.iter().any(|plan| plan.forwarder.as_ref() == Some(&us));
     let is_ours = is_side || has_held_it || is_forwarder;
-    let delivery = view.movements.iter().rfind(|moved| moved.event == "delivered");
+    let delivery = view
+        .movements
+        .iter()
+        .rfind(|moved| moved.event == MovementKind::Delivered);
     if !is_ours || delivery.is_some_and(|moved| derivation.is_past(moved.at.time.plus_millis(DELIVERED_MILLIS))) {
         return Ok(());
     }

@@ -12,7 +12,6 @@ mod units;
 
 use crate::receiving;
 use crate::receiving::types::SignedReceipt;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
@@ -67,13 +66,13 @@ fn find(workspace: &Workspace, text: &str) -> Result<Subject> {
     let mut found = shipments::numbered(workspace, &[text.to_owned()])?.concat();
     found.retain(|(kind, _)| matches!(kind, NumberKind::Number));
     match found.as_slice() {
-        [(_, row)] => parse_subject(&row.subject),
+        [(_, row)] => Ok(row.subject.clone()),
         _ => Err(ErrorCode::UnknownSubject.at("shipments").with("value", text)),
     }
 }
 
 /// The open shipments of one run of a train or voyage.
-fn on_board(workspace: &Workspace, conveyance: &str, run: Option<String>) -> Result<Vec<String>> {
+fn on_board(workspace: &Workspace, conveyance: &str, run: Option<String>) -> Result<Vec<Subject>> {
     let filter = RowFilter {
         conveyance: Some(conveyance.to_owned()),
         run,
@@ -93,14 +92,15 @@ fn on_board(workspace: &Workspace, conveyance: &str, run: Option<String>) -> Res
 }
 
 fn requested(workspace: &Workspace, request: &TransportPaperRequest) -> Result<Vec<Waybill>> {
-    let mut texts = request.shipments.clone();
-    if let Some(conveyance) = &request.conveyance {
-        texts.extend(on_board(workspace, conveyance, request.run.clone())?);
-    }
-    let subjects = texts.iter().take(MAX_SHIPMENTS + 1).map(|text| find(workspace, text));
+    let carried = match &request.conveyance {
+        Some(conveyance) => on_board(workspace, conveyance, request.run.clone())?,
+        None => Vec::new(),
+    };
+    let named = request.shipments.iter().map(|text| find(workspace, text));
+    let subjects = named.chain(carried.into_iter().map(Ok)).take(MAX_SHIPMENTS + 1);
     let mut subjects = subjects.collect::<Result<Vec<_>>>()?;
     let mut seen = BTreeSet::new();
-    if texts.len() <= MAX_SHIPMENTS {
+    if subjects.len() <= MAX_SHIPMENTS {
         subjects.retain(|subject| seen.insert(subject.clone()));
     }
     let mut waybills = read_all(workspace, &subjects)?;
@@ -121,8 +121,8 @@ fn requested(workspace: &Workspace, request: &TransportPaperRequest) -> Result<V
 /// Why a shipment has no document of this type.
 fn obstacle(workspace: &Workspace, waybill: &Waybill, paper: TransportPaper) -> Result<Option<ErrorCode>> {
     let has_pallets = || -> Result<bool> {
-        let shipment = parse_subject(&waybill.view.subject)?;
-        Ok(!waybill.packing.pallets.is_empty() || !receiving::query::pallets(workspace, &shipment)?.is_empty())
+        let shipment = &waybill.view.subject;
+        Ok(!waybill.packing.pallets.is_empty() || !receiving::query::pallets(workspace, shipment)?.is_empty())
     };
     Ok(match paper {
         _ if waybill.view.stage == Stage::Cancelled => Some(ErrorCode::WaybillCancelled),
@@ -136,9 +136,9 @@ fn obstacle(workspace: &Workspace, waybill: &Waybill, paper: TransportPaper) -> 
 }
 
 /// The documents of a shipment. A manifest is for several.
-pub(crate) fn options(workspace: &Workspace, shipment: &str) -> Result<TransportOptions> {
+pub(crate) fn options(workspace: &Workspace, shipment: &Subject) -> Result<TransportOptions> {
     use types::TransportPaper::{CimSmgs, Cmr, Labels, PalletLabels, PalletList, ProofOfDelivery};
-    let waybill = query::read(&workspace.pending(), &parse_subject(shipment)?)?;
+    let waybill = query::read(&workspace.pending(), shipment)?;
     let mut papers = Vec::new();
     for paper in [Cmr, CimSmgs, Labels, PalletLabels, PalletList, ProofOfDelivery] {
         papers.extend(obstacle(workspace, &waybill, paper)?.is_none().then_some(paper));
@@ -149,7 +149,7 @@ pub(crate) fn options(workspace: &Workspace, shipment: &str) -> Result<Transport
 
 /// With its files.
 fn final_receipt(workspace: &Workspace, waybill: &Waybill) -> Result<Option<Box<SignedReceipt>>> {
-    let receipts = receiving::receipts(workspace, &parse_subject(&waybill.view.subject)?)?;
+    let receipts = receiving::receipts(workspace, &waybill.view.subject)?;
     Ok(receiving::outcome::final_receipt(&waybill.view, receipts).map(Box::new))
 }
 

@@ -8,7 +8,7 @@ use super::render::model::Waybill;
 use super::types::{StatusReportFormat, StatusReportRequest};
 use super::{issuer, read_all};
 use crate::freight::facts::Freight;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
@@ -112,7 +112,7 @@ pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Re
     }
     // A report must not leave out a shipment whose log is still on its way.
     for waybill in waybills.iter().filter(|waybill| waybill.freight.facts.lines.is_empty()) {
-        Freight::read(&workspace.pending(), &parse_subject(&waybill.view.subject)?)?;
+        Freight::read(&workspace.pending(), &waybill.view.subject)?;
     }
     let typed = LocalText::in_all_languages(request.customer.trim());
     let customer = named.into_values().next().unwrap_or(&typed);

@@ -5,7 +5,6 @@ use super::render::model::{HandlingUnit, Waybill};
 use super::sscc;
 use super::types::{TransportPaper, TransportPaperRequest};
 use crate::receiving;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels;
 use goods::labels::sscc::{IssuedSsccs, LabelledPackage};
@@ -104,7 +103,7 @@ pub(super) fn pallets(workspace: &Workspace, waybill: &Waybill) -> Result<Vec<Ha
     let packages = Packages::new(waybill, &issued);
     let mut pallet_of: Vec<Option<u32>> = packages.ranges.iter().map(|range| (*range)?.pallet).collect();
     let mut loads: BTreeMap<u32, (Vec<usize>, Vec<String>)> = BTreeMap::new();
-    for pallet in receiving::query::pallets(workspace, &parse_subject(&waybill.view.subject)?)? {
+    for pallet in receiving::query::pallets(workspace, &waybill.view.subject)? {
         for mark in pallet.marks {
             match packages.positions.get(&mark) {
                 Some(at) => pallet_of[*at] = Some(pallet.number),
@@ -194,7 +193,7 @@ pub(super) fn labels<'a>(
             packages.iter().filter(|one| one.sscc.is_none()).count()
         };
         if lacking > 0 && request.without_sscc != Some(true) {
-            needs.push((parse_subject(&waybill.view.subject)?, issued, lacking as u32));
+            needs.push((waybill.view.subject.clone(), issued, lacking as u32));
         }
     }
     if !needs.is_empty() {

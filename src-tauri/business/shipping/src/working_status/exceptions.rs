@@ -6,6 +6,7 @@ use formats::gazetteer::is_same_place;
 use ledger::Subject;
 use systems::logistics::records::ExceptionCode;
 use systems::logistics::view::ExceptionView;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::Place;
 use systems::shared::working_status::WorkingExceptions;
 use systems::view::{ShipmentView, Stage};
@@ -34,10 +35,12 @@ pub(crate) fn is_overtaken(view: &ShipmentView, exception: &ExceptionView, place
     match exception.code {
         code if code.outlasts_delivery() => false,
         _ if view.stage == Stage::Delivered => true,
-        ExceptionCode::Delay => later.any(|one| one.event != "packed"),
+        ExceptionCode::Delay => later.any(|one| one.event != MovementKind::Packed),
         _ => {
             is_whole
-                && later.any(|one| one.event == "departed" && place.is_some_and(|at| is_same_place(at, &one.place)))
+                && later.any(|one| {
+                    one.event == MovementKind::Departed && place.is_some_and(|at| is_same_place(at, &one.place))
+                })
         }
     }
 }

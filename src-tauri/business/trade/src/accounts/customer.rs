@@ -14,7 +14,7 @@ use crate::billing::types::{
 };
 use crate::payables::types::SupplierLineKind;
 use crate::payables::{self, DEPOSITS_PAID, INCOMPLETE_PURCHASE, PAID_ON_ACCOUNT, PAYABLE, PAYABLE_CREDIT};
-use base::convert::{check_limit, parse_subject, saturating_u32};
+use base::convert::{check_limit, saturating_u32};
 use base::error::Result;
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
@@ -227,8 +227,8 @@ fn read_each<T>(
 }
 
 /// What we have sold to a party or partner, what it owes and how it has paid.
-pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPages) -> Result<CustomerAccount> {
-    let buyer = firm_of(&parse_subject(customer)?)?;
+pub fn customer_account(workspace: &Workspace, customer: &Subject, pages: AccountPages) -> Result<CustomerAccount> {
+    let buyer = firm_of(customer)?;
     let limit = pages.checked_limit()?;
     let customer = Firm {
         subjects: subjects_of_firm(workspace, &buyer)?,
@@ -272,10 +272,10 @@ pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPag
 }
 
 /// What we owe a party or partner, and what we have paid it.
-pub fn supplier_account(workspace: &Workspace, supplier: &str, pages: AccountPages) -> Result<CustomerAccount> {
+pub fn supplier_account(workspace: &Workspace, supplier: &Subject, pages: AccountPages) -> Result<CustomerAccount> {
     let side = AccountSide::Supplier;
     let supplier = Firm {
-        subjects: subjects_of_firm(workspace, &firm_of(&parse_subject(supplier)?)?)?,
+        subjects: subjects_of_firm(workspace, &firm_of(supplier)?)?,
         model: side.read_model(workspace)?,
     };
     let mut balances = BTreeMap::<String, CustomerBalance>::new();

@@ -229,7 +229,7 @@ fn credited_invoices(workspace: &Workspace, about: &str, corrects: Option<&Corre
     let mut items = Vec::new();
     if let Some(corrects) = corrects {
         let mut replaced = parts(workspace, &corrects.record)?;
-        replaced.retain(|part| part.supplier == about && is_invoice(&part.item));
+        replaced.retain(|part| part.supplier == supplier && is_invoice(&part.item));
         items.extend(replaced.into_iter().map(|part| part.item));
     }
     for credit in payables::credits(workspace, &supplier)? {

@@ -5,6 +5,7 @@ use crate::pricing::unit_price::UnitPrice;
 use crate::pricing::{Calculation, CommercialLine, Part, PricedLine, Pricing, TaxGroup};
 use crate::shipments::types::Shipped;
 use base::error::Result;
+use ledger::Subject;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use systems::marketplace::records::MAX_INVOICED_ORDERS;
@@ -14,14 +15,14 @@ use systems::shared::goods::Quantity;
 const MAX_VAT_RATES: usize = 1_000;
 
 /// Millionths by product.
-pub type Goods = BTreeMap<String, i64>;
+pub type Goods = BTreeMap<Subject, i64>;
 
 pub(crate) fn millionths(quantity: &Quantity) -> i64 {
     quantity.millionths().unwrap_or_default()
 }
 
 /// Adds goods with the sign 1, or takes them off with −1. A product of which nothing is left is removed.
-pub(crate) fn add_goods(sum: &mut Goods, sign: i64, goods: impl IntoIterator<Item = (String, i64)>) {
+pub(crate) fn add_goods(sum: &mut Goods, sign: i64, goods: impl IntoIterator<Item = (Subject, i64)>) {
     for (product, quantity) in goods {
         let known = sum.entry(product).or_default();
         *known = known.saturating_add(quantity.saturating_mul(sign));
@@ -30,10 +31,10 @@ pub(crate) fn add_goods(sum: &mut Goods, sign: i64, goods: impl IntoIterator<Ite
 }
 
 /// What a shipment carries of an order.
-pub(crate) fn packed_goods(shipped: &Shipped, shipment: &str) -> Goods {
+pub(crate) fn packed_goods(shipped: &Shipped, shipment: &Subject) -> Goods {
     let mut goods = Goods::new();
-    if let Some(part) = shipped.shipments.iter().find(|part| part.shipment.as_str() == shipment) {
-        let products = shipped.lines.iter().map(|line| line.product.to_string());
+    if let Some(part) = shipped.shipments.iter().find(|part| part.shipment == *shipment) {
+        let products = shipped.lines.iter().map(|line| line.product.clone());
         add_goods(&mut goods, 1, products.zip(part.quantities.iter().map(millionths)));
     }
     goods
@@ -54,8 +55,8 @@ impl BilledPart {
 
     /// Whether it names this shipment.
     #[must_use]
-    pub fn names(&self, shipment: &str) -> bool {
-        self.shipments.iter().any(|share| share.shipment == shipment)
+    pub fn names(&self, shipment: &Subject) -> bool {
+        self.shipments.iter().any(|share| share.shipment == shipment.as_str())
     }
 
     /// All its goods, charged and free.
@@ -66,7 +67,7 @@ impl BilledPart {
         add_goods(
             &mut goods,
             1,
-            lines.map(|line| (line.product.to_string(), millionths(&line.quantity))),
+            lines.map(|line| (line.product.clone(), millionths(&line.quantity))),
         );
         goods
     }
@@ -81,7 +82,8 @@ impl BilledPart {
             .iter()
             .filter(|share| is_last || share.shipment == shipment)
         {
-            add_goods(&mut goods, sign, share.goods.iter().cloned());
+            let parse = |(product, quantity): &(String, i64)| Some((product.parse().ok()?, *quantity));
+            add_goods(&mut goods, sign, share.goods.iter().filter_map(parse));
         }
         goods
     }
@@ -94,26 +96,27 @@ impl BilledPart {
             let fitting = room
                 .into_iter()
                 .filter_map(|(product, room)| left.get(&product).map(|left| (product, room.min(*left))));
-            let goods: Vec<(String, i64)> = fitting.filter(|(_, taken)| *taken > 0 && index + 1 < count).collect();
+            let goods: Vec<(Subject, i64)> = fitting.filter(|(_, taken)| *taken > 0 && index + 1 < count).collect();
             add_goods(&mut left, -1, goods.iter().cloned());
+            let goods = Vec::from_iter(goods.iter().map(|(product, taken)| (product.to_string(), *taken)));
             self.shipments.push(BilledShipment { shipment, goods });
         }
     }
 
-    fn calculation_in(&self, shipment: &str) -> Result<Calculation> {
+    fn calculation_in(&self, shipment: &Subject) -> Result<Calculation> {
         let mut shares: Vec<Calculation> = Vec::new();
         for share in &self.shipments {
             let earlier: Vec<(i64, &Calculation)> = shares.iter().map(|share| (1, share)).collect();
             let goods = self.goods_in(&share.shipment);
             let quantities = self
                 .calculation
-                .spread(|product| goods.get(product.as_str()).copied().unwrap_or(0), &earlier);
+                .spread(|product| goods.get(product).copied().unwrap_or(0), &earlier);
             let calculation = self.calculation.part(Part {
                 quantities: &quantities,
                 earlier: &earlier,
                 ..Part::default()
             })?;
-            if share.shipment == shipment {
+            if share.shipment == shipment.as_str() {
                 return Ok(calculation);
             }
             shares.push(calculation);
@@ -238,7 +241,12 @@ impl Billed {
 
     /// What it bills of one of its invoice's orders.
     #[must_use]
-    pub fn part_of(&self, order: &str) -> Option<BilledPart> {
+    pub fn part_of(&self, order: &Subject) -> Option<BilledPart> {
+        self.part_named(order.as_str())
+    }
+
+    /// The part for an order as the stored parts name it; the name is empty if the invoice has no order.
+    pub(crate) fn part_named(&self, order: &str) -> Option<BilledPart> {
         if self.parts.is_empty() {
             return self.plain_part();
         }
@@ -255,7 +263,7 @@ impl Billed {
     }
 
     /// The share of [`Self::calculation`] that falls on a shipment; all of it if it names none.
-    pub fn calculation_in(&self, shipment: &str) -> Result<Calculation> {
+    pub fn calculation_in(&self, shipment: &Subject) -> Result<Calculation> {
         let parts = self.parts();
         let carried = parts
             .iter()

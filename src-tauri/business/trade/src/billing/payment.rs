@@ -63,7 +63,7 @@ fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, day): (i64, Naive
         if part > 0 {
             let whole = part == sums.open;
             let confirmed = PaymentConfirmed {
-                invoice: parse_subject(&sheet.subject)?,
+                invoice: sheet.subject.clone(),
                 payment: None,
                 whole,
                 at: confirmation_time(&sheet.payments, day, part, whole)?,

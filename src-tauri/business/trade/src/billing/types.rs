@@ -428,17 +428,19 @@ pub struct CreditNote {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct InvoiceSheet {
     /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The seller's own number.
     pub number: String,
     /// The record that issued it.
     pub record: String,
     /// Its first order; empty if it has none.
-    pub order: String,
+    #[serde(serialize_with = "systems::view::empty_if_none")]
+    #[ts(as = "String")]
+    pub order: Option<Subject>,
     /// Its further orders.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
-    pub more_orders: Vec<String>,
+    pub more_orders: Vec<Subject>,
     /// The seller has taken it back, so nothing is left to pay.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[ts(as = "Option<bool>", optional)]
@@ -502,9 +504,14 @@ pub(crate) struct SetOffFacts {
 
 impl InvoiceSheet {
     /// All its orders.
-    pub fn orders(&self) -> impl Iterator<Item = &str> {
-        let all = std::iter::once(&self.order).chain(&self.more_orders);
-        all.map(String::as_str).filter(|order| !order.is_empty())
+    pub fn orders(&self) -> impl Iterator<Item = &Subject> {
+        self.order.iter().chain(&self.more_orders)
+    }
+
+    /// The order of one of its parts or of a credit note's, as the keys of lines name it; empty if it has none.
+    pub(crate) fn order_of<'a>(&'a self, part: &'a BilledPart) -> &'a str {
+        let first = self.order.as_ref().map_or("", Subject::as_str);
+        part.order.as_deref().unwrap_or(first)
     }
 
     /// What its credit notes take off its total, including the deposit that they free; all of it if it is void.
@@ -605,11 +612,11 @@ pub struct BillingPage {
     /// Of an invoice: an open request for its financing in which we have a part.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub financing_request: Option<String>,
+    pub financing_request: Option<Subject>,
     /// Of a void invoice: the one that replaces it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub replaced_by: Option<String>,
+    pub replaced_by: Option<Subject>,
     /// Of an order or invoice: the account to pay into.
     pub bank: Option<BankNotice>,
     /// How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
@@ -630,14 +637,14 @@ pub struct OrderReturns {
     /// The shipments that brought them.
     pub shipments: Vec<ReturnShipment>,
     /// The invoices that still bill some of them.
-    pub to_credit: Vec<String>,
+    pub to_credit: Vec<Subject>,
 }
 
 /// A shipment that has brought goods of an order back.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ReturnShipment {
     /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// RecordId of its plan; voiding that takes back the return.
@@ -800,7 +807,7 @@ pub struct BillingInput {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct BillableLine {
     /// The product.
-    pub product: String,
+    pub product: Subject,
     /// Its number.
     pub number: String,
     /// Its name.
@@ -1029,7 +1036,6 @@ pub struct OrderSettlement {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct SetOffClause {
     /// The contract.
-    #[ts(type = "string")]
     pub contract: Subject,
     /// Index of the clause, from 0.
     pub clause: u8,

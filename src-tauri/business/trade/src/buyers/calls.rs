@@ -3,6 +3,7 @@
 use super::types::{OpinionsPage, TenderOrder, TenderStep};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use systems::marketplace::view::PledgeTotals;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -13,7 +14,7 @@ calls!(
     fn opinions(
         workspace: &Workspace,
         /// A party or a listing.
-        about: String,
+        about: Subject,
     ) -> Result<OpinionsPage> {
         super::statements::opinions(workspace, &about)
     }
@@ -22,7 +23,7 @@ calls!(
     fn tender_orders(
         workspace: &Workspace,
         /// The tender.
-        subject: String,
+        subject: Subject,
     ) -> Result<Vec<TenderOrder>> {
         super::tenders::orders(workspace, &subject)
     }
@@ -31,7 +32,7 @@ calls!(
     fn tender_export(
         workspace: &Workspace,
         /// The tender.
-        subject: String,
+        subject: Subject,
         /// `en`, `zh` or `de`.
         language: String,
     ) -> Result<GeneratedFile> {
@@ -42,7 +43,7 @@ calls!(
     fn pledge_totals(
         workspace: &Workspace,
         /// The tender.
-        subject: String,
+        subject: Subject,
     ) -> Result<Option<PledgeTotals>> {
         super::statements::pledge_totals(workspace, &subject)
     }
@@ -51,7 +52,7 @@ calls!(
     fn tender_review(
         workspace: &Workspace,
         /// The tender.
-        subject: String,
+        subject: Subject,
         /// What to do.
         step: TenderStep,
     ) -> Result<Review> {

@@ -9,6 +9,7 @@ use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use formats::cell_value::{ImportValue, money_value, quantity_value};
 use formats::list_file::{Cell, Sheet, xlsx};
+use ledger::Subject;
 use serde_json::json;
 use systems::shared::goods::LocalText;
 use workspace::open_ledger::Workspace;
@@ -58,9 +59,9 @@ fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language:
 }
 
 /// The workbook of a tender's orders.
-pub(crate) fn export(workspace: &Workspace, subject: &str, language: &str) -> Result<GeneratedFile> {
+pub(crate) fn export(workspace: &Workspace, subject: &Subject, language: &str) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
-    let (_, view) = load(workspace, subject)?;
+    let view = load(workspace, subject)?;
     let text = |name: &str| translate(language, &format!("buyers.{name}"), &[]);
     let mut rows = Vec::new();
     for order in orders(workspace, subject)? {

@@ -29,8 +29,8 @@ pub(super) fn request_key(buyer: &Party, number: &str) -> String {
 }
 
 /// Names one product of a seller, or any.
-pub(super) fn purchase_key(seller: &Party, product: Option<&str>) -> String {
-    format!("{seller} {}", product.unwrap_or_default())
+pub(super) fn purchase_key(seller: &Party, product: Option<&Subject>) -> String {
+    format!("{seller} {}", product.map_or("", Subject::as_str))
 }
 
 pub(crate) fn order(derivation: &Derivation<'_>, view: &OrderView, reference: Option<&str>) -> Result<()> {

@@ -3,7 +3,6 @@
 use super::derive::{PURCHASE, purchase_key};
 use super::tenders;
 use super::types::OpinionsPage;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::MarketStatement;
@@ -35,19 +34,18 @@ fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketSta
 }
 
 /// The opinions of a seller or a listing.
-pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<OpinionsPage> {
-    let about = parse_subject(about)?;
-    let state = workspace.pending().state(&about)?;
+pub(crate) fn opinions(workspace: &Workspace, about: &Subject) -> Result<OpinionsPage> {
+    let state = workspace.pending().state(about)?;
     let (seller, product) = match (about.owner(), state.as_deref()) {
         (Some(seller), Some(State::Party(_))) => (seller, None),
         (Some(seller), Some(State::Listing(listing))) => (seller, listing.offered_product()),
-        _ => return Err(ErrorCode::UnknownSubject.at("about").with("value", &about)),
+        _ => return Err(ErrorCode::UnknownSubject.at("about").with("value", about)),
     };
     let own = workspace
         .pending()
-        .state(&opinion_subject(&workspace.party(), &about)?)?;
-    let (statement, current) = statement(workspace, &about)?;
-    let purchase = PURCHASE.first(workspace, &purchase_key(&seller, product.map(Subject::as_str)))?;
+        .state(&opinion_subject(&workspace.party(), about)?)?;
+    let (statement, current) = statement(workspace, about)?;
+    let purchase = PURCHASE.first(workspace, &purchase_key(&seller, product))?;
     Ok(OpinionsPage {
         tally: match statement {
             Some(MarketStatement::Opinions(tally)) => Some(*tally),
@@ -58,14 +56,14 @@ pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<OpinionsPag
             Some(State::Opinion(own)) if own.stance != OpinionStance::Withdraw => Some(own.stance),
             _ => None,
         },
-        order: purchase.map(|order| order.to_string()),
+        order: purchase,
     })
 }
 
 /// The totals of a group order: the last known ones if the validators give none now.
-pub(crate) fn pledge_totals(workspace: &Workspace, subject: &str) -> Result<Option<PledgeTotals>> {
-    let (subject, _) = tenders::load(workspace, subject)?;
-    Ok(match statement(workspace, &subject)?.0 {
+pub(crate) fn pledge_totals(workspace: &Workspace, subject: &Subject) -> Result<Option<PledgeTotals>> {
+    tenders::load(workspace, subject)?;
+    Ok(match statement(workspace, subject)?.0 {
         Some(MarketStatement::Pledges(totals)) => Some(totals),
         _ => None,
     })

@@ -10,7 +10,6 @@ use crate::pricing::unit_price::UnitPrice;
 use crate::sales::order::{order_changes, with_domestic_vat};
 use crate::series;
 use crate::series::types::SeriesKind;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use ledger::{Party, Subject, Time};
@@ -30,10 +29,9 @@ use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
 /// A tender with its unconfirmed records.
-pub(super) fn load(workspace: &Workspace, subject: &str) -> Result<(Subject, Box<TenderView>)> {
-    let subject = parse_subject(subject)?;
-    match workspace.pending().view(&subject)? {
-        Some(View::Tender(view)) => Ok((subject, view)),
+pub(super) fn load(workspace: &Workspace, subject: &Subject) -> Result<Box<TenderView>> {
+    match workspace.pending().view(subject)? {
+        Some(View::Tender(view)) => Ok(view),
         _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", subject)),
     }
 }
@@ -48,13 +46,13 @@ fn group_of(workspace: &Workspace, tender: &Subject) -> Result<Option<(Party, Su
 
 /// The quotations or pledges of a tender of which we are a side. A quotation names the tender as its reference, which
 /// is sealed, so not even validators know which it answers.
-pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderOrder>> {
-    let (tender, view) = load(workspace, subject)?;
+pub(crate) fn orders(workspace: &Workspace, tender: &Subject) -> Result<Vec<TenderOrder>> {
+    let view = load(workspace, tender)?;
     let us = workspace.party();
-    let group = group_of(workspace, &tender)?;
+    let group = group_of(workspace, tender)?;
     let subjects: Vec<Subject> = match &group {
         Some((seller, _)) if *seller == us => {
-            let pledges = workspace.node.pledges(&tender)?;
+            let pledges = workspace.node.pledges(tender)?;
             pledges.into_iter().map(|pledge| pledge.order).collect()
         }
         _ => {
@@ -73,7 +71,7 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
             continue;
         };
         found.push(TenderOrder {
-            subject: subject.to_string(),
+            subject,
             number: sheet.view.number.clone(),
             firm: names::display_name(workspace, &PartyRef::Party(firm))?,
             stage: sheet.view.stage,
@@ -97,9 +95,9 @@ pub(super) fn net_total(sheet: &OrderSheet) -> Option<Money> {
 }
 
 /// Prepares a step for signing.
-pub(crate) fn review(workspace: &Workspace, subject: &str, step: TenderStep) -> Result<Review> {
-    let (tender, view) = load(workspace, subject)?;
-    let group = group_of(workspace, &tender)?;
+pub(crate) fn review(workspace: &Workspace, tender: &Subject, step: TenderStep) -> Result<Review> {
+    let view = load(workspace, tender)?;
+    let group = group_of(workspace, tender)?;
     let is_seller = group.as_ref().is_some_and(|(seller, _)| *seller == workspace.party());
     let plain = |payload| -> Change { (payload, PrivateValues::new()) };
     let close = plain(Payload::TenderClosed(TenderClosed { tender: tender.clone() }));
@@ -113,7 +111,7 @@ pub(crate) fn review(workspace: &Workspace, subject: &str, step: TenderStep) -> 
                 share: None,
             }],
             delivery: view.terms.delivery.clone(),
-            group: Some(tender),
+            group: Some(tender.clone()),
             parts: None,
         }))],
         (TenderStep::Pledge { .. }, None) => return Err(UserError::relayed("marketplace.pledge-goods")),
@@ -132,7 +130,7 @@ pub(crate) fn review(workspace: &Workspace, subject: &str, step: TenderStep) -> 
             changes
         }
         (TenderStep::Close {}, group) => {
-            let orders = orders(workspace, subject)?;
+            let orders = orders(workspace, tender)?;
             let is_awarded = orders
                 .iter()
                 .any(|answer| matches!(answer.stage, OrderStage::Ordered | OrderStage::Agreed));
@@ -143,7 +141,7 @@ pub(crate) fn review(workspace: &Workspace, subject: &str, step: TenderStep) -> 
             };
             let mut changes = vec![close];
             for answer in orders.iter().filter(is_declined) {
-                let order = parse_subject(&answer.subject)?;
+                let order = answer.subject.clone();
                 changes.push(plain(Payload::OrderDeclined(Declined { order })));
             }
             changes
@@ -178,7 +176,7 @@ fn quotations(
         let unit_price = UnitPrice::from_amount(price.amount, &units, &price.currency).filter(|price| price.0 > 0);
         let input = OrderInput {
             purpose: OrderPurpose::Quotation,
-            order: Some(parse_subject(&pledge.subject)?),
+            order: Some(pledge.subject.clone()),
             number: None,
             party: None,
             lines: vec![OrderLineInput {

@@ -1,7 +1,7 @@
 //! Types of what buyers do together: opinions, requests for quotation and group orders.
 
 use crate::orders::types::OrderSheet;
-use ledger::Time;
+use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use systems::credit::score::quorum::OpinionTally;
 use systems::marketplace::records::{Delivery, OpinionStance};
@@ -20,14 +20,14 @@ pub struct OpinionsPage {
     /// What we have stated, unless we have withdrawn it.
     pub own: Option<OpinionStance>,
     /// An order under which we have received the goods; null if we have no voice.
-    pub order: Option<String>,
+    pub order: Option<Subject>,
 }
 
 /// A quotation that answers a request, or a pledge to a group order.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct TenderOrder {
     /// The subject of its order.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// The firm that quoted or pledged.

@@ -232,8 +232,8 @@ pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
             ..known.sale.clone()
         };
         let lines = ledger_lines(&correction.after().pending(), &parcel)?;
-        let ordered = view.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
-        if !lines.is_empty() && ordered.ne(lines.iter().map(|line| (line.product.as_str(), &line.quantity))) {
+        let ordered = view.lines.iter().map(|line| (&line.product, &line.ordered));
+        if !lines.is_empty() && ordered.ne(lines.iter().map(|line| (&line.product, &line.quantity))) {
             changes.push(OrderChange::Lines(lines));
         }
         let place = country_place(&known.sale.country);

@@ -2,7 +2,6 @@
 
 use super::types::Shop;
 use crate::checks::{check_currency, check_text, out_of_bounds};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::RowQuery;
@@ -30,7 +29,7 @@ impl Details for Shop {
 /// The partners that stand for our shops, by code, whether or not this device can read their settings.
 pub fn shop_partners(workspace: &Workspace) -> Result<Vec<Subject>> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Partner.into()],
+        type_filter: vec![SubjectType::Partner],
         text: SHOP_PREFIX.trim_end_matches('.').to_owned(),
         by: workspace.party().to_string(),
         sort: "number".to_owned(),
@@ -38,11 +37,7 @@ pub fn shop_partners(workspace: &Workspace) -> Result<Vec<Subject>> {
         ..RowQuery::default()
     };
     let rows = workspace.node.page(&query)?.rows;
-    let partners = rows
-        .iter()
-        .map(|row| parse_subject(&row.subject))
-        .collect::<Result<Vec<_>>>()?;
-    Ok(partners.into_iter().filter(is_shop).collect())
+    Ok(rows.into_iter().map(|row| row.subject).filter(is_shop).collect())
 }
 
 /// Our shops with their partners.

@@ -138,14 +138,12 @@ pub struct ShopRefund {
 pub struct SentAhead {
     pub sku: String,
     pub title: String,
-    #[ts(type = "string")]
     pub product: Subject,
 }
 
 /// What became of a line's pieces; derived, never stored. `sold` is the sum of the seven counts after it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
 pub struct ShopLineCount {
-    #[ts(type = "string | null")]
     pub product: Option<Subject>,
     pub sold: u32,
     /// Yet to be shipped.
@@ -189,10 +187,8 @@ pub struct SentParcel {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct ParcelFollows {
     /// The order as the shop knows it.
-    #[ts(type = "string")]
     pub first: Subject,
     /// The order whose goods it takes over or replaces: the first, or another further parcel.
-    #[ts(type = "string")]
     pub source: Subject,
     pub is_replacement: bool,
     /// These goods, whatever is later put in their place.
@@ -201,7 +197,6 @@ pub struct ParcelFollows {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FurtherParcel {
-    #[ts(type = "string")]
     pub order: Subject,
     pub number: String,
     pub stage: ParcelStage,
@@ -212,7 +207,6 @@ pub struct FurtherParcel {
 #[serde(default)]
 pub struct ShopLine {
     /// `None` for what is not shipped, such as a gift card.
-    #[ts(type = "string | null")]
     pub product: Option<Subject>,
     pub sku: String,
     pub title: String,
@@ -316,13 +310,13 @@ pub enum ParcelStage {
     Cancelled,
 }
 
+impl systems::Status for ParcelStage {}
+
 /// A consumer's order as it stands, unconfirmed records included.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ConsumerOrder {
-    #[ts(type = "string")]
     pub order: Subject,
     /// The shop's partner.
-    #[ts(type = "string")]
     pub shop: Subject,
     pub sale: ShopSale,
     /// `None` once erased.
@@ -331,7 +325,6 @@ pub struct ConsumerOrder {
     /// It is not shipped until somebody has checked these.
     pub conflicts: Vec<ParcelConflict>,
     /// The shipment of its parcel.
-    #[ts(type = "string | null")]
     pub shipment: Option<Subject>,
     #[ts(type = "string | null")]
     pub shipped_at: Option<Time>,
@@ -360,7 +353,6 @@ pub struct ConsumerOrder {
 /// An order that an action on a selection has passed over.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ParcelProblem {
-    #[ts(type = "string")]
     pub order: Subject,
     /// The shop's number.
     pub number: String,

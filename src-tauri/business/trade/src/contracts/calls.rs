@@ -2,6 +2,7 @@
 
 use super::types::{ContestableEntry, ContractReplay};
 use base::error::Result;
+use ledger::Subject;
 use systems::contracts::records::Clause;
 use systems::contracts::templates::Template;
 use systems::shared::goods::LocalText;
@@ -13,7 +14,7 @@ calls!(
     fn contract_templates(
         workspace: &Workspace,
         /// The order.
-        order: String,
+        order: Subject,
     ) -> Result<Vec<Template>> {
         super::clauses::clause_templates(workspace, &order)
     }
@@ -22,7 +23,7 @@ calls!(
     fn contract_clause(
         workspace: &Workspace,
         /// The order.
-        order: String,
+        order: Subject,
         /// The clause.
         clause: Clause,
     ) -> Result<LocalText> {
@@ -33,7 +34,7 @@ calls!(
     fn contract_replay(
         workspace: &Workspace,
         /// The contract.
-        contract: String,
+        contract: Subject,
         /// As of this height; none: the newest.
         height: Option<u32>,
     ) -> Result<ContractReplay> {
@@ -49,8 +50,7 @@ calls!(
     fn credit_entry_dismiss(
         workspace: &Workspace,
         /// The order.
-        #[ts(type = "string")]
-        order: ledger::Subject,
+        order: Subject,
     ) -> Result<()> {
         super::delays::dismiss(workspace, &order)
     }

@@ -1,6 +1,5 @@
 //! Provides clause templates and clause text previews for drafting a contract.
 
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
 use systems::contracts::records::Clause;
@@ -14,16 +13,15 @@ use workspace::query::parties;
 use workspace::reads::Lookups;
 
 /// Reads an order, also one that is signed and not confirmed yet.
-fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T> {
-    let subject = parse_subject(order)?;
-    let state = workspace.pending().state(&subject)?;
+fn with_order<T>(workspace: &Workspace, order: &Subject, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T> {
+    let state = workspace.pending().state(order)?;
     let facts = state.as_ref().and_then(|state| state.order());
-    let unknown = || ErrorCode::UnknownSubject.at("order").with("value", &subject);
+    let unknown = || ErrorCode::UnknownSubject.at("order").with("value", order);
     facts.map(|facts| read(&facts)).ok_or_else(unknown)
 }
 
 /// The clause templates for a contract on an order.
-pub(crate) fn clause_templates(workspace: &Workspace, order: &str) -> Result<Vec<Template>> {
+pub(crate) fn clause_templates(workspace: &Workspace, order: &Subject) -> Result<Vec<Template>> {
     let (by, sides) = with_order(workspace, order, |order| {
         (order.deadline, [order.buyer.clone(), order.seller.clone()])
     })?;
@@ -41,7 +39,7 @@ pub(crate) fn clause_templates(workspace: &Workspace, order: &str) -> Result<Vec
 }
 
 /// Renders a clause of a contract on this order as text.
-pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -> Result<LocalText> {
+pub(crate) fn clause_text(workspace: &Workspace, order: &Subject, clause: &Clause) -> Result<LocalText> {
     Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
         with_order(workspace, order, |order| {

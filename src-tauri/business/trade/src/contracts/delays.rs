@@ -1,7 +1,6 @@
 //! Tells both sides of a delay that counts in a score: the payee before it books one, and the firm that it is held against.
 
 use crate::billing::query::invoice::AMOUNT_FIELD;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Hash, Subject};
 use serde_json::json;
@@ -86,10 +85,9 @@ pub(super) fn signing_effect(signing: &SigningContext<'_>) -> Result<Option<Sign
     let Some(View::Invoice(invoice)) = views::confirmed_view(workspace, &record.invoice)? else {
         return Ok(None);
     };
-    if invoice.order.is_empty() || !matches!(invoice.buyer, PartyRef::Party(_)) {
+    let (Some(order), PartyRef::Party(_)) = (invoice.order, &invoice.buyer) else {
         return Ok(None);
-    }
-    let order = parse_subject(&invoice.order)?;
+    };
     let amount = (signing.private).and_then(|fields| fields.get(AMOUNT_FIELD)?["amount"].as_i64());
     let now = workspace.clock.now();
     let is_late = workspace.node.read_credit_file(signing.us, |file, model| {

@@ -1,7 +1,7 @@
 //! Use cases of disputes: the entries that can be contested, what is forwarded to a third party, and whose turn it is.
 
 use super::types::ContestableEntry;
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::{Party, Subject};
@@ -42,7 +42,7 @@ pub(crate) fn contestable_entries(workspace: &Workspace) -> Result<Vec<Contestab
         lines.push(ContestableEntry {
             number: Row::from_subject(&entry.about).number,
             other: names::party_name(workspace, &entry.against)?,
-            contract: contract.map(|contract| contract.to_string()),
+            contract,
             arbitrator,
             entry,
         });
@@ -111,7 +111,7 @@ pub(super) fn order_value(workspace: &Workspace, dispute: &Subject, order: &Orde
 /// Adds the order's value and our answers, and fetches the shipments, which name no third party and so do not reach
 /// its desktop by themselves.
 pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Result<()> {
-    let subject = parse_subject(&view.subject)?;
+    let subject = view.subject.clone();
     let us = workspace.party();
     let is_third = view.referral.is_some_and(|referral| referral.party == us);
     if let Some(State::Dispute(dispute)) = workspace.pending().state(&subject)?.as_deref()
@@ -120,8 +120,11 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
     {
         view.answers = dispute.answers_of(&us).to_vec();
     }
-    let order = view.order.as_deref().map(parse_subject).transpose()?;
-    let Some(order) = order.map_or(Ok(None), |order| load_order(workspace, &order))? else {
+    let Some(order) = view
+        .order
+        .as_ref()
+        .map_or(Ok(None), |order| load_order(workspace, order))?
+    else {
         return Ok(());
     };
     view.value = order_value(workspace, &subject, &order)?;
@@ -133,9 +136,8 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
             .map(|shipment| &shipment.subject)
             .chain(&view.contract)
         {
-            let subject = parse_subject(subject)?;
-            if workspace.confirmed_state(&subject)?.is_none() {
-                missing.push(subject);
+            if workspace.confirmed_state(subject)?.is_none() {
+                missing.push(subject.clone());
             }
         }
         workspace.request_subjects(missing)?;

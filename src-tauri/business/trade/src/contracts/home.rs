@@ -4,7 +4,7 @@ use super::{actions, disputes};
 use crate::billing::query::book::OrderBook;
 use crate::billing::set_off::query::{Penalty, penalties};
 use crate::billing::set_off::types::SetOffStep;
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::Result;
 use print::values;
 use systems::contracts::view::ClauseView;
@@ -47,7 +47,7 @@ fn dispute_note(derivation: &Derivation<'_>, view: &DisputeView) -> Result<Optio
     if let Some(share) = view.share {
         let mut value = None;
         if let Some(order) = &view.order
-            && let Some(View::Order(order)) = derivation.pending.view(&parse_subject(order)?)?
+            && let Some(View::Order(order)) = derivation.pending.view(order)?
         {
             value = disputes::order_value(derivation.workspace, derivation.subject, &order)?;
         }
@@ -68,7 +68,7 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
     };
     // An order that cannot be read hides no claim.
     let book = derivation
-        .or_mark(OrderBook::find(derivation.pending, &parse_subject(&view.order)?))?
+        .or_mark(OrderBook::find(derivation.pending, &view.order))?
         .flatten();
     let mut value = None;
     let mut claimed = Vec::new();

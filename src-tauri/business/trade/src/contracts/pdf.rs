@@ -4,7 +4,6 @@ use super::penalties::{Claim, ClaimStatus, Penalties};
 use crate::papers::consignment;
 use crate::papers::consignment::order::OrderHistory;
 use crate::papers::report_data::PdfData;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
 use systems::shared::money::Bps;
@@ -22,7 +21,7 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
         return Err(ErrorCode::PaperTooEarly.into());
     }
     let pending = workspace.pending();
-    let order = OrderHistory::read(&pending, &parse_subject(&view.order)?)?;
+    let order = OrderHistory::read(&pending, &view.order)?;
     let deal = consignment::of_order(&pending, &order, order.issued())?;
     let value = order_total(workspace, &order.view)?;
     let mut sources = deal.sources;
@@ -30,7 +29,7 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
         fields.retain(|field| !PRINTED_NOTE_FIELDS.contains(field));
     }
     // The records of conclusion, claims, disputes, settlements and payments.
-    let history = timeline::history(workspace, &parse_subject(&view.subject)?)?;
+    let history = timeline::history(workspace, &view.subject)?;
     let contract_records = history.iter().map(|history| &history.stored.record);
     let contract_records = contract_records.filter(|record| record.kind().without_form().starts_with("contracts."));
     let contract_records = contract_records.map(|record| record.id());

@@ -1,7 +1,7 @@
 //! Replays a contract from its records alone, so that its result can be audited step by step.
 
 use super::types::{ContractReplay, ReplayedRecord};
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject, Time};
 use serde_json::{Value, json};
@@ -15,29 +15,28 @@ use workspace::reads::Lookups;
 use workspace::records::texts;
 
 /// Folds all records of a contract and evaluates its clauses at a height, by default the newest.
-pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>) -> Result<ContractReplay> {
-    let subject = parse_subject(contract)?;
-    let unknown = || ErrorCode::UnknownSubject.at("contract").with("value", &subject);
-    let entry = workspace.node.entry(&subject)?.ok_or_else(unknown)?;
+pub(crate) fn replay(workspace: &Workspace, contract: &Subject, height: Option<u32>) -> Result<ContractReplay> {
+    let unknown = || ErrorCode::UnknownSubject.at("contract").with("value", contract);
+    let entry = workspace.node.entry(contract)?.ok_or_else(unknown)?;
     // Records confirmed since the entry was read are excluded.
-    let mut decoded = timeline::signed_history(workspace, &subject)?;
+    let mut decoded = timeline::signed_history(workspace, contract)?;
     decoded.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
     let (height, time) = height_and_time(workspace, height, &decoded)?;
     let FoldResult {
         records,
         at_height: then,
         latest: now,
-    } = fold_records(workspace, &subject, &decoded, height)?;
+    } = fold_records(workspace, contract, &decoded, height)?;
     let (then, now) = then.zip(now).ok_or_else(unknown)?;
     decoded.truncate(records.len());
-    voided::remove(&subject, &mut decoded);
+    voided::remove(contract, &mut decoded);
     let committed: Vec<CommittedRecord<'_>> = decoded.iter().map(DecodedRecord::as_committed).collect();
 
     let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
     let entry_at_height = texts::open_entry(workspace, Entry { state: then, ..entry })?;
     let contract = Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
-        view::contract_view(&subject, &entry_at_height, &committed, time, &lookup)
+        view::contract_view(contract, &entry_at_height, &committed, time, &lookup)
     })?;
     Ok(ContractReplay {
         contract: contract.ok_or_else(unknown)?,

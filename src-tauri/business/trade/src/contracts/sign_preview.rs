@@ -76,7 +76,7 @@ fn affected_contract(workspace: &Workspace, payload: &Payload) -> Result<Option<
         Payload::SettlementOffered(record) => Some(record.contract.clone()),
         Payload::SettlementAccepted(record) => Some(record.contract.clone()),
         _ => match order_change(payload) {
-            Some((order, _)) => load_order(workspace, order)?.and_then(|order| order.contract?.parse().ok()),
+            Some((order, _)) => load_order(workspace, order)?.and_then(|order| order.contract),
             None => None,
         },
     })

@@ -1,5 +1,6 @@
 //! Reply types of the contract calls.
 
+use ledger::Subject;
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -56,7 +57,7 @@ pub struct ContestableEntry {
     /// The name of the other side.
     pub other: LocalText,
     /// The order's contract, if it names an arbitrator.
-    pub contract: Option<String>,
+    pub contract: Option<Subject>,
     /// That arbitrator.
     pub arbitrator: Option<ThirdParty>,
 }

@@ -89,9 +89,9 @@ pub(super) fn issued_goods(pending: &PendingView<'_>, invoice: &Subject) -> Resu
 
 /// The shipments of an invoice without an order: the one that it bills, or its goods issues.
 pub(crate) fn shipments_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Vec<Subject>> {
-    let billed = sheet.billed.as_ref().filter(|_| sheet.order.is_empty());
+    let billed = sheet.billed.as_ref().filter(|_| sheet.order.is_none());
     Ok(match billed.and_then(|billed| billed.shipment.as_deref()) {
         Some(shipment) => vec![parse_subject(shipment)?],
-        None => Vec::from_iter(Issues::of(pending, &parse_subject(&sheet.subject)?)?.0.into_keys()),
+        None => Vec::from_iter(Issues::of(pending, &sheet.subject)?.0.into_keys()),
     })
 }

@@ -97,12 +97,12 @@ fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
 fn cargo_departures(pending: &PendingView<'_>, order: &OrderView) -> Result<Option<Vec<Time>>> {
     let mut found = None::<Vec<Time>>;
     for tracked in &order.shipments {
-        let shipment = parse_subject(&tracked.subject)?;
-        if let Some(State::Shipment(state)) = pending.state(&shipment)?.as_deref()
+        let shipment = &tracked.subject;
+        if let Some(State::Shipment(state)) = pending.state(shipment)?.as_deref()
             && state.stage != Stage::Cancelled
             && (state.cargo.is_some() || (state.has_departed() && state.packages == 0))
         {
-            let history = pending.history(&shipment)?;
+            let history = pending.history(shipment)?;
             let movements = history.iter().filter_map(|decoded| match &decoded.payload {
                 Payload::Departed(departed) => Some(departed.at.time),
                 Payload::Arrived(arrived) => Some(arrived.at.time),
@@ -120,7 +120,7 @@ fn invoiced_goods(book: &OrderBook) -> Result<Vec<(Time, Option<Goods>)>> {
     let mut invoices = Vec::new();
     for sheet in book.invoices.iter().filter(|sheet| stands(sheet)) {
         let billed = sheet.billed.as_ref();
-        let goods = billed.and_then(|billed| Some(billed.part_of(book.subject.as_str())?.goods()));
+        let goods = billed.and_then(|billed| Some(billed.part_of(&book.subject)?.goods()));
         if goods.as_ref().is_none_or(|goods| !goods.is_empty()) {
             invoices.push((supplied_at(sheet)?, goods));
         }
@@ -142,7 +142,7 @@ fn credited_before_closing(pending: &PendingView<'_>, book: &OrderBook) -> Resul
     let closed = closing.filter(|_| book.view.closed).map(|decoded| decoded.stored.time);
     for note in notes {
         if closed.is_none_or(|closed| note.made.parse().is_ok_and(|made: Time| made <= closed))
-            && let Some(part) = note.credited.part_of(book.subject.as_str())
+            && let Some(part) = note.credited.part_of(&book.subject)
         {
             add_goods(&mut credited, 1, part.goods());
         }
@@ -231,15 +231,12 @@ impl Sale {
     /// The goods of an invoice without an order or shipment leave on its day of supply.
     pub(super) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Self> {
         let mut sale = Self {
-            subject: parse_subject(&sheet.subject)?,
+            subject: sheet.subject.clone(),
             holder: sheet.buyer.clone(),
             has_cargo: false,
             lines: Vec::new(),
         };
-        let billed = sheet
-            .billed
-            .as_ref()
-            .filter(|_| sheet.order.is_empty() && stands(sheet));
+        let billed = sheet.billed.as_ref().filter(|_| sheet.order.is_none() && stands(sheet));
         let Some(billed) = billed.filter(|billed| billed.shipment.is_none() && !billed.lines.is_empty()) else {
             return Ok(sale);
         };
@@ -259,7 +256,7 @@ impl Sale {
                 sold: millionths(&sum),
                 sent: vec![(supplied, millionths(&sum))],
                 packed: packed.map(|(_, quantity)| quantity.millionths_in(sum.unit)).sum(),
-                answered: answered.get(product.as_str()).copied().unwrap_or_default(),
+                answered: answered.get(&product).copied().unwrap_or_default(),
                 product,
             });
         }
@@ -324,7 +321,7 @@ pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) 
         return Ok(());
     }
     if let Some(shipment) = sheet.billed.as_ref().and_then(|billed| billed.shipment.as_ref())
-        && sheet.order.is_empty()
+        && sheet.order.is_none()
         && stands(sheet)
     {
         derivation.relate(INVOICED, shipment);
@@ -346,7 +343,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     for order in plan.orders.iter().flatten() {
         if let Some(View::Order(view)) = workspace.pending().view(order)? {
             for line in &view.lines {
-                products.push(parse_subject(&line.product)?);
+                products.push(line.product.clone());
             }
         }
     }

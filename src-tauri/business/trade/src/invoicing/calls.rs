@@ -13,6 +13,7 @@ use crate::billing::{payment_changes, query, set_off};
 use crate::dispatches::goods_issue::types::GoodsIssue;
 use crate::payables::types::PlacedLine;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::plan::Plan;
@@ -23,7 +24,7 @@ calls!(
     fn billing(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
     ) -> Result<BillingPage> {
         billing_page(workspace, &subject)
     }
@@ -98,8 +99,7 @@ calls!(
     fn set_offs(
         workspace: &Workspace,
         /// The contract, its order or an invoice.
-        #[ts(type = "string")]
-        subject: ledger::Subject,
+        subject: Subject,
     ) -> Result<Vec<SetOff>> {
         set_off::list(workspace, &subject)
     }
@@ -108,11 +108,9 @@ calls!(
     fn set_off_review(
         workspace: &Workspace,
         /// The invoice; or the contract or order, for its oldest open invoice.
-        #[ts(type = "string")]
-        subject: ledger::Subject,
+        subject: Subject,
         /// The contract.
-        #[ts(type = "string")]
-        contract: ledger::Subject,
+        contract: Subject,
         /// Index of the clause, from 0.
         clause: u8,
     ) -> Result<Review> {
@@ -123,7 +121,7 @@ calls!(
     fn customer_account(
         workspace: &Workspace,
         /// Its party or partner.
-        subject: String,
+        subject: Subject,
         /// With `supplier`: only our purchases, debts and payments. The `record` of a payment is then its id.
         #[ts(optional)]
         side: Option<AccountSide>,

@@ -37,11 +37,11 @@ impl Creditable {
         };
         let parts = sheet.billed.as_ref().unwrap_or(&amount_only).parts().into_owned();
         let creditable = parts.into_iter().map(|billed| {
-            let order = billed.order.as_ref().unwrap_or(&sheet.order).clone();
+            let order = sheet.order_of(&billed).to_owned();
             let earlier = sheet
                 .credit_notes
                 .iter()
-                .filter_map(|note| Some((1, note.credited.part_of(&order)?)))
+                .filter_map(|note| Some((1, note.credited.part_named(&order)?)))
                 .collect();
             Self { order, billed, earlier }
         });
@@ -288,12 +288,12 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
         .billed
         .as_ref()
         .ok_or_else(|| ErrorCode::BillingNoPrices.with("value", &replaced.number))?;
-    let only_order = replaced.sheet(workspace)?.order;
+    let sheet = replaced.sheet(workspace)?;
     let mut lines = Vec::new();
     let mut fees = Vec::new();
     let mut new_prices = Vec::new();
     for part in former.parts().iter() {
-        let order = part.order.as_ref().unwrap_or(&only_order);
+        let order = sheet.order_of(part);
         new_prices.extend(part.entered_prices(order));
         lines.extend(
             part.calculation

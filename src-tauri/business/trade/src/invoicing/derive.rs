@@ -19,7 +19,6 @@ use crate::orders::rest::Outstanding;
 use crate::packing::former_customer;
 use crate::sales::derive::sides;
 use crate::sales::facts;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Subject, Time};
@@ -73,7 +72,7 @@ impl PageHooks for Billing {
         if !row.is_a(SubjectType::Invoice) {
             return Ok(None);
         }
-        facts_of(pending, &read_invoice(pending, &parse_subject(&row.subject)?)?).map(Some)
+        facts_of(pending, &read_invoice(pending, &row.subject)?).map(Some)
     }
 }
 
@@ -87,7 +86,7 @@ fn money(amount: i64, currency: &str) -> Money {
 fn facts_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<TradeFacts> {
     let workspace = pending.workspace;
     // A buyer counts its own payments, confirmed or not.
-    let owed = crate::payables::owed_on(pending, &parse_subject(&sheet.subject)?)?;
+    let owed = crate::payables::owed_on(pending, &sheet.subject)?;
     let shipment = sheet
         .billed
         .as_ref()
@@ -95,9 +94,7 @@ fn facts_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<TradeFact
     let shipment = shipment.map(|shipment| names::row(workspace, &shipment)).transpose()?;
     let balance = sheet.balance.as_ref();
     let complete = balance.filter(|_| sheet.is_incomplete.is_none());
-    let orders = sheet
-        .orders()
-        .map(|order| Ok(names::row(workspace, &parse_subject(order)?)?.number));
+    let orders = sheet.orders().map(|order| Ok(names::row(workspace, order)?.number));
     let orders = orders.collect::<Result<Vec<String>>>()?;
     let is_paid_unconfirmed = owed.is_some_and(|owed| owed <= 0) && complete.is_some_and(|balance| balance.open > 0);
     Ok(TradeFacts {
@@ -218,7 +215,7 @@ impl Sale<'_> {
             derivation.relate_ranked(OVERDUE_UNREAD, "", millis_of(&view.due), None);
         }
         let Some(balance) = balance else { return };
-        if sheet.order.is_empty() && !sheet.void {
+        if sheet.order.is_none() && !sheet.void {
             derivation.relate_ranked(SOLD_IN, &format!("{buyer}\n{currency}"), 0, None);
         }
         if sheet.standing == InvoiceStatus::Disputed && balance.open > 0 {

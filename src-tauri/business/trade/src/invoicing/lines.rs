@@ -178,7 +178,7 @@ impl BillingDraft {
                 ..line.clone()
             };
             self.lines.push(BillableLine {
-                product: line.product.to_string(),
+                product: line.product.clone(),
                 number: row.number,
                 name: row.name,
                 price: line.price,

@@ -52,8 +52,8 @@ fn is_billed(book: &OrderBook, shipment: &Subject, packed: &Goods) -> bool {
     let mut gross = Goods::new();
     let mut net = Goods::new();
     for (sign, part) in book
-        .invoices_of(shipment.as_str())
-        .flat_map(|sheet| signed_parts(sheet, book.subject.as_str()))
+        .invoices_of(shipment)
+        .flat_map(|sheet| signed_parts(sheet, &book.subject))
     {
         // An invoice in advance does not depend on a packing.
         if packed.is_empty() && part.shipments.is_empty() {
@@ -81,7 +81,7 @@ fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(Orde
             && book.view.seller == PartyRef::Party(workspace.party())
             && book.has_invoice_for(shipment)
         {
-            let packed = packed_goods(&shipped_of(workspace, &book.view)?, shipment.as_str());
+            let packed = packed_goods(&shipped_of(workspace, &book.view)?, shipment);
             found.push((book, packed));
         }
     }
@@ -89,10 +89,10 @@ fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(Orde
 }
 
 /// The invoices that a correction outdates, with the changes that concern each.
-fn outdated(correction: &Plan) -> Result<BTreeMap<String, Vec<Repacked>>> {
+fn outdated(correction: &Plan) -> Result<BTreeMap<Subject, Vec<Repacked>>> {
     let unpacked = packed_shipments(&correction.voided);
     let packed = packed_shipments(&correction.added);
-    let mut found: BTreeMap<String, Vec<Repacked>> = BTreeMap::new();
+    let mut found: BTreeMap<Subject, Vec<Repacked>> = BTreeMap::new();
     for &shipment in &unpacked {
         // A packing for other orders goes into a new shipment.
         let successor = packed
@@ -101,7 +101,7 @@ fn outdated(correction: &Plan) -> Result<BTreeMap<String, Vec<Repacked>>> {
             .copied()
             .unwrap_or(shipment);
         for (book, before) in invoiced_sales(correction.before(), shipment)? {
-            let after = packed_goods(&shipped(correction.after(), &book.subject)?, successor.as_str());
+            let after = packed_goods(&shipped(correction.after(), &book.subject)?, successor);
             if successor == shipment && (before == after || is_billed(&book, shipment, &after)) {
                 continue;
             }
@@ -112,7 +112,7 @@ fn outdated(correction: &Plan) -> Result<BTreeMap<String, Vec<Repacked>>> {
                 before,
                 after,
             };
-            for sheet in book.invoices_of(shipment.as_str()) {
+            for sheet in book.invoices_of(shipment) {
                 found.entry(sheet.subject.clone()).or_default().push(change.clone());
             }
         }
@@ -123,7 +123,7 @@ fn outdated(correction: &Plan) -> Result<BTreeMap<String, Vec<Repacked>>> {
 /// The lines that bill `goods`. A product whose quantity stays keeps its division into charged and free.
 fn lines_for(order: &str, part: &BilledPart, goods: &Goods, ordered: &Shipped) -> Vec<BillingQuantity> {
     let billed = part.goods();
-    let stays = |product: &Subject| billed.get(product.as_str()) == goods.get(product.as_str());
+    let stays = |product: &Subject| billed.get(product) == goods.get(product);
     let kept = part.calculation.lines.iter().filter(|line| stays(&line.product));
     let changed = ordered
         .lines
@@ -132,7 +132,7 @@ fn lines_for(order: &str, part: &BilledPart, goods: &Goods, ordered: &Shipped) -
         .filter_map(|line| {
             Some(BillingQuantity {
                 product: line.product.to_string(),
-                quantity: Quantity::from_millionths(*goods.get(line.product.as_str())?, line.ordered.unit),
+                quantity: Quantity::from_millionths(*goods.get(&line.product)?, line.ordered.unit),
                 key: None,
                 order: Some(order.to_owned()),
                 price: None,
@@ -156,7 +156,7 @@ fn restated(
     let mut shipments = Vec::new();
     let mut lines = Vec::new();
     for part in billed.parts().iter() {
-        let order = part.order.as_deref().unwrap_or(&sheet.order);
+        let order = sheet.order_of(part);
         let mut goods = part.goods();
         let own = || changes.iter().filter(|change| change.order.as_str() == order);
         for change in own() {
@@ -196,7 +196,7 @@ fn replace(correction: &mut Plan, sheet: &InvoiceSheet, changes: &[Repacked]) ->
     };
     let was_as_packed = changes.iter().all(|change| {
         billed
-            .part_of(change.order.as_str())
+            .part_of(&change.order)
             .is_some_and(|part| billed_in(&part, &change.shipment) == change.before)
     });
     // A credit note for goods may or may not be for those that are missing.
@@ -231,7 +231,7 @@ fn replace(correction: &mut Plan, sheet: &InvoiceSheet, changes: &[Repacked]) ->
 
 pub(super) fn replace_invoices(correction: &mut Plan) -> Result<()> {
     for (invoice, changes) in outdated(correction)? {
-        let sheet = read_invoice(&correction.after().pending(), &parse_subject(&invoice)?)?;
+        let sheet = read_invoice(&correction.after().pending(), &invoice)?;
         if !sheet.void && !replace(correction, &sheet, &changes)? {
             correction.explain(effect_message("consequence.invoice-differs", []).with_value("number", &sheet.number));
         }
@@ -259,19 +259,21 @@ pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()
         .invoices
         .iter()
         .filter_map(|sheet| sheet.billed.as_ref())
-        .flat_map(Billed::shipments);
-    let first = book.view.shipments.first().map(|tracked| tracked.subject.as_str());
+        .flat_map(Billed::shipments)
+        .filter_map(|shipment| shipment.parse().ok());
+    let first = book.view.shipments.first().map(|tracked| tracked.subject.clone());
     for shipment in named.chain(first).collect::<BTreeSet<_>>() {
-        if let Some(last) = book.invoices_of(shipment).last().filter(|last| last.is_incomplete.is_none())
-            && let (Ok(subject), Ok(issued)) = (shipment.parse::<Subject>(), last.made.parse::<Time>())
-            && was_unpacked_since(derivation.pending, &subject, issued)?
-            && !is_billed(book, &subject, &packed_goods(&shipped_of(derivation.workspace, &book.view)?, shipment))
+        let last = book.invoices_of(&shipment).last();
+        if let Some(last) = last.filter(|last| last.is_incomplete.is_none())
+            && let Ok(issued) = last.made.parse::<Time>()
+            && was_unpacked_since(derivation.pending, &shipment, issued)?
+            && !is_billed(book, &shipment, &packed_goods(&shipped_of(derivation.workspace, &book.view)?, &shipment))
             // The two sides may have agreed to leave it, so the reminder ends.
             && !derivation.is_dormant()
         {
             let values = [
                 ("invoice", last.number.clone()),
-                ("shipment", names::number_of(&subject)),
+                ("shipment", names::number_of(&shipment)),
             ];
             let mut entry = home_entry("invoice-differs", None, None, &values);
             entry.subject = Some(last.subject.clone());

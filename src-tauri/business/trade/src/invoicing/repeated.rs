@@ -12,7 +12,10 @@ use workspace::read_model::Derivation;
 /// Whether more is invoiced than the part's first shipment carries or, if that is not known, than was ordered.
 fn is_too_much(derivation: &Derivation<'_>, book: &OrderBook, part: &BilledPart) -> Result<bool> {
     let shipment = part.shipments.first().map_or("", |first| first.shipment.as_str());
-    let mut left: Goods = packed_goods(&shipped_of(derivation.workspace, &book.view)?, shipment);
+    let shipped = shipped_of(derivation.workspace, &book.view)?;
+    let mut left = shipment
+        .parse()
+        .map_or_else(|_| Goods::new(), |shipment| packed_goods(&shipped, &shipment));
     let is_packed = !left.is_empty();
     if !is_packed {
         left.extend(
@@ -53,11 +56,7 @@ pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()
         .iter()
         .filter(|sheet| book.invoices.len() > 1 && !sheet.cancelled)
     {
-        let Some(part) = sheet
-            .billed
-            .as_ref()
-            .and_then(|billed| billed.part_of(book.subject.as_str()))
-        else {
+        let Some(part) = sheet.billed.as_ref().and_then(|billed| billed.part_of(&book.subject)) else {
             continue;
         };
         let goods = part.goods();

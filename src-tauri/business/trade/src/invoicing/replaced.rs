@@ -80,7 +80,7 @@ impl Replaced {
 
     pub(super) fn part_of(&self, order: &Subject) -> Option<BilledPart> {
         let order = self.orders().find(|own| *own == order)?;
-        self.billed.as_ref()?.part_of(order.as_str())
+        self.billed.as_ref()?.part_of(order)
     }
 
     pub(super) fn is_opening(&self) -> bool {

@@ -4,7 +4,6 @@
 use super::derive::RECEIVED_PRODUCT;
 use super::unbilled::millionths;
 use crate::shipments;
-use base::convert::parse_subject;
 use ledger::{Party, Subject};
 use systems::marketplace::records::Change;
 use systems::marketplace::state::OrderStage;
@@ -142,7 +141,7 @@ pub(crate) fn invoice_actions(viewer: &Viewer<'_>, view: &InvoiceView) -> Vec<Av
 
 /// Whether the seller has yet to confirm the advance on a pledged invoice, which the view does not tell.
 fn awaits_advance(viewer: &Viewer<'_>, view: &InvoiceView) -> bool {
-    let state = parse_subject(&view.subject).and_then(|invoice| viewer.workspace.pending().state(&invoice));
+    let state = viewer.workspace.pending().state(&view.subject);
     let state = viewer.lookups.value(state);
     let Some(State::Invoice(invoice)) = state.as_deref() else {
         return false;
@@ -171,11 +170,11 @@ pub(crate) fn credit_action(view: &InvoiceView, us: &Party) -> Option<AvailableA
 }
 
 /// Invoicing a shipment, if it carries goods that we sell.
-pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &str) -> Option<AvailableAction> {
+pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &Subject) -> Option<AvailableAction> {
     let Viewer {
         workspace, us, lookups, ..
     } = viewer;
-    let orders = lookups.value(shipments::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
+    let orders = lookups.value(shipments::orders_of(workspace, shipment).map(Some))?;
     let pending = workspace.pending();
     let sells = orders.iter().any(|order| {
         let state = lookups.value(pending.state(order));
@@ -305,7 +304,7 @@ pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<Av
         actions.extend([(KindId::Ordered, None), (KindId::Enquired, None)]);
     }
     if lookups
-        .value(RECEIVED_PRODUCT.first(workspace, &view.product))
+        .value(RECEIVED_PRODUCT.first(workspace, view.product.as_str()))
         .is_some()
     {
         actions.push((KindId::Reviewed, None));
@@ -326,8 +325,7 @@ pub(crate) fn certificate_actions(view: &CertificateView, us: &Party) -> Vec<Ava
 
 /// The actions available to `us` on a review.
 pub(crate) fn review_actions(view: &ReviewView, us: &Party) -> Vec<AvailableAction> {
-    let seller = view.listing.parse::<Subject>().ok().and_then(|listing| listing.owner());
-    if seller == Some(*us) {
+    if view.listing.owner() == Some(*us) {
         vec![(
             KindId::ReviewAnswered,
             view.reply.as_ref().map(|_| "marketplace.review-reply"),

@@ -12,7 +12,6 @@ calls!(
     fn invoice_reminder_dismiss(
         workspace: &Workspace,
         /// The order.
-        #[ts(type = "string")]
         order: ledger::Subject,
     ) -> Result<SignResult> {
         super::unbilled::dismiss(workspace, &order)

@@ -8,7 +8,6 @@ use crate::dispatches::excess;
 use crate::orders::roles::{BUSINESS, ORDER_KIND};
 use crate::shipments::shipped_of;
 use crate::{buyers, consumers, sales};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject};
 use systems::logistics::state::Stage;
@@ -71,7 +70,7 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
         .iter()
         .filter(|line| view.buyer == us && line.received.value > 0)
     {
-        derivation.relate(RECEIVED_PRODUCT, &line.product);
+        derivation.relate(RECEIVED_PRODUCT, line.product.as_str());
     }
     remind_of_invoice(derivation, view)?;
     remind_of_count(derivation, view)?;
@@ -107,7 +106,7 @@ fn remind_of_count(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> 
         .iter()
         .filter(|sent| !sent.counted && sent.arrived.is_some())
     {
-        let state = derivation.pending.state(&parse_subject(&sent.subject)?)?;
+        let state = derivation.pending.state(&sent.subject)?;
         if matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.stage == Stage::Delivered) {
             let seller = display_name(derivation.workspace, &view.seller)?;
             let mut entry = entry_with_party("answer-owed", derivation.row, None, seller);

@@ -9,7 +9,7 @@ use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 /// None unless we read the invoice's lines and the shipments that it names hold them all: any other may bring the rest.
-pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -> Result<Vec<String>> {
+pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -> Result<Vec<Subject>> {
     if order.shipments.len() < 2 {
         return Ok(Vec::new());
     }
@@ -22,17 +22,10 @@ pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -
     if if_here(fill_packed_quantities(pending.workspace, &mut order))?.is_none() {
         return Ok(Vec::new());
     }
-    let (named, others): (Vec<_>, Vec<_>) = order
-        .shipments
-        .iter()
-        .partition(|one| part.shipments.iter().any(|billed| billed.shipment == one.subject));
+    let (named, others): (Vec<_>, Vec<_>) = order.shipments.iter().partition(|one| part.names(&one.subject));
     for (index, line) in order.lines.iter().enumerate() {
         let unit = line.ordered.unit;
-        let billed = part
-            .calculation
-            .lines
-            .iter()
-            .filter(|one| one.product.as_str() == line.product);
+        let billed = part.calculation.lines.iter().filter(|one| one.product == line.product);
         let billed = billed
             .map(|one| one.quantity.millionths_in(unit))
             .fold(0, i64::saturating_add);

@@ -22,7 +22,6 @@ pub mod unread_amount;
 use crate::billing::query::bank::attach_account;
 use crate::orders::types::CustomerTerms;
 use crate::sales::facts;
-use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};
 use systems::view::Row;
@@ -65,7 +64,7 @@ impl DerivationHooks for Marketplace {
 impl PageHooks for Marketplace {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         match row.subject_type() {
-            SubjectType::Order => facts::read(pending, &parse_subject(&row.subject)?, row).map(Some),
+            SubjectType::Order => facts::read(pending, &row.subject, row).map(Some),
             _ => Ok(None),
         }
     }

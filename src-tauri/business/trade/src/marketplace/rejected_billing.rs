@@ -3,6 +3,7 @@
 use crate::billing::query::invoice::TRANSFER_FIELD;
 use crate::billing::query::rejected;
 use base::error::Result;
+use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
@@ -15,24 +16,24 @@ pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffe
         .private
         .is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
     let about = match signing.payload {
-        Payload::Invoiced(record) => return warning_about(signing, record.orders().map(ToString::to_string).collect()),
+        Payload::Invoiced(record) => return warning_about(signing, record.orders().cloned().collect()),
         Payload::InvoicePaid(record) => &record.invoice,
         Payload::PaymentConfirmed(record) => &record.invoice,
         Payload::Credited(record) => &record.invoice,
         Payload::MarketplaceAnnotated(record) if is_transfer => &record.about,
         _ => return Ok(None),
     };
-    let mut subjects = BTreeSet::from([about.to_string()]);
+    let mut subjects = BTreeSet::from([about.clone()]);
     // The same money may have been entered as the order's deposit.
     if about.is_a(SubjectType::Invoice)
         && let Some(View::Invoice(invoice)) = signing.workspace.pending().view(about)?
     {
-        subjects.extend(invoice.orders().map(str::to_owned));
+        subjects.extend(invoice.orders().cloned());
     }
     warning_about(signing, subjects)
 }
 
-fn warning_about(signing: &SigningContext<'_>, subjects: BTreeSet<String>) -> Result<Option<SigningEffect>> {
+fn warning_about(signing: &SigningContext<'_>, subjects: BTreeSet<Subject>) -> Result<Option<SigningEffect>> {
     let count = rejected::count(signing.workspace, subjects, None)?;
     Ok(count.map(|_| effect_message("consequence.billing-rejected", [])))
 }

@@ -7,7 +7,6 @@ use crate::orders::query::load_order;
 use crate::shipments::goods_issue::is_issue_number;
 use crate::shipments::shipped_of;
 use crate::shipments::types::Shipped;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -29,7 +28,7 @@ use workspace::signing::types::SignResult;
 /// The deliveries and invoices that an order had when its reminder was dismissed. Any other brings it back.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Dismissal {
-    shipments: Vec<String>,
+    shipments: Vec<Subject>,
     invoices: Vec<String>,
 }
 
@@ -95,8 +94,7 @@ pub(super) fn awaits_invoice(
         PartyRef::Party(seller) if seller != pending.workspace.party() => Ok(view.invoices.is_empty()),
         _ if !has_unbilled_goods(pending, &*book()?, is_dormant)? => Ok(false),
         PartyRef::Party(_) => {
-            let dismissal =
-                if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&parse_subject(&view.subject)?))?;
+            let dismissal = if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&view.subject))?;
             Ok(dismissal.flatten() != Some(Dismissal::of(view)))
         }
     }
@@ -105,11 +103,11 @@ pub(super) fn awaits_invoice(
 /// Sets [`OrderView::unbilled`] for an order's page, which must open even if an invoice cannot be read.
 pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
     let pending = workspace.pending();
-    let order = parse_subject(&view.subject)?;
+    let order = &view.subject;
     match awaits_invoice(
         &pending,
         view,
-        || OrderBook::read(&pending, &order).map(Rc::new),
+        || OrderBook::read(&pending, order).map(Rc::new),
         || false,
     ) {
         // Its billing section says so.
@@ -155,7 +153,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         return Ok(true);
     }
     let mut named = BTreeSet::new();
-    let mut quantities = BTreeMap::<String, i64>::new();
+    let mut quantities = BTreeMap::<Subject, i64>::new();
     for sheet in &book.invoices {
         let Some(billed) = &sheet.billed else { return Ok(false) };
         let Some(part) = billed.part_of(&view.subject) else {
@@ -164,13 +162,13 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         named.extend(part.shipments.iter().map(|share| Some(share.shipment.clone())));
         named.extend(part.shipments.is_empty().then_some(None));
         for line in part.calculation.lines.iter().filter(|_| !sheet.is_withdrawn()) {
-            let sum = quantities.entry(line.product.to_string()).or_default();
+            let sum = quantities.entry(line.product.clone()).or_default();
             *sum = sum.saturating_add(millionths(&line.quantity));
         }
     }
-    let invoiced = |line: &OrderLineView| quantities.get(line.product.as_str()).copied().unwrap_or_default();
+    let invoiced = |line: &OrderLineView| quantities.get(&line.product).copied().unwrap_or_default();
     let is_left_out = |shipment: &OrderShipmentView| {
-        (shipment.counted || is_delivered_uncounted(shipment)) && !named.contains(&Some(shipment.subject.clone()))
+        (shipment.counted || is_delivered_uncounted(shipment)) && !named.contains(&Some(shipment.subject.to_string()))
     };
     // Finished business ends here, before any lot is read.
     if view

@@ -3,7 +3,6 @@
 //! Those goods had left before the opening stock was counted, so they move no stock. Our invoices for them, if they
 //! are imported too, stand without an order; a supplier's may name the purchase.
 
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -44,15 +43,15 @@ impl OpeningQuantities {
         if matches!((&order.buyer, &order.seller), (PartyRef::Party(_), PartyRef::Party(_))) {
             return Ok(Self::default());
         }
-        Ok(details::read(workspace, &parse_subject(&order.subject)?)?.unwrap_or_default())
+        Ok(details::read(workspace, &order.subject)?.unwrap_or_default())
     }
 
-    pub(crate) fn line(&self, product: &str) -> Option<&OpeningLine> {
-        self.lines.iter().find(|line| line.product.as_str() == product)
+    pub(crate) fn line(&self, product: &Subject) -> Option<&OpeningLine> {
+        self.lines.iter().find(|line| line.product == *product)
     }
 
     /// In millionths of the product's unit.
-    pub(crate) fn delivered(&self, product: &str) -> i64 {
+    pub(crate) fn delivered(&self, product: &Subject) -> i64 {
         self.line(product)
             .and_then(|line| line.delivered.millionths())
             .unwrap_or(0)
@@ -69,7 +68,7 @@ impl OpeningQuantities {
     }
 
     /// In millionths of the product's unit.
-    pub(crate) fn invoiced(&self, product: &str) -> i64 {
+    pub(crate) fn invoiced(&self, product: &Subject) -> i64 {
         self.line(product)
             .and_then(|line| line.invoiced.millionths())
             .unwrap_or(0)

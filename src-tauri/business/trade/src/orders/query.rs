@@ -9,7 +9,6 @@ use crate::checks::is_currency;
 use crate::pricing::types::MAX_AMOUNT;
 use crate::pricing::unit_price::UnitPrice;
 use crate::pricing::{Calculation, CommercialLine, Pricing};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::articles::our_number;
 use ledger::{Hash, Subject};
@@ -186,10 +185,7 @@ pub(crate) fn agreed_pricing(view: &OrderView, prices: Option<&Prices>, terms: &
     }
     let mut lines = Vec::with_capacity(view.lines.len());
     for line in &view.lines {
-        lines.push(CommercialLine::unpriced(
-            parse_subject(&line.product)?,
-            line.ordered.clone(),
-        ));
+        lines.push(CommercialLine::unpriced(line.product.clone(), line.ordered.clone()));
     }
     Ok(Pricing::plain("", lines, 0).with_details(terms.line_details.as_deref()))
 }
@@ -200,7 +196,7 @@ pub fn calculation_of(view: &OrderView, prices: &Prices, terms: &OrderTerms) -> 
     for (index, (line, amount)) in view.lines.iter().zip(&prices.lines).enumerate() {
         let price = terms.unit_prices.as_ref().and_then(|stated| stated.get(index).copied());
         let price = price.filter(|price| price.0 <= MAX_AMOUNT);
-        let product = parse_subject(&line.product)?;
+        let product = line.product.clone();
         let quantity = line.ordered.clone();
         lines.push(CommercialLine::plain(
             product,
@@ -231,7 +227,7 @@ fn sheet_lines(
     let unit_prices = unit_prices.unwrap_or_default();
     let mut lines = Vec::with_capacity(view.lines.len());
     for (index, line) in view.lines.iter().enumerate() {
-        let product = parse_subject(&line.product)?;
+        let product = line.product.clone();
         let row = names::row(workspace, &product)?;
         let amount = prices.and_then(|prices| prices.lines.get(index).copied());
         let price = prices.zip(amount).and_then(|(prices, amount)| {

@@ -1,7 +1,6 @@
 //! Builds the records that answer, change, cancel, close or reopen an order.
 
 use super::types::OrderStep;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use systems::Payload;
@@ -33,7 +32,7 @@ pub(crate) fn answer(correction: &mut Plan, order: Subject, offer: Hash, agreed:
 
 /// Proposes a change, and agrees to it for a partner without a key.
 pub(crate) fn propose(correction: &mut Plan, view: &OrderView, change: Change, private: PrivateValues) -> Result<()> {
-    let order = parse_subject(&view.subject)?;
+    let order = view.subject.clone();
     let offer = Payload::ChangeOffered(ChangeOffered {
         order: order.clone(),
         change: change.clone(),
@@ -50,7 +49,7 @@ pub fn add_step(correction: &mut Plan, view: &OrderView, step: OrderStep) -> Res
     let change = match step {
         OrderStep::Cancel if view.stage != OrderStage::Agreed => {
             let declined = Payload::OrderDeclined(Declined {
-                order: parse_subject(&view.subject)?,
+                order: view.subject.clone(),
             });
             return correction.add(vec![(declined, note)]).map(drop);
         }

@@ -190,7 +190,6 @@ pub struct OrderSheet {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct OrderSheetLine {
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// Its article number.
     pub number: String,
@@ -269,7 +268,7 @@ pub enum OrderStep {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ReturnableLot {
     /// Its product.
-    pub product: String,
+    pub product: Subject,
     /// Its number.
     pub number: String,
     /// The lot, the shipment that carried it, and how much the customer has of that.
@@ -284,7 +283,7 @@ pub struct OrderInput {
     /// What it is.
     pub purpose: OrderPurpose,
     /// The enquiry, quotation or order that it continues, which gives `number` and `party`.
-    #[ts(optional, type = "string")]
+    #[ts(optional)]
     pub order: Option<Subject>,
     /// Our number; without it, the next in sequence.
     pub number: Option<String>,
@@ -375,7 +374,7 @@ pub struct CustomerArticle {
 #[serde(rename_all = "kebab-case")]
 pub enum LineProduct {
     /// One that exists, or that an earlier record of the same batch defines.
-    Known(#[ts(type = "string")] Subject),
+    Known(Subject),
     /// One of ours that is defined with the order, in the unit of the line.
     New {
         /// Its article number.

@@ -1,9 +1,10 @@
 //! The calls of `packing`.
 
 use super::types::{PackingDraft, PackingInput, PackingPreview, PackingReview};
+use crate::shipments;
 use crate::shipments::types::{PackingList, Shipped, UsualPacking};
-use base::convert::parse_subject;
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Correcting, SignResult};
@@ -13,12 +14,12 @@ calls!(
     fn packing_draft(
         workspace: &Workspace,
         /// The order or shipment.
-        subject: String,
+        subject: Subject,
         /// All orders that the shipment is to carry.
-        #[ts(optional, type = "Array<string>")]
-        orders: Option<Vec<ledger::Subject>>,
+        #[ts(optional)]
+        orders: Option<Vec<Subject>>,
     ) -> Result<PackingDraft> {
-        super::draft::prefill(workspace, &parse_subject(&subject)?, orders.as_deref())
+        super::draft::prefill(workspace, &subject, orders.as_deref())
     }
 
     /// The packing list that an input would give, and its problems.
@@ -47,25 +48,25 @@ calls!(
     fn packing_list(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
     ) -> Result<PackingList> {
-        super::list(workspace, &shipment)
+        shipments::packing_list(workspace, &shipment)
     }
 
     /// How much of each line of an order is shipped and open.
     fn shipped(
         workspace: &Workspace,
         /// The order.
-        order: String,
+        order: Subject,
     ) -> Result<Shipped> {
-        super::shipped(workspace, &order)
+        shipments::shipped(workspace, &order)
     }
 
     /// How we usually pack a product.
     fn usual_packing(
         workspace: &Workspace,
         /// The product.
-        product: String,
+        product: Subject,
     ) -> Result<Option<UsualPacking>> {
         super::usual::usual(workspace, &product)
     }
@@ -74,7 +75,7 @@ calls!(
     fn set_usual_packing(
         workspace: &Workspace,
         /// The product.
-        product: String,
+        product: Subject,
         /// Its packing.
         packing: UsualPacking,
     ) -> Result<SignResult> {

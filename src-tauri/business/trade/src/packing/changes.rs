@@ -83,7 +83,7 @@ fn new_plan(workspace: &Workspace, target: &Target, input: &PackingInput) -> Res
         container: None,
         tracking: former.and_then(|plan| plan.tracking.clone()),
         due: due.map(|delivery| delivery.by),
-        orders: Some(target.order_subjects()?),
+        orders: Some(target.order_subjects()),
         more_containers: None,
         bill_of_lading: None,
         reference: None,
@@ -416,7 +416,7 @@ pub(super) fn packed_as_record(
 
 fn shared_record(workspace: &Workspace, target: &Target, shipment: &Subject, details: &impl Details) -> Result<Change> {
     // A new shipment has no parties yet; they will be those of its order.
-    let order = target.order_subjects()?.pop().filter(|_| target.existing.is_none());
+    let order = target.order_subjects().pop().filter(|_| target.existing.is_none());
     let (mut payload, private) = details::change(workspace, order.as_ref().unwrap_or(&target.subject), details)?;
     if let Payload::LogisticsAnnotated(annotation) = &mut payload {
         annotation.about = shipment.clone();

@@ -9,6 +9,7 @@ use crate::shipments::build_list;
 use crate::shipments::details::{MAX_CONTAINERS, MAX_PALLETS, PackingDetails, is_mass, is_size};
 use crate::shipments::types::{Container, Dimensions, PackingList};
 use base::error::{ErrorCode, Result, UserError};
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Content, Package};
 use systems::shared::codes::ContainerNumber;
@@ -81,13 +82,13 @@ fn read_containers(entered: &[Container], problems: &mut Vec<UserError>) -> Vec<
 }
 
 /// The products that may be packed: those of the orders, and those that are packed already. None: any.
-fn allowed_products(target: &Target) -> Option<BTreeSet<&str>> {
+fn allowed_products(target: &Target) -> Option<BTreeSet<&Subject>> {
     let ordered = target.orders.iter().flat_map(|order| &order.lines);
     let contents = target.packages().iter().flat_map(|package| &package.contents);
     let packed = contents
         .filter(|_| !target.is_moved)
-        .map(|content| target.catalogue.product_of(&content.subject).as_str());
-    (!target.orders.is_empty()).then(|| ordered.map(|line| line.product.as_str()).chain(packed).collect())
+        .map(|content| target.catalogue.product_of(&content.subject));
+    (!target.orders.is_empty()).then(|| ordered.map(|line| &line.product).chain(packed).collect())
 }
 
 fn check_order(target: &Target, row: &PackingRow) -> Result<()> {
@@ -97,7 +98,7 @@ fn check_order(target: &Target, row: &PackingRow) -> Result<()> {
     let named = target.orders.iter().filter(|order| order.number == number);
     if named
         .flat_map(|order| &order.lines)
-        .any(|line| line.product == row.product.as_str())
+        .any(|line| line.product == row.product)
     {
         Ok(())
     } else {
@@ -173,7 +174,7 @@ pub(super) fn read_packing(pending: &PendingView<'_>, target: &Target, input: &P
     let mut reader = CartonReader::new(&target.catalogue, read_containers(&input.containers, &mut problems));
     let allowed = allowed_products(target);
     for (index, row) in number_through(&input.rows).iter().enumerate() {
-        let added = if allowed.as_ref().is_none_or(|all| all.contains(row.product.as_str())) {
+        let added = if allowed.as_ref().is_none_or(|all| all.contains(&row.product)) {
             check_order(target, row).and_then(|()| reader.add(index, row))
         } else {
             Err((ErrorCode::PackingProduct.at("product")).with("value", number_of(&row.product)))

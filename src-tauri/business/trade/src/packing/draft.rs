@@ -218,7 +218,7 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         let is_by_road = is_overland(home.as_deref(), destination.as_deref());
         propose_route(delivery, legs, to_customer.is_some(), is_by_road, draft);
     }
-    let references = order_references(workspace, &target.order_subjects()?)?;
+    let references = order_references(workspace, &target.order_subjects())?;
     let reference = order.and(references.first());
     draft.input.marks = Some(standard_marks(&draft.consignee, reference, draft.to.as_ref()));
     let Some((shipment, view)) = to_customer else {
@@ -266,7 +266,7 @@ fn fill_from_shipment(
     if existing.has_departed() && existing.last_packing().is_none() {
         input.at = existing.view.movements.first().map(|first| first.at.clone());
     }
-    input.orders = Some(target.order_subjects()?);
+    input.orders = Some(target.order_subjects());
     input.rows = packed_rows(target, &details);
     (input.pallets, input.marks) = (details.pallets, details.marks_text());
     input.containers = current_containers(&existing.view, details.containers);

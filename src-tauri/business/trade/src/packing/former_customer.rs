@@ -1,6 +1,5 @@
 //! Asks on Home for the shipments that have not followed a change of their order's customer.
 
-use base::convert::parse_subject;
 use base::error::Result;
 use systems::marketplace::records::Change;
 use systems::view::{OrderView, Stage};
@@ -22,8 +21,8 @@ pub(crate) fn remind(derivation: &Derivation<'_>, order: &OrderView, records: &[
     }
     let customer = names::resolve(derivation.workspace, &order.buyer)?;
     for tracked in &order.shipments {
-        let subject = parse_subject(&tracked.subject)?;
-        if let Some(State::Shipment(shipment)) = derivation.pending.state(&subject)?.as_deref()
+        let subject = &tracked.subject;
+        if let Some(State::Shipment(shipment)) = derivation.pending.state(subject)?.as_deref()
             && shipment.stage != Stage::Cancelled
             && names::resolve(derivation.workspace, &shipment.consignee)? != customer
         {
@@ -31,7 +30,7 @@ pub(crate) fn remind(derivation: &Derivation<'_>, order: &OrderView, records: &[
                 "former-customer",
                 None,
                 None,
-                &[("shipment", names::number_of(&subject))],
+                &[("shipment", names::number_of(subject))],
             );
             entry.subject = Some(tracked.subject.clone());
             derivation.add_task(HomeColumn::Now, entry);

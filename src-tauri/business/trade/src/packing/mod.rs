@@ -26,8 +26,7 @@ pub use stock::{Doubt, Stock, is_made_for};
 
 use crate::shipments;
 use crate::shipments::dispatch::require_settled;
-use crate::shipments::types::{PackingList, Shipped, UsualPacking};
-use base::convert::parse_subject;
+use crate::shipments::types::UsualPacking;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
 use goods::supply_chain::recalls::blocking::recalled_at;
@@ -50,18 +49,8 @@ pub const DETAILS: &[Declaration] = &[
 ];
 
 /// The prefilled input for shipping an order, or for packing or correcting a shipment.
-pub fn draft(workspace: &Workspace, subject: &str) -> Result<PackingDraft> {
-    draft::prefill(workspace, &parse_subject(subject)?, None)
-}
-
-/// The packing list of a shipment.
-pub(crate) fn list(workspace: &Workspace, shipment: &str) -> Result<PackingList> {
-    shipments::packing_list(workspace, &parse_subject(shipment)?)
-}
-
-/// How much of an order is shipped.
-pub(crate) fn shipped(workspace: &Workspace, order: &str) -> Result<Shipped> {
-    shipments::shipped(workspace, &parse_subject(order)?)
+pub fn draft(workspace: &Workspace, subject: &Subject) -> Result<PackingDraft> {
+    draft::prefill(workspace, subject, None)
 }
 
 fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {

@@ -7,7 +7,6 @@ use super::types::{GoodsToShip, PackingRow};
 use crate::orders::query::order_sheet;
 use crate::pricing::{CommercialLine, SellingUnitKind};
 use crate::shipments::types::UsualPacking;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::Subject;
@@ -72,7 +71,7 @@ pub(super) fn open_rows(workspace: &Workspace, target: &Target, goods: &[GoodsTo
     let reader = DetailsReader::new(workspace)?;
     let mut rows = Vec::new();
     for order in &target.orders {
-        let sheet = if_here(order_sheet(workspace, &parse_subject(&order.subject)?))?;
+        let sheet = if_here(order_sheet(workspace, &order.subject))?;
         let agreed = sheet.map(|sheet| sheet.agreed.lines).unwrap_or_default();
         for line in target.open_lines(workspace, order)? {
             let Some(known) = goods.iter().find(|known| known.product == line.product) else {

@@ -5,13 +5,13 @@ use crate::shipments::catalogue::{Catalogue, plus};
 use crate::shipments::orders_of;
 use crate::shipments::shipped::shipped_of;
 use crate::shipments::types::{PackingList, ShippedLine};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use goods::conformity::query::own_products;
 use ledger::{Hash, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::{MovementView, Stage};
 use systems::marketplace::state::OrderStage;
 use systems::shared::amendment::Amendment;
@@ -41,7 +41,10 @@ impl Existing {
     }
 
     pub(super) fn last_packing(&self) -> Option<&MovementView> {
-        self.view.movements.iter().rfind(|movement| movement.event == "packed")
+        self.view
+            .movements
+            .iter()
+            .rfind(|movement| movement.event == MovementKind::Packed)
     }
 }
 
@@ -116,15 +119,15 @@ impl Target {
             target.choose_orders(&pending, orders)?;
         }
         for line in target.orders.iter().flat_map(|order| &order.lines) {
-            target.catalogue.add_product(&pending, &parse_subject(&line.product)?)?;
+            target.catalogue.add_product(&pending, &line.product)?;
         }
         Ok(target)
     }
 
     fn choose_orders(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<()> {
         let orders = BTreeSet::from_iter(orders);
-        let present = self.orders.iter().map(|order| order.subject.as_str());
-        if present.eq(orders.iter().map(|order| order.as_str())) {
+        let present = self.orders.iter().map(|order| &order.subject);
+        if present.eq(orders.iter().copied()) {
             return Ok(());
         }
         let present = std::mem::take(&mut self.orders);
@@ -138,7 +141,7 @@ impl Target {
                 Some(View::Order(order)) if is_over(&order) => {
                     return Err(UserError::relayed("marketplace.stage")
                         .at("orders")
-                        .with("stage", names::row(pending.workspace, subject)?.status));
+                        .with("stage", names::row(pending.workspace, subject)?.status.name()));
                 }
                 Some(View::Order(order)) if order.seller == PartyRef::Party(pending.workspace.party()) => {
                     self.orders.push(order)
@@ -183,14 +186,14 @@ impl Target {
         Ok(true)
     }
 
-    pub(super) fn order_subjects(&self) -> Result<Vec<Subject>> {
-        self.orders.iter().map(|order| parse_subject(&order.subject)).collect()
+    pub(super) fn order_subjects(&self) -> Vec<Subject> {
+        self.orders.iter().map(|order| order.subject.clone()).collect()
     }
 
     /// What is open of each line of an order, apart from this shipment.
     pub(super) fn open_lines(&self, workspace: &Workspace, order: &OrderView) -> Result<Vec<ShippedLine>> {
         let mut others = order.clone();
-        (others.shipments).retain(|shipment| shipment.subject != self.subject.as_str());
+        (others.shipments).retain(|shipment| shipment.subject != self.subject);
         Ok(shipped_of(workspace, &others)?.lines)
     }
 

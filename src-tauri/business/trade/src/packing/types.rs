@@ -25,7 +25,6 @@ pub struct PackingRow {
     /// How many cartons, if `to` does not say.
     pub cartons: Option<u32>,
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// The quantity in all of its cartons, in the product's unit.
     pub quantity: Option<Decimal>,
@@ -93,11 +92,10 @@ impl PackingRow {
 #[ts(optional_fields = nullable)]
 pub struct PackingInput {
     /// The order to ship, or the shipment to pack or correct.
-    #[ts(type = "string")]
     pub subject: Subject,
     /// All orders in the shipment, which are of one customer; none: the one in `subject`, or those that it has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "Array<string>")]
+    #[ts(optional)]
     pub orders: Option<Vec<Subject>>,
     /// The number of a new shipment.
     pub number: String,
@@ -180,7 +178,6 @@ pub struct PackingDraft {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct GoodsToShip {
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// Its article number.
     pub number: String,
@@ -207,7 +204,6 @@ pub struct PackingReview {
     /// The records.
     pub review: Review,
     /// The shipment.
-    #[ts(type = "string")]
     pub shipment: Subject,
     /// Its packing list after signing.
     pub list: PackingList,
@@ -221,7 +217,6 @@ pub struct LotToMake {
     /// Its number.
     pub number: String,
     /// Its product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// How much.
     pub quantity: Quantity,

@@ -4,7 +4,6 @@ use super::checks::{Packing, check_mass, check_size};
 use super::rows::amount;
 use super::stated;
 use crate::shipments::types::{PackingList, UsualPacking};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use ledger::Subject;
@@ -89,17 +88,15 @@ pub(super) fn remember(
 }
 
 /// The usual packing of a product, if we have one.
-pub fn usual(workspace: &Workspace, product: &str) -> Result<Option<UsualPacking>> {
-    let product = parse_subject(product)?;
-    match details::read(workspace, &product)? {
-        None => stated::carton(&workspace.pending(), &product),
+pub fn usual(workspace: &Workspace, product: &Subject) -> Result<Option<UsualPacking>> {
+    match details::read(workspace, product)? {
+        None => stated::carton(&workspace.pending(), product),
         usual => Ok(usual),
     }
 }
 
 /// Replaces the usual packing of a product.
-pub(crate) fn set_usual(workspace: &Workspace, product: &str, usual: &UsualPacking) -> Result<SignResult> {
-    let product = &parse_subject(product)?;
+pub(crate) fn set_usual(workspace: &Workspace, product: &Subject, usual: &UsualPacking) -> Result<SignResult> {
     let state = workspace.pending().state(product)?;
     let unit = state.and_then(|state| Some(state.product()?.unit));
     let unit = unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))?;

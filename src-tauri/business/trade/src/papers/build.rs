@@ -6,7 +6,6 @@ use super::render::{ContractTerms, Marks, Printer, Stationery, TradeDocument, Tr
 use super::types::{PaperChoice, PdfKind};
 use super::{consignment, letterhead, letterhead_copy};
 use crate::billing;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
@@ -91,7 +90,7 @@ impl<'a> Builder<'a> {
             (SubjectType::Contract, PdfKind::Contract | PdfKind::SalesContract) => {
                 paper = PdfKind::SalesContract;
                 if let Some(order) = contract_order(self.pending.workspace, subject)?
-                    && OrderHistory::read(&self.pending, &order)?.view.contract.as_deref() == Some(subject.as_str())
+                    && OrderHistory::read(&self.pending, &order)?.view.contract.as_ref() == Some(subject)
                 {
                     home = order;
                 }
@@ -238,7 +237,7 @@ fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Resu
         return Err(ErrorCode::PaperTooEarly.into());
     }
     if let (PdfKind::SalesContract, Some(contract)) = (kind, &order.view.contract) {
-        return of_contract(pending, &parse_subject(contract)?);
+        return of_contract(pending, contract);
     }
     if kind == PdfKind::Quotation {
         order = order.into_quoted(pending)?;
@@ -275,8 +274,8 @@ fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> 
     let last = |is_wanted: fn(&Payload) -> bool| found.records.iter().rfind(|one| is_wanted(&one.payload));
     let offer = last(|payload| matches!(payload, Payload::ContractOffered(_))).ok_or(ErrorCode::PaperTooEarly)?;
     let acceptance = last(|payload| matches!(payload, Payload::ContractAccepted(_)));
-    let order_subject = parse_subject(&view.order)?;
-    let order = OrderHistory::read(pending, &order_subject)?;
+    let order_subject = &view.order;
+    let order = OrderHistory::read(pending, order_subject)?;
     let mut consignment = consignment::of_order(pending, &order, order.issued())?;
     consignment.is_void |= matches!(view.stage, ContractStage::Declined | ContractStage::Cancelled);
     let offer_id = offer.stored.record.id();
@@ -285,7 +284,7 @@ fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> 
         .into_iter()
         .flatten()
         .reduce(|one, other| format!("{one}\n{other}"));
-    consignment.bank = billing::query::bank_of_order(pending.workspace, &order_subject)?;
+    consignment.bank = billing::query::bank_of_order(pending.workspace, order_subject)?;
     consignment.sources.push((offer_id, PRINTED_NOTE_FIELDS.to_vec()));
     let third_party = match view.third_party {
         Some(third) => Some((third, names::party_name(pending.workspace, &third.party)?)),

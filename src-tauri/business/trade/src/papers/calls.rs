@@ -4,6 +4,7 @@ use super::issued::Wanted;
 use super::letterhead;
 use super::types::{LetterheadSettings, PaperOptions, PaperSet};
 use base::error::Result;
+use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -13,7 +14,7 @@ calls!(
     fn paper_options(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
     ) -> Result<PaperOptions> {
         super::options::options(workspace, &subject)
     }
@@ -22,9 +23,9 @@ calls!(
     fn partner_language(
         workspace: &Workspace,
         /// Its subject.
-        partner: String,
+        partner: Subject,
     ) -> Result<String> {
-        let partner = crate::billing::query::firm::firm_of(&base::convert::parse_subject(&partner)?)?;
+        let partner = crate::billing::query::firm::firm_of(&partner)?;
         super::language::for_partner(workspace, &partner)
     }
 
@@ -32,7 +33,7 @@ calls!(
     fn paper_set(
         workspace: &Workspace,
         /// The shipment.
-        shipment: String,
+        shipment: Subject,
         /// As for `paper`; none: the language last used for this customer, or else the order's or the two countries'.
         #[ts(optional)]
         language: Option<String>,

@@ -10,7 +10,6 @@ use crate::billing::types::InvoiceSheet;
 use crate::billing::{self, vat};
 use crate::paper_gaps::{PaperGap, PaperGapCode as Gap};
 use crate::shipments;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use systems::shared::goods::{LocalText, PartyRef};
@@ -33,7 +32,7 @@ fn gaps_at(subject: &Subject, checks: impl IntoIterator<Item = (Gap, bool)>) -> 
     let found = checks.into_iter().filter(|(_, is_missing)| *is_missing);
     let gap = |(code, _)| PaperGap {
         code,
-        subject: subject.to_string(),
+        subject: subject.clone(),
     };
     found.map(gap).collect()
 }
@@ -67,14 +66,7 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
         let days = consignment::supply_days(pending, &sheet)?;
         let record = sheet.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
         let note = printed_note(pending.workspace, &record)?;
-        for gap in vat::gaps(
-            invoice.as_str(),
-            &billed,
-            &sides,
-            [&seller, &buyer],
-            &days,
-            note.as_deref(),
-        ) {
+        for gap in vat::gaps(&invoice, &billed, &sides, [&seller, &buyer], &days, note.as_deref()) {
             if gaps.iter().all(|known| known.code != gap.code) {
                 gaps.push(gap);
             }
@@ -85,20 +77,19 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
 }
 
 /// The documents of a subject.
-pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
+pub fn options(workspace: &Workspace, subject: &Subject) -> Result<PaperOptions> {
     let pending = workspace.pending();
-    let subject = parse_subject(subject)?;
-    require_known(&pending, &subject)?;
+    require_known(&pending, subject)?;
     let mut shipment = None;
     let mut e_invoice = None;
     let (papers, trade, mut gaps) = match subject.subject_type() {
-        SubjectType::Order => of_order(&pending, &subject)?,
+        SubjectType::Order => of_order(&pending, subject)?,
         SubjectType::Invoice => {
-            let sheet = billing::query::invoice_sheet(workspace, &subject)?;
+            let sheet = billing::query::invoice_sheet(workspace, subject)?;
             shipment = shipment_of(&pending, &sheet)?;
-            of_invoice(&pending, &subject, &sheet)?
+            of_invoice(&pending, subject, &sheet)?
         }
-        SubjectType::Shipment => of_shipment(workspace, &subject)?,
+        SubjectType::Shipment => of_shipment(workspace, subject)?,
         _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
     };
     let ours = is_ours(workspace, &trade);
@@ -118,7 +109,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
             ];
             gaps.extend(gaps_at(&names::subject_of(buyer), theirs));
             if vat::case::is_in_vat_area(&trade.seller.country) {
-                e_invoice = add_vat_gaps(&pending, &subject, &mut gaps)?;
+                e_invoice = add_vat_gaps(&pending, subject, &mut gaps)?;
             }
             if let Some(line) = trade.lines.iter().find(|line| lacks_latin_name(line)) {
                 gaps.extend(gaps_at(&line.product, [(Gap::ProductName, true)]));
@@ -133,19 +124,19 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
         shipment: shipment.or(packed).filter(|_| ours),
         gaps,
         e_invoice,
-        issued: issued::list(workspace, &subject)?,
+        issued: issued::list(workspace, subject)?,
     })
 }
 
 /// An invoice that was written before the packing belongs to its order's only shipment.
 fn shipment_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<String>> {
     let named = sheet.billed.as_ref().and_then(|billed| billed.shipment.clone());
-    if named.is_some() || sheet.order.is_empty() || sheet.cancelled {
+    let Some(order) = sheet.order.as_ref().filter(|_| named.is_none() && !sheet.cancelled) else {
         return Ok(named);
-    }
-    let order = OrderHistory::find(pending, &parse_subject(&sheet.order)?)?;
+    };
+    let order = OrderHistory::find(pending, order)?;
     Ok(order.and_then(|order| match order.view.shipments.as_slice() {
-        [only] => Some(only.subject.clone()),
+        [only] => Some(only.subject.to_string()),
         _ => None,
     }))
 }

@@ -7,7 +7,6 @@ use super::types::{PaperChoice, PaperSet, PaperWarning, PdfKind};
 use super::{consignment, language, render};
 use crate::wording::Languages;
 use crate::{billing, shipments};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::platform::{file_name, plain_name, portable_name};
 use base::replies::GeneratedFile;
@@ -23,7 +22,7 @@ use zip::{CompressionMethod, ZipWriter};
 /// The documents that a shipment has now, in this language or else in the remembered one.
 pub(crate) fn whole_set(
     workspace: &Workspace,
-    shipment: &str,
+    shipment: &Subject,
     language: Option<&str>,
     wanted: Wanted<'_>,
     asks_first: bool,
@@ -35,28 +34,27 @@ pub(crate) fn whole_set(
             .with("expected", "next, draft, issued"));
     }
     let pending = workspace.pending();
-    let shipment = parse_subject(shipment)?;
-    require_known(&pending, &shipment)?;
+    require_known(&pending, shipment)?;
     if !shipment.is_a(SubjectType::Shipment) {
         return Err(ErrorCode::PaperOfAnother.at("shipment"));
     }
-    let trade = consignment::of_shipment(workspace, &shipment)?;
+    let trade = consignment::of_shipment(workspace, shipment)?;
     let language = language.map_or_else(|| language::proposed(workspace, &trade), |given| Ok(given.to_owned()))?;
     let languages = Languages::parse(&language)?;
     let choice = |paper| PaperChoice { paper, number: None };
-    let invoices = billing::query::invoices_of_shipment(workspace, &shipment)?.into_iter();
+    let invoices = billing::query::invoices_of_shipment(workspace, shipment)?.into_iter();
     let mut papers = Vec::from_iter(invoices.map(|invoice| (choice(PdfKind::Invoice), invoice)));
     papers.extend(
         shipment_kinds(workspace, &trade)
             .into_iter()
             .map(|kind| (choice(kind), shipment.clone())),
     );
-    for order in shipments::orders_of(workspace, &shipment)? {
+    for order in shipments::orders_of(workspace, shipment)? {
         // A carrier does not read the order, and a cancelled one has no contract.
         let Some(found) = OrderHistory::find(&pending, &order)? else {
             continue;
         };
-        let contract = found.view.contract.as_deref().map(parse_subject).transpose()?;
+        let contract = &found.view.contract;
         let is_read = pending.state(contract.as_ref().unwrap_or(&order))?.is_some();
         if is_read && order_kinds(&found).contains(&PdfKind::SalesContract) {
             papers.push((choice(PdfKind::SalesContract), order));
@@ -68,7 +66,7 @@ pub(crate) fn whole_set(
         .map_or("", |transport| transport.number.as_str());
     let must_ask = |warnings: &[PaperWarning]| asks_first && !warnings.is_empty();
     let (archive, printing) = issued::print(workspace, &papers, wanted, must_ask, |documents| {
-        write_archive(workspace, &shipment, number, documents, languages)
+        write_archive(workspace, shipment, number, documents, languages)
     })?;
     language::remember(workspace, &trade, &language);
     Ok(PaperSet {

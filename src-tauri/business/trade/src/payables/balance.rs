@@ -327,7 +327,7 @@ impl Reader<'_> {
                 deposit_uses.extend(deposit.uses.get(&id).cloned());
             }
             shares.push(PayableShare {
-                order: purchase.to_string(),
+                order: purchase.clone(),
                 number: names::number_of(&purchase),
                 amount: amount.map(|amount| if invoice.is_cancelled { 0 } else { amount }),
             });

@@ -1,12 +1,11 @@
 //! What a seller has booked on an order and its invoices, in the one form that files carry and members' records yield.
 
 use super::types::StatedInvoice;
-use crate::billing::query::book::{OrderBook, signed_parts};
+use crate::billing::query::book::{OrderBook, signed_parts_named};
 use crate::billing::query::order::order_balance;
 use crate::billing::query::read_invoice;
 use crate::billing::types::{InvoiceSheet, OrderBalance, PaymentLine};
 use crate::pricing::arithmetic::pro_rata;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -117,7 +116,7 @@ fn of_payment(invoice: &str, line: &PaymentLine) -> Booking {
 
 /// The numbers of all invoices that this one has replaced, one after the other.
 fn replaced_numbers(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Vec<String>> {
-    let seller = parse_subject(&sheet.subject)?.owner();
+    let seller = sheet.subject.owner();
     let mut numbers = Vec::new();
     let mut next = sheet.billed.as_ref().and_then(|billed| billed.replaces.clone());
     while let Some(number) = next.take().filter(|number| !numbers.contains(number)) {
@@ -134,11 +133,18 @@ fn replaced_numbers(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<V
     Ok(numbers)
 }
 
-pub(super) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet, order: &str) -> Result<Vec<Booking>> {
+pub(super) fn of_invoice(
+    pending: &PendingView<'_>,
+    sheet: &InvoiceSheet,
+    order: Option<&Subject>,
+) -> Result<Vec<Booking>> {
+    let order = order.map_or("", Subject::as_str);
     let number = &sheet.number;
     let whole = sheet.balance.as_ref().map_or(0, |balance| balance.total);
-    let part = sheet.billed.as_ref().and_then(|billed| billed.part_of(order));
-    let deposit: i64 = signed_parts(sheet, order).map(|(sign, part)| sign * part.deposit).sum();
+    let part = sheet.billed.as_ref().and_then(|billed| billed.part_named(order));
+    let deposit: i64 = signed_parts_named(sheet, order)
+        .map(|(sign, part)| sign * part.deposit)
+        .sum();
     let mut bookings = vec![BookingKind::Share.on(number, &sheet.day, part.map_or(whole, |part| part.total()))];
     bookings.extend((deposit != 0).then(|| BookingKind::DepositUse.on(number, &sheet.day, deposit)));
     let confirmed = sheet.payments.iter().filter(|line| line.confirmed);
@@ -177,7 +183,7 @@ pub fn of_sale(pending: &PendingView<'_>, book: &OrderBook) -> Result<Vec<Bookin
         bookings = of_deposit(pending, &book.subject, &balance)?;
     }
     for sheet in book.invoices.iter().filter(|sheet| !sheet.void) {
-        bookings.extend(of_invoice(pending, sheet, book.subject.as_str())?);
+        bookings.extend(of_invoice(pending, sheet, Some(&book.subject))?);
     }
     Ok(bookings)
 }

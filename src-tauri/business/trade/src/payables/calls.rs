@@ -17,7 +17,7 @@ calls!(
     fn payables(
         workspace: &Workspace,
         /// Only those of this party or partner.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         supplier: Option<ledger::Subject>,
         /// Only those that are not settled, the earliest due first.
         unpaid: bool,
@@ -41,7 +41,6 @@ calls!(
     fn payable_history(
         workspace: &Workspace,
         /// As for `payable-book`.
-        #[ts(type = "string")]
         subject: ledger::Subject,
         /// Only the invoice with this number.
         #[ts(optional)]
@@ -54,7 +53,6 @@ calls!(
     fn payable_book(
         workspace: &Workspace,
         /// Our purchase, a member's invoice to us, or a supplier for what belongs to no purchase.
-        #[ts(type = "string")]
         subject: ledger::Subject,
     ) -> Result<Option<PayableBook>> {
         let mut book = super::book(workspace, &subject)?;
@@ -77,7 +75,7 @@ calls!(
     fn supplier_invoices(
         workspace: &Workspace,
         /// Only those of this purchase, the oldest first.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         order: Option<ledger::Subject>,
         /// Only those to pay, the earliest due first.
         unpaid: bool,
@@ -107,7 +105,6 @@ calls!(
     fn supplier_invoice_mark(
         workspace: &Workspace,
         /// Its purchase, or else its `subject` in `payables`.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// The supplier's number.
         number: String,
@@ -121,7 +118,6 @@ calls!(
     fn supplier_invoice_save(
         workspace: &Workspace,
         /// Its purchase, or else its `subject` in `payables`.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// As printed: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Absent to remove the one that
         /// `replaces` names.
@@ -147,12 +143,10 @@ calls!(
     fn supplier_invoice_move(
         workspace: &Workspace,
         /// Its present `subject` in `payables`.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// Its present number.
         number: String,
         /// The right purchase, or else the supplier.
-        #[ts(type = "string")]
         to: ledger::Subject,
         /// The invoice as it is to be.
         invoice: SupplierInvoiceInput,
@@ -164,7 +158,6 @@ calls!(
     fn supplier_posting_add(
         workspace: &Workspace,
         /// Its purchase, or else its `subject` in `payables`.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// The supplier's number.
         number: String,
@@ -191,7 +184,6 @@ calls!(
     fn supplier_posting_remove(
         workspace: &Workspace,
         /// Its purchase, or else its `subject` in `payables`.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// The supplier's number.
         number: String,

@@ -292,7 +292,7 @@ impl Account<'_> {
             let placed = PlacedLine {
                 item: item.to_owned(),
                 number: number.to_owned(),
-                supplier: self.supplier.to_string(),
+                supplier: self.supplier.clone(),
                 line: line.clone(),
             };
             let data = json!(placed).to_string();

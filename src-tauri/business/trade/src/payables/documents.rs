@@ -205,7 +205,7 @@ impl Sources {
     fn add_members_order(&mut self, pending: &PendingView<'_>, book: &OrderBook) -> Result<()> {
         self.is_on_ledger = true;
         for sheet in &book.invoices {
-            self.invoices.push(parse_subject(&sheet.subject)?);
+            self.invoices.push(sheet.subject.clone());
         }
         // A deposit from before we met is not shared with us, so those of the last file stay.
         if let Some(balance) = order_balance(pending, book)?
@@ -251,11 +251,10 @@ impl Sources {
             }
         }
         let is_payer = sheet.buyer == PartyRef::Party(workspace.party());
-        for order in std::iter::once(&sheet.order).chain(&sheet.more_orders) {
-            let purchase = match order.parse::<Subject>() {
-                Ok(order) if is_payer => Some(order),
-                Ok(twin) => self.our_copy(pending, &twin)?,
-                Err(_) => None,
+        for order in std::iter::once(sheet.order.as_ref()).chain(sheet.more_orders.iter().map(Some)) {
+            let purchase = match order {
+                Some(twin) if !is_payer => self.our_copy(pending, twin)?,
+                _ => order.cloned(),
             };
             self.documents.push(Document {
                 holder: subject.clone(),

@@ -228,7 +228,7 @@ pub(super) fn remove(workspace: &Workspace, holder: &Subject, number: &str, id: 
     let placed = PlacedLine {
         item: invoice.id(),
         number: number.to_owned(),
-        supplier: names::subject_of(&reader.supplier).to_string(),
+        supplier: names::subject_of(&reader.supplier),
         line: own.line.clone(),
     };
     let mut steps = Plan::new(workspace);

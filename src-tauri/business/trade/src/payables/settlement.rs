@@ -25,10 +25,7 @@ fn charged(book: &OrderBook, invoices: &[Payable], currency: &str) -> Option<i64
     for invoice in invoices.iter().filter(|invoice| stands(invoice)) {
         let is_on_order = book.invoices.iter().any(|sheet| sheet.number == invoice.number);
         if invoice.source != PayableSource::Ledger || !is_on_order {
-            let share = invoice
-                .shares
-                .iter()
-                .find(|share| share.order == book.subject.as_str())?;
+            let share = invoice.shares.iter().find(|share| share.order == book.subject)?;
             sum = sum.saturating_add(share.amount.filter(|_| invoice.currency == currency)?);
         }
     }
@@ -110,7 +107,7 @@ pub(crate) fn share_of(invoice: &Payable, orders: &BTreeSet<Subject>, amount: i6
     // It may also bill a purchase whose file has not come.
     let known: i64 = weights.iter().sum();
     weights.push((invoice.total - known).max(0));
-    let is_meant = |share: &PayableShare| orders.iter().any(|order| order.as_str() == share.order);
+    let is_meant = |share: &PayableShare| orders.contains(&share.order);
     let parts = invoice.shares.iter().zip(apportion(amount, &weights));
     parts.filter(|(share, _)| is_meant(share)).map(|(_, part)| part).sum()
 }

@@ -4,6 +4,7 @@
 //! that of a supplier for money on account.
 
 use crate::billing::types::{BankTransfer, OrderSettlement};
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use systems::shared::money::Money;
@@ -72,7 +73,7 @@ pub struct PlacedLine {
     /// The number of the invoice or purchase; empty for money on account.
     pub number: String,
     /// The subject of the supplier.
-    pub supplier: String,
+    pub supplier: Subject,
     /// The line.
     pub line: SupplierLine,
 }
@@ -81,7 +82,7 @@ pub struct PlacedLine {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct PayableShare {
     /// The purchase.
-    pub order: String,
+    pub order: Subject,
     /// Our number of it.
     pub number: String,
     /// Its part of the total; none if the supplier's file does not say.
@@ -205,7 +206,7 @@ pub struct PayablePage {
 /// Which invoices to list.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PayableFilter<'a> {
-    pub supplier: Option<&'a ledger::Subject>,
+    pub supplier: Option<&'a Subject>,
     /// Only those that are not settled, the earliest due first; otherwise the newest first.
     pub unpaid: bool,
     /// Part of the invoice's or a purchase's number, or of the supplier's name.

@@ -135,7 +135,6 @@ pub struct LineDetails {
 #[ts(optional_fields)]
 pub struct CommercialLine {
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// How much. The lines of a product have one unit.
     pub quantity: Quantity,
@@ -221,7 +220,6 @@ pub struct Pricing {
 #[ts(optional_fields)]
 pub struct PricedLine {
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// Which of the product's charged, or free, lines of the order it is, from 0.
     pub ordinal: u32,

@@ -14,10 +14,9 @@ calls!(
     fn goods_receipt_draft(
         workspace: &Workspace,
         /// Our purchase.
-        #[ts(type = "string")]
         order: Subject,
         /// Without it, the next delivery.
-        #[ts(optional, type = "string")]
+        #[ts(optional)]
         shipment: Option<Subject>,
         /// Propose a receipt even if a member has packed nothing yet.
         #[ts(optional)]
@@ -30,7 +29,6 @@ calls!(
     fn goods_receipts(
         workspace: &Workspace,
         /// Our purchase.
-        #[ts(type = "string")]
         order: Subject,
     ) -> Result<Vec<GoodsReceiptDraft>> {
         draft::receipts(workspace, &order)
@@ -40,7 +38,6 @@ calls!(
     fn invoice_match(
         workspace: &Workspace,
         /// Our purchase.
-        #[ts(type = "string")]
         order: Subject,
         /// The total of an invoice that is not saved yet.
         #[ts(optional)]
@@ -65,10 +62,8 @@ calls!(
     fn review_goods_receipt_void(
         workspace: &Workspace,
         /// Our purchase.
-        #[ts(type = "string")]
         order: Subject,
         /// The shipment that was received.
-        #[ts(type = "string")]
         shipment: Subject,
         /// Why it was wrong.
         #[ts(optional)]
@@ -81,10 +76,8 @@ calls!(
     fn goods_receipt_keep_stock(
         workspace: &Workspace,
         /// Our purchase.
-        #[ts(type = "string")]
         order: Subject,
         /// The shipment that was received.
-        #[ts(type = "string")]
         shipment: Subject,
     ) -> Result<SignResult> {
         warnings::keep_stock(workspace, &order, &shipment)

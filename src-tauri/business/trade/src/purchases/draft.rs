@@ -7,7 +7,7 @@ use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
 use super::{ahead, arrival, warnings};
 use crate::shipments::steps::shipment_state;
-use base::convert::{parse_subject, short_hash};
+use base::convert::short_hash;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::booking::booking_day;
@@ -125,9 +125,9 @@ pub(crate) fn fill_advised_quantities(workspace: &Workspace, view: &mut OrderVie
     if !is_from_partner || view.shipments.iter().all(|sent| sent.counted) {
         return Ok(());
     }
-    let purchase = Purchase::load(workspace, &parse_subject(&view.subject)?)?;
+    let purchase = Purchase::load(workspace, &view.subject)?;
     for sent in view.shipments.iter_mut().filter(|sent| !sent.counted) {
-        if let Some(delivery) = if_here(Delivery::load(workspace, &purchase, &parse_subject(&sent.subject)?))? {
+        if let Some(delivery) = if_here(Delivery::load(workspace, &purchase, &sent.subject))? {
             let lines = proposed_lines(workspace, &delivery)?;
             let held = |article: &Article| article.quantity(total(&lines, article).received);
             sent.holds = purchase.articles.iter().map(held).collect();

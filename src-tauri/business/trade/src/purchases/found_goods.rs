@@ -2,7 +2,6 @@
 
 use super::entry::Entry;
 use super::purchase::Amounts;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -54,18 +53,18 @@ fn counted(pending: &PendingView<'_>, order: &Subject, shipment: &Subject) -> Re
 }
 
 fn add_order(pending: &PendingView<'_>, view: &OrderView, shipment: &Subject, found: &mut FoundGoods) -> Result<()> {
-    let order = parse_subject(&view.subject)?;
-    let on_order = counted(pending, &order, shipment)?;
-    let entry = if_here(Entry::versions(pending, &order, shipment))?.and_then(|mut all| all.pop());
+    let order = &view.subject;
+    let on_order = counted(pending, order, shipment)?;
+    let entry = if_here(Entry::versions(pending, order, shipment))?.and_then(|mut all| all.pop());
     let entered = entry.as_ref().map_or(&[][..], |entry| &entry.lines);
     if on_order.is_empty() && entered.is_empty() {
         return Ok(());
     }
-    let sent = view.shipments.iter().find(|one| one.subject == shipment.as_str());
+    let sent = view.shipments.iter().find(|one| one.subject == *shipment);
     let holds = sent.map_or(&[][..], |one| &one.holds);
     let is_packed = holds.iter().any(|held| held.value > 0);
     for (at, line) in view.lines.iter().enumerate() {
-        let product = parse_subject(&line.product)?;
+        let product = line.product.clone();
         let unit = line.ordered.unit;
         let own = Amounts::sum(
             entered

@@ -46,7 +46,7 @@ fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTree
         }
         for invoice in invoices_of(workspace, &next)? {
             for share in invoice.shares.iter().filter(|share| share.amount.is_none()) {
-                waiting.push(parse_subject(&share.order)?);
+                waiting.push(share.order.clone());
             }
             if invoices.iter().all(|known| known.id != invoice.id) {
                 invoices.push(invoice);
@@ -67,7 +67,7 @@ fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject
                 .map(|(sign, part)| sign * part.total())
                 .sum();
             undivided -= net;
-            if orders.contains(&parse_subject(&share.order)?) {
+            if orders.contains(&share.order) {
                 own += net;
             }
         }
@@ -84,7 +84,7 @@ fn billed_goods(workspace: &Workspace, purchase: &Purchase, invoices: &[Payable]
             return Ok(None);
         }
         let sheet = read_invoice(&pending, &parse_subject(&invoice.subject)?)?;
-        let parts = Vec::from_iter(signed_parts(&sheet, purchase.subject.as_str()));
+        let parts = Vec::from_iter(signed_parts(&sheet, &purchase.subject));
         if sheet.billed.is_none() || parts.is_empty() {
             return Ok(None);
         }
@@ -110,7 +110,7 @@ fn added_vat(workspace: &Workspace, order: &Subject, invoices: &[Payable], curre
             continue;
         }
         let sheet = read_invoice(&workspace.pending(), &parse_subject(&invoice.subject)?)?;
-        for (sign, part) in signed_parts(&sheet, order.as_str()).filter(|(_, part)| !part.calculation.vat_included) {
+        for (sign, part) in signed_parts(&sheet, order).filter(|(_, part)| !part.calculation.vat_included) {
             for group in part.calculation.taxes.iter().chain(&part.adjustment_taxes) {
                 vat = vat.saturating_add(group.tax.saturating_mul(sign));
             }
@@ -246,7 +246,7 @@ pub(super) fn invoice_warnings(workspace: &Workspace, invoice: &Subject) -> Resu
     invoices.retain(|payable| payable.subject == invoice.as_str());
     let mut found = Vec::new();
     for share in invoices.iter().flat_map(|payable| &payable.shares) {
-        found.extend(warnings(workspace, &parse_subject(&share.order)?)?);
+        found.extend(warnings(workspace, &share.order)?);
     }
     Ok(found)
 }

@@ -4,7 +4,6 @@ use super::entry::{Entry, Line, total};
 use crate::orders::opening::OpeningQuantities;
 use crate::orders::query::load_order;
 use crate::orders::rest::Outstanding;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::articles::our_product;
 use ledger::{Hash, Subject};
@@ -143,8 +142,7 @@ impl Purchase {
             return Err(ErrorCode::PurchaseNotOurs.at("order").with("value", &view.number));
         }
         let pending = workspace.pending();
-        let shipments = view.shipments.iter().map(|sent| parse_subject(&sent.subject));
-        let shipments = shipments.collect::<Result<Vec<Subject>>>()?;
+        let shipments = Vec::from_iter(view.shipments.iter().map(|sent| sent.subject.clone()));
         let counts = read_counts(&pending, order)?;
         let mut uncounted = BTreeMap::<Subject, Vec<Line>>::new();
         for shipment in shipments.iter().filter(|shipment| !counts.contains_key(*shipment)) {
@@ -158,7 +156,7 @@ impl Purchase {
         let opening = OpeningQuantities::of(workspace, &view)?;
         let mut articles = Vec::new();
         for line in &view.lines {
-            let product = parse_subject(&line.product)?;
+            let product = line.product.clone();
             let unit = line.ordered.unit;
             let counted = Amounts::of(&line.received, &line.rejected, unit);
             let mut article = Article {

@@ -1,7 +1,6 @@
 //! Finds the shipments that have taken goods of a purchase back to their supplier.
 
 use crate::shipments::return_numbers::numbered_after;
-use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::links::product_of;
 use goods::supply_chain::lot_identity::carton_number;
@@ -36,7 +35,7 @@ pub(crate) fn sent_back(
         ));
     }
     Ok(plan.filter(|_| !goods.is_empty()).map(|plan| SupplierReturn {
-        subject: shipment.to_string(),
+        subject: shipment.clone(),
         number: number_of(shipment),
         record: plan.stored.record.id().to_string(),
         goods,
@@ -47,14 +46,14 @@ pub(crate) fn sent_back(
 pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) -> Result<Vec<(Subject, Quantity)>> {
     let pending = workspace.pending();
     let mut returned = Vec::new();
-    for shipment in numbered_after(workspace, &parse_subject(&order.subject)?)?.0 {
+    for shipment in numbered_after(workspace, &order.subject)?.0 {
         if sent_back(&pending, order, &shipment)?.is_none() {
             continue;
         }
         let records = pending.find(&shipment)?.map(|found| found.records).unwrap_or_default();
         for (lot, (mut millionths, unit)) in inbound::packed_lots(&shipment, &records) {
             for delivery in &order.shipments {
-                let noted = rejected::noted(&pending, &parse_subject(&delivery.subject)?, &Stock::new(&lot, None))?;
+                let noted = rejected::noted(&pending, &delivery.subject, &Stock::new(&lot, None))?;
                 millionths -= noted.get(&Disposal::Return(shipment.clone())).copied().unwrap_or(0);
             }
             let quantity = Quantity::from_millionths(millionths.max(0), unit);
@@ -67,7 +66,7 @@ pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) ->
 /// A shipment back to the supplier.
 #[derive(Debug, Serialize, TS)]
 pub struct SupplierReturn {
-    pub subject: String,
+    pub subject: Subject,
     pub number: String,
     /// The record whose void takes it back.
     pub record: String,

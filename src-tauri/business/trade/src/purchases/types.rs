@@ -12,12 +12,11 @@ use workspace::signing::types::SigningEffect;
 #[ts(optional_fields)]
 pub struct GoodsReceiptLine {
     /// Our product, or the one that the purchase names.
-    #[ts(type = "string")]
     pub product: Subject,
     /// The lot number on the cartons. Without it: the product's only lot, or a new one with the shipment's number.
     pub number: Option<String>,
     /// From the draft. With another `number`, a lot that the receipt has made is renumbered.
-    #[ts(optional, type = "string")]
+    #[ts(optional)]
     pub lot: Option<Subject>,
     /// Rejected goods included.
     pub received: Quantity,
@@ -33,10 +32,9 @@ pub struct GoodsReceiptLine {
 #[ts(optional_fields)]
 pub struct GoodsReceiptInput {
     /// The purchase.
-    #[ts(type = "string")]
     pub order: Subject,
     /// Without it: the purchase's open shipment, or else a new one.
-    #[ts(optional, type = "string")]
+    #[ts(optional)]
     pub shipment: Option<Subject>,
     /// Lets it make a shipment and lots for the goods of a member that has packed nothing yet.
     pub ahead: Option<bool>,
@@ -78,13 +76,10 @@ pub enum LotSource {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct GoodsReceiptRow {
     /// Our product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// The product as the purchase names it.
-    #[ts(type = "string")]
     pub ordered_as: Subject,
     /// The lot, if it exists.
-    #[ts(type = "string | null")]
     pub lot: Option<Subject>,
     /// The number on its cartons.
     pub number: String,
@@ -115,10 +110,8 @@ pub struct ReceiptDifference {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct GoodsReceiptDraft {
     /// None if the receipt will make one.
-    #[ts(type = "string | null")]
     pub shipment: Option<Subject>,
     /// The purchase's shipments that have no receipt.
-    #[ts(type = "Array<string>")]
     pub open_shipments: Vec<Subject>,
     /// How far it is booked.
     pub status: GoodsReceiptStatus,

@@ -7,7 +7,6 @@ use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
 use super::{ahead, draft};
 use crate::shipments::steps::explain;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::table::join_names;
 use goods::supply_chain::booking::booking_day;
@@ -269,14 +268,14 @@ pub(super) fn derive_sale(derivation: &Derivation<'_>) -> Result<()> {
             .iter()
             .filter(|sent| !sent.counted && !sent.to_count && sent.arrived.is_none())
         {
-            let shipment = parse_subject(&sent.subject)?;
-            let state = derivation.pending.state(&shipment)?;
+            let shipment = &sent.subject;
+            let state = derivation.pending.state(shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(state)) if state.received) {
                 let task = home_entry(
                     "receipt-awaits-arrival",
                     None,
                     None,
-                    &[("shipment", number_of(&shipment))],
+                    &[("shipment", number_of(shipment))],
                 );
                 derivation.add_task(HomeColumn::Now, task);
             }

@@ -88,7 +88,7 @@ pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Resu
         for order in orders_of(workspace, delivery)? {
             let view = load_order(workspace, &order)?;
             if found.iter().all(|known| known.subject != view.subject)
-                && view.lines.iter().any(|line| line.product == product.as_str())
+                && view.lines.iter().any(|line| line.product == product)
                 && is_delivered(workspace, &order, &view)?
             {
                 found.push(view);

@@ -12,7 +12,6 @@ calls!(
     fn supplier_returnable(
         workspace: &Workspace,
         /// The purchase.
-        #[ts(type = "string")]
         order: ledger::Subject,
     ) -> Result<SupplierReturnable> {
         returnable::read(workspace, &order)
@@ -22,7 +21,6 @@ calls!(
     fn review_supplier_return(
         workspace: &Workspace,
         /// The purchase.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// What goes back; without it, all rejected goods.
         #[ts(optional)]
@@ -38,7 +36,6 @@ calls!(
     fn review_rejected_scrap(
         workspace: &Workspace,
         /// The purchase.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// What is scrapped; without it, all rejected goods.
         #[ts(optional)]

@@ -6,7 +6,6 @@ use crate::purchases::expected::goods_of;
 use crate::purchases::sent_back::sent_back;
 use crate::purchases::types::LotSource;
 use crate::shipments::return_numbers::numbered_after;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::receiving::receipts;
@@ -106,16 +105,16 @@ fn is_customer_return(pending: &PendingView<'_>, lot: &Subject, shipment: &Subje
 
 /// What is left of each delivery, then what customers have returned of its lots.
 pub(super) fn held_goods(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<PurchasedStock>> {
-    let subject = parse_subject(&order.subject)?;
+    let subject = &order.subject;
     let mut found = Vec::new();
     let mut deliveries = BTreeMap::<Subject, Subject>::new();
     let mut delivered = BTreeSet::<Stock>::new();
     for tracked in &order.shipments {
-        let delivery = parse_subject(&tracked.subject)?;
-        for stock in stocks_of(pending, &subject, &delivery)? {
+        let delivery = &tracked.subject;
+        for stock in stocks_of(pending, subject, delivery)? {
             deliveries.insert(stock.lot.clone(), delivery.clone());
             delivered.insert(stock.clone());
-            found.extend(describe(pending, &delivery, stock)?);
+            found.extend(describe(pending, delivery, stock)?);
         }
     }
     for held in on_hand(pending.workspace, deliveries.keys())? {

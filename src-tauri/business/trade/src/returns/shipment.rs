@@ -2,7 +2,6 @@
 //! follow them.
 
 use crate::shipments::steps::delivery;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::foreign_keys::own_subject;
@@ -72,7 +71,7 @@ pub(crate) fn plan_to_seller(order: &OrderView, delivery: &ShipmentView, number:
         container: None,
         tracking: None,
         due: None,
-        orders: is_requested.then_some(vec![parse_subject(&order.subject)?]),
+        orders: is_requested.then_some(vec![order.subject.clone()]),
         more_containers: None,
         bill_of_lading: None,
         reference: Some(order.number.clone()),

@@ -18,13 +18,10 @@ pub struct SupplierReturnable {
 /// What is left of one lot from one delivery.
 #[derive(Debug, Serialize, TS)]
 pub struct PurchasedStock {
-    #[ts(type = "string")]
     pub lot: Subject,
     /// The delivery, if the lot was packed in it, or the shipment in which a customer has returned it.
-    #[ts(type = "string | null")]
     pub received_in: Option<Subject>,
     /// The shipment that brought it.
-    #[ts(type = "string")]
     pub delivery: Subject,
     /// The number on its cartons.
     pub number: String,
@@ -46,7 +43,6 @@ pub struct PurchasedStock {
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct SupplierReturnLine {
-    #[ts(type = "string")]
     pub lot: Subject,
     /// As `supplier-returnable` gives it.
     #[ts(optional, type = "string | null")]

@@ -67,7 +67,6 @@ calls!(
     fn our_article(
         workspace: &Workspace,
         /// The member's product.
-        #[ts(type = "string")]
         product: ledger::Subject,
     ) -> Result<Option<String>> {
         our_number(&workspace.pending(), &product)
@@ -77,7 +76,6 @@ calls!(
     fn our_article_save(
         workspace: &Workspace,
         /// The member's product.
-        #[ts(type = "string")]
         product: ledger::Subject,
         /// Our article number; none: it is a product of its own again.
         #[ts(optional)]
@@ -90,7 +88,6 @@ calls!(
     fn order_step_review(
         workspace: &Workspace,
         /// The orders, 1–100.
-        #[ts(type = "Array<string>")]
         orders: Vec<ledger::Subject>,
         /// What happens to them.
         step: OrderStep,
@@ -109,7 +106,6 @@ calls!(
     fn returnable_lots(
         workspace: &Workspace,
         /// The order, or an invoice that has none.
-        #[ts(type = "string")]
         order: ledger::Subject,
     ) -> Result<Vec<ReturnableLot>> {
         super::returned_goods::returnable(workspace, &order)
@@ -119,7 +115,6 @@ calls!(
     fn return_review(
         workspace: &Workspace,
         /// The order, or an invoice that has none.
-        #[ts(type = "string")]
         order: ledger::Subject,
         /// The `goods` of returnable lots, with the quantities that are back.
         goods: Vec<systems::logistics::records::Content>,
@@ -160,7 +155,6 @@ calls!(
     fn order_sheet(
         workspace: &Workspace,
         /// The order.
-        #[ts(type = "string")]
         order: ledger::Subject,
     ) -> Result<OrderSheet> {
         order_sheet(workspace, &order)

@@ -13,7 +13,6 @@ use crate::dispatches::goods_issue::types::GoodsIssue;
 use crate::orders::query::{TERMS_FIELD, load_order, order_sheet};
 use crate::orders::steps::{add_step, has_keyless_side, propose};
 use crate::orders::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
@@ -34,7 +33,7 @@ const MAX_ORDERS: usize = 100;
 
 /// A consumer's order follows its sale, which a change here would leave as it is.
 fn refuse_consumer_order(workspace: &Workspace, view: &OrderView) -> Result<()> {
-    match consumers::read(&workspace.pending(), &parse_subject(&view.subject)?)? {
+    match consumers::read(&workspace.pending(), &view.subject)? {
         Some(_) => Err(ErrorCode::ConsumerOwnPage.with("number", &view.number)),
         None => Ok(()),
     }
@@ -80,7 +79,7 @@ pub(super) fn refuse_for(workspace: &Workspace, record: &str, code: ErrorCode) -
 /// currency. Returns whether it ever had either.
 pub(super) fn require_no_money(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let pending = workspace.pending();
-    let book = OrderBook::read(&pending, &parse_subject(&view.subject)?)?;
+    let book = OrderBook::read(&pending, &view.subject)?;
     for (invoice, _) in book
         .view
         .invoices
@@ -111,7 +110,7 @@ pub(super) fn require_no_shipment(workspace: &Workspace, view: &OrderView) -> Re
     let Some(shipment) = view.shipments.last() else {
         return Ok(());
     };
-    let history = workspace.pending().history(&parse_subject(&shipment.subject)?)?;
+    let history = workspace.pending().history(&shipment.subject)?;
     let plan = history.first().ok_or(ErrorCode::SalesShipped)?;
     refuse_for(workspace, &plan.stored.record.id().to_string(), ErrorCode::SalesShipped)
 }

@@ -10,7 +10,6 @@ use crate::orders::query::{load_order, order_calculation};
 use crate::orders::steps::{add_step, answer, has_keyless_side};
 use crate::orders::types::OrderStep;
 use crate::shipments::shipped_of;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use print::values;
@@ -197,9 +196,9 @@ fn explain_change(workspace: &Workspace, view: &OrderView, change: &Change, step
 }
 
 fn explain_lines(workspace: &Workspace, view: &OrderView, step: &Step) -> Result<Vec<SigningEffect>> {
-    let order = parse_subject(&view.subject)?;
+    let order = &view.subject;
     let unchanged = workspace.without_plan();
-    let before = order_total_by_subject(&unchanged, &order)?;
+    let before = order_total_by_subject(&unchanged, order)?;
     let mut effects = vec![
         match before.zip(entered_prices(Some(&step.private)).map(prices_total)) {
             Some((before, after)) if before != after => {
@@ -214,7 +213,7 @@ fn explain_lines(workspace: &Workspace, view: &OrderView, step: &Step) -> Result
         return Ok(effects);
     };
     let mut exceeded = Vec::new();
-    for packed in shipped_of(&unchanged, &load_order(&unchanged, &order)?)?.lines {
+    for packed in shipped_of(&unchanged, &load_order(&unchanged, order)?)?.lines {
         let unit = packed.shipped.unit;
         let line = lines.iter().find(|line| line.product == packed.product);
         if packed.shipped.millionths_in(unit) > line.map_or(0, |line| line.quantity.millionths_in(unit)) {
@@ -233,8 +232,8 @@ fn list_shipments(code: &str, view: &OrderView) -> Result<Option<SigningEffect>>
     let numbers = view
         .shipments
         .iter()
-        .map(|shipment| Ok(names::number_of(&parse_subject(&shipment.subject)?)));
-    Ok(listing(code, &numbers.collect::<Result<Vec<_>>>()?))
+        .map(|shipment| names::number_of(&shipment.subject));
+    Ok(listing(code, &numbers.collect::<Vec<_>>()))
 }
 
 fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {
@@ -244,7 +243,7 @@ fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {
 
 /// Part invoices charge fees in proportion to their goods, so a short shipment leaves a rest.
 fn fees_left(workspace: &Workspace, view: &OrderView) -> Result<Vec<SigningEffect>> {
-    let book = OrderBook::read(&workspace.pending(), &parse_subject(&view.subject)?)?;
+    let book = OrderBook::read(&workspace.pending(), &view.subject)?;
     let states_lines = book.invoices.iter().all(|sheet| sheet.billed.is_some());
     let Some(whole) = order_calculation(workspace, view)?.filter(|_| states_lines) else {
         return Ok(Vec::new());
@@ -264,7 +263,7 @@ fn fees_left(workspace: &Workspace, view: &OrderView) -> Result<Vec<SigningEffec
 
 fn deposit_stays(workspace: &Workspace, view: &OrderView) -> Result<Option<SigningEffect>> {
     let pending = workspace.pending();
-    let balance = order_balance(&pending, &OrderBook::read(&pending, &parse_subject(&view.subject)?)?)?;
+    let balance = order_balance(&pending, &OrderBook::read(&pending, &view.subject)?)?;
     let held = balance.map(|balance| Money {
         amount: balance.deposit_received - balance.deposit_used,
         currency: balance.currency,

@@ -13,7 +13,6 @@ use crate::orders::types::{
 };
 use crate::pricing::types::MAX_AMOUNT;
 use crate::series;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::incoterms::names_origin;
@@ -292,7 +291,7 @@ pub(crate) fn save_price_list(
 /// The terms of the customers that have a price list, with its new name.
 fn renamed_in_terms(workspace: &Workspace, old: &str, new: &str) -> Result<Vec<Change>> {
     let firms = RowQuery {
-        type_filter: vec![SubjectType::Party.into(), SubjectType::Partner.into()],
+        type_filter: vec![SubjectType::Party, SubjectType::Partner],
         chip: "all".to_owned(),
         sort: "name".to_owned(),
         limit: u32::MAX,
@@ -300,11 +299,11 @@ fn renamed_in_terms(workspace: &Workspace, old: &str, new: &str) -> Result<Vec<C
     };
     let mut changes = Vec::new();
     for row in workspace.node.page(&firms)?.rows {
-        let customer = parse_subject(&row.subject)?;
-        let known: Option<CustomerTerms> = details::read(workspace, &customer)?;
+        let customer = &row.subject;
+        let known: Option<CustomerTerms> = details::read(workspace, customer)?;
         if let Some(mut terms) = known.filter(|terms| terms.price_list.as_deref() == Some(old)) {
             terms.price_list = Some(new.to_owned());
-            changes.push(details::change(workspace, &customer, &terms)?);
+            changes.push(details::change(workspace, customer, &terms)?);
         }
     }
     Ok(changes)

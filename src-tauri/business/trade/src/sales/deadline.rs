@@ -9,10 +9,10 @@ use crate::orders::opening::OpeningQuantities;
 use crate::orders::roles::ORDER_KIND;
 use crate::purchases::expected::goods_of;
 use crate::shipments::shipped_of;
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
+use systems::Status;
 use systems::logistics::state::Stage;
 use systems::marketplace::state::{OrderStage, ShipmentId};
 use systems::shared::goods::PartyRef;
@@ -28,7 +28,7 @@ use workspace::records::details;
 
 /// For each shipment that is neither counted nor lost, the millionths that it holds of each line.
 fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i64>>> {
-    let order = parse_subject(&view.subject)?;
+    let order = &view.subject;
     let mut cargo = Vec::new();
     for part in shipped_of(workspace, view)?.shipments {
         if !part.is_expected {
@@ -38,9 +38,9 @@ fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i6
         // A supplier's file advises goods without packing them.
         if matches!(view.seller, PartyRef::Partner(_)) {
             let mut advised = goods_of(workspace, &part.shipment)?;
-            advised.retain(|goods| goods.order.as_ref() == Some(&order));
+            advised.retain(|goods| goods.order.as_ref() == Some(order));
             for (sum, line) in held.iter_mut().zip(&view.lines) {
-                let own = advised.iter().filter(|goods| goods.product.as_str() == line.product);
+                let own = advised.iter().filter(|goods| goods.product == line.product);
                 let amounts = own.map(|goods| goods.sent.millionths_in(line.ordered.unit));
                 *sum = amounts.fold(0, i64::saturating_add);
             }
@@ -95,11 +95,11 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     };
     let pending = workspace.pending();
     for tracked in view.shipments.iter().filter(|tracked| !tracked.counted) {
-        let shipment = parse_subject(&tracked.subject)?;
-        if is_delivered(&pending, &shipment)? {
+        let shipment = &tracked.subject;
+        if is_delivered(&pending, shipment)? {
             continue;
         }
-        if (workspace.systems.questions.awaits_container)(&pending, &shipment, delivery)? {
+        if (workspace.systems.questions.awaits_container)(&pending, shipment, delivery)? {
             return Ok(true);
         }
     }
@@ -107,23 +107,23 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
 }
 
 /// The status of an order that was imported with a part delivered, once the rest is delivered or received.
-fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'static str>> {
+fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<RowStatus>> {
     if !row.is_a(SubjectType::Order) || !row.has_status(OrderStage::Agreed) {
         return Ok(None);
     }
     // The state and the details spare a list the history of each open order.
-    let order = parse_subject(&row.subject)?;
-    let state = pending.state(&order)?;
+    let order = &row.subject;
+    let state = pending.state(order)?;
     if matches!(state.as_deref(), Some(State::Order(state)) if !state.shipments.is_empty())
-        && let Some(opening) = if_here(details::read::<OpeningQuantities>(pending.workspace, &order))?.flatten()
-        && let Some(View::Order(view)) = pending.view(&order)?
+        && let Some(opening) = if_here(details::read::<OpeningQuantities>(pending.workspace, order))?.flatten()
+        && let Some(View::Order(view)) = pending.view(order)?
     {
         if opening.completes(&view) {
-            return Ok(Some("received"));
+            return Ok(Some(RowStatus::Received));
         }
-        let has_arrived = !opening.lines.is_empty() && row.due.is_none() && !has_open_shipment(pending, &order)?;
+        let has_arrived = !opening.lines.is_empty() && row.due.is_none() && !has_open_shipment(pending, order)?;
         let is_whole = has_arrived && if_here(is_short(pending.workspace, &view))? == Some(false);
-        return Ok(is_whole.then_some("delivered"));
+        return Ok(is_whole.then_some(RowStatus::Delivered));
     }
     Ok(None)
 }
@@ -144,7 +144,7 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
     if let Some(Some(status)) = derivation.or_mark(status_after_rest(derivation.pending, row))? {
-        derivation.relate_ranked(ORDER_KIND, status, 0, None);
+        derivation.relate_ranked(ORDER_KIND, &status.status_name(), 0, None);
         return Ok(None);
     }
     let mut due = None;
@@ -156,9 +156,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     if is_late {
         derivation.relate_ranked(ORDER_KIND, "late", 0, None);
     }
-    let step = if due.is_some() { "agreed" } else { row.status.as_str() };
-    if matches!(step, "agreed" | "delivered" | "received") {
-        derivation.relate_ranked(ORDER_KIND, step, 0, None);
+    if due.is_some() || row.has_status(OrderStage::Agreed) {
+        derivation.relate_ranked(ORDER_KIND, &OrderStage::Agreed.status_name(), 0, None);
+    } else if row.has_any_status(&[RowStatus::Delivered, RowStatus::Received]) {
+        derivation.relate_ranked(ORDER_KIND, row.status.name(), 0, None);
     }
     Ok(due)
 }
@@ -167,18 +168,17 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
 /// its facts say so.
 pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
     if let Ok(Some(status)) = status_after_rest(pending, row) {
-        status.clone_into(&mut row.status);
+        row.set_status(status);
         row.due = None;
     } else if row.is_a(SubjectType::Order)
         && (row.has_status(OrderStage::Agreed) || row.has_status(RowStatus::Delivered))
         && row.due.is_none()
-        && let Ok(order) = parse_subject(&row.subject)
-        && (row.has_status(OrderStage::Agreed) || has_open_shipment(pending, &order) == Ok(true))
-        && is_shop_subject(pending, &order) == Ok(false)
-        && let Ok(Some(View::Order(view))) = pending.view(&order)
+        && (row.has_status(OrderStage::Agreed) || has_open_shipment(pending, &row.subject) == Ok(true))
+        && is_shop_subject(pending, &row.subject) == Ok(false)
+        && let Ok(Some(View::Order(view))) = pending.view(&row.subject)
         && let Ok(Some(_)) = due_day(pending.workspace, row, &view)
     {
-        "agreed".clone_into(&mut row.status);
+        row.set_status(OrderStage::Agreed);
         row.due = Some(view.by);
     }
 }

@@ -5,7 +5,6 @@ use super::warnings::{CUSTOMER_REFERENCE, reference_key};
 use super::{customer_articles, deadline, facts};
 use crate::billing::query::book::sides_of;
 use crate::orders::roles::{ORDER_KIND, PURCHASES, SALES};
-use base::convert::parse_subject;
 use base::error::Result;
 use systems::SubjectType;
 use systems::marketplace::state::OrderStage;
@@ -44,8 +43,8 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     };
     derivation.expire_after_each(&view.until);
     for line in view.lines.iter().filter(|_| sells || buys) {
-        if parse_subject(&line.product)?.owner() != Some(us) {
-            derivation.relate(TRADED_PRODUCT, &line.product);
+        if line.product.owner() != Some(us) {
+            derivation.relate(TRADED_PRODUCT, line.product.as_str());
         }
     }
     let facts = facts::of_view(workspace, view, &found.records, row)?;

@@ -9,7 +9,6 @@ use crate::pricing::types::{MAX_AMOUNT, MAX_LINES};
 use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing};
 use crate::series;
 use crate::series::types::SeriesKind;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use serde_json::json;
@@ -212,7 +211,7 @@ fn is_weighed_by_value(workspace: &Workspace, order: &OrderView) -> Result<bool>
     let Some(contract) = &order.contract else {
         return Ok(false);
     };
-    let Some(View::Contract(contract)) = workspace.pending().view(&parse_subject(contract)?)? else {
+    let Some(View::Contract(contract)) = workspace.pending().view(contract)? else {
         return Ok(false);
     };
     let mut clauses = contract.clauses.iter();

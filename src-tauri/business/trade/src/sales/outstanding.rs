@@ -47,9 +47,9 @@ pub fn mark_recalled_orders(workspace: &Workspace, home: &mut Home) {
     let is_recall = |concern: &Concern| matches!(concern.kind, ConcernKind::Recall | ConcernKind::MaterialRecall);
     let mut mark = |task: &mut HomeEntry| {
         if task.code == "order-to-ship"
-            && let Some(order) = task.subject.as_deref().and_then(|text| text.parse::<Subject>().ok())
+            && let Some(order) = &task.subject
             && finder
-                .of(&order)
+                .of(order)
                 .is_ok_and(|concerns| concerns.found.iter().any(is_recall))
         {
             "order-with-recall".clone_into(&mut task.code);

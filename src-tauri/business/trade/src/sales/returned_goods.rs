@@ -86,13 +86,11 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<Re
             })?;
             let (left, _) = held.ok_or(ErrorCode::DetailsNotHere)?;
             // The rest of the lot may belong to another order in the shipment.
-            let share = kept
-                .as_ref()
-                .map(|kept| kept.get(product.as_str()).copied().unwrap_or_default());
+            let share = kept.as_ref().map(|kept| kept.get(product).copied().unwrap_or_default());
             let left = share.map_or(left, |share| left.min(share));
             if left > 0 {
                 found.push(ReturnableLot {
-                    product: product.to_string(),
+                    product: product.clone(),
                     number: carton_number(&pending, lot)?,
                     goods: Content {
                         subject: lot.clone(),

@@ -28,7 +28,6 @@ pub struct SupplierArticle {
     /// Our article number.
     pub ours: String,
     /// The member's product; null if a person must name it.
-    #[ts(type = "string | null")]
     pub theirs: Option<Subject>,
     /// It was tied to ours before. Otherwise it only has the same GTIN or number.
     pub is_remembered: bool,
@@ -44,7 +43,9 @@ pub(crate) struct Translation {
 
 fn products_of(all: &[CatalogProduct], owner: &Party) -> Vec<CatalogProduct> {
     let prefix = format!("product:{owner}:");
-    let owned = all.iter().filter(|product| product.subject.starts_with(&prefix));
+    let owned = all
+        .iter()
+        .filter(|product| product.subject.as_str().starts_with(&prefix));
     owned.cloned().collect()
 }
 
@@ -63,7 +64,7 @@ pub(crate) fn propose(workspace: &Workspace, member: &Party, numbers: Vec<String
         if !is_remembered && let Some(ours) = our_catalog.by_code(&number) {
             let same = |code: &String| their_catalog.by_code(code).filter(|one| may_be_same(ours, one));
             let found = ours.gtin.iter().chain([&number]).find_map(same);
-            if let Some(found) = found.and_then(|one| one.subject.parse::<Subject>().ok())
+            if let Some(found) = found.map(|one| one.subject.clone())
                 && our_number(&pending, &found)?.is_none()
             {
                 theirs = Some(found);
@@ -85,7 +86,7 @@ fn may_be_same(ours: &CatalogProduct, theirs: &CatalogProduct) -> bool {
 }
 
 /// The member from which an input buys, and the products that its order has already.
-fn supplier(workspace: &Workspace, input: &OrderInput) -> Result<Option<(Party, BTreeSet<String>)>> {
+fn supplier(workspace: &Workspace, input: &OrderInput) -> Result<Option<(Party, BTreeSet<Subject>)>> {
     let mut seller = input.party.clone();
     let mut ordered = BTreeSet::new();
     if let Some(order) = &input.order {
@@ -140,7 +141,7 @@ pub(crate) fn translate(workspace: &Workspace, input: &mut OrderInput, chosen: &
     let mut numbers = BTreeSet::new();
     for line in &input.lines {
         // An agreed line changes its product only on request.
-        let is_agreed = matches!(&line.product, LineProduct::Known(product) if ordered.contains(product.as_str()));
+        let is_agreed = matches!(&line.product, LineProduct::Known(product) if ordered.contains(product));
         numbers.extend(own_number(workspace, &line.product).filter(|number| !is_agreed || chosen.contains_key(number)));
     }
     if numbers.is_empty() {

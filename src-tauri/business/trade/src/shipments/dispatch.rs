@@ -1,7 +1,7 @@
 //! Keeps a packing that the ledger has rejected although its goods have left, until its lots are named.
 
 use super::catalogue::plus;
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -104,9 +104,9 @@ pub fn open(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Disp
 /// Refuses a further shipment for an order while it is open what has left for it.
 pub(crate) fn require_settled(pending: &PendingView<'_>, order: &OrderView) -> Result<()> {
     for tracked in &order.shipments {
-        let shipment = parse_subject(&tracked.subject)?;
-        if open(pending, &shipment)?.is_some() {
-            return Err(ErrorCode::UnknownLotOpen.with("value", number_of(&shipment)));
+        let shipment = &tracked.subject;
+        if open(pending, shipment)?.is_some() {
+            return Err(ErrorCode::UnknownLotOpen.with("value", number_of(shipment)));
         }
     }
     Ok(())

@@ -53,7 +53,6 @@ impl Details for IssuedFor {
 #[serde(deny_unknown_fields)]
 pub struct IssueLine {
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// How much.
     pub quantity: Quantity,

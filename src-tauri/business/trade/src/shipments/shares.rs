@@ -7,7 +7,6 @@ use super::catalogue::Catalogue;
 use super::details::{PackingDetails, read_packing};
 use super::ranges::first_numbers;
 use super::{dispatch, orders_of};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -19,13 +18,13 @@ use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
 /// Quantities by product and the number of the order that they are for.
-type Holdings = BTreeMap<(String, Option<String>), Vec<Quantity>>;
+type Holdings = BTreeMap<(Subject, Option<String>), Vec<Quantity>>;
 
 pub(super) struct Shares<'a> {
     pending: PendingView<'a>,
     catalogue: Catalogue,
     /// By shipment and order, one quantity for each line.
-    known: BTreeMap<Subject, BTreeMap<String, Vec<Quantity>>>,
+    known: BTreeMap<Subject, BTreeMap<Subject, Vec<Quantity>>>,
 }
 
 fn sum<'a>(quantities: impl IntoIterator<Item = &'a Quantity>, unit: Unit) -> i64 {
@@ -82,7 +81,7 @@ impl<'a> Shares<'a> {
                 for content in &package.contents {
                     let product = self.catalogue.product_of(&content.subject);
                     let value = content.quantity.value.saturating_mul(next.saturating_sub(from).into());
-                    let key = (product.to_string(), details.order_of(from, product).cloned());
+                    let key = (product.clone(), details.order_of(from, product).cloned());
                     holdings.entry(key).or_default().push(Quantity {
                         value,
                         ..content.quantity.clone()
@@ -120,7 +119,7 @@ impl<'a> Shares<'a> {
                 .iter()
                 .take_while(|tracked| !later.is_empty() && tracked.subject != view.subject)
             {
-                earlier.push(self.of(order, &parse_subject(&tracked.subject)?)?);
+                earlier.push(self.of(order, &tracked.subject)?);
             }
             for (at, line) in order.lines.iter().enumerate() {
                 let unit = line.ordered.unit;

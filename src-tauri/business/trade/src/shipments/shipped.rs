@@ -4,7 +4,6 @@ use super::catalogue::plus;
 use super::shares::Shares;
 use super::types::{Shipped, ShippedLine, ShippedPart};
 use crate::orders::opening::OpeningQuantities;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::stock_books::loss::lost_on;
 use ledger::Subject;
@@ -37,7 +36,7 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
     let mut shares = Shares::new(workspace);
     let mut shipments = Vec::with_capacity(order.shipments.len());
     for tracked in &order.shipments {
-        let shipment = parse_subject(&tracked.subject)?;
+        let shipment = tracked.subject.clone();
         let quantities = shares.of(order, &shipment)?;
         let is_expected = !tracked.counted && lost_on(&pending, &shipment)?.is_none();
         shipments.push(ShippedPart {
@@ -66,7 +65,7 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
         };
         let open = line.ordered.millionths_in(unit) - gone.millionths_in(unit) + rejected;
         lines.push(ShippedLine {
-            product: parse_subject(&line.product)?,
+            product: line.product.clone(),
             ordered: line.ordered.clone(),
             shipped,
             before: opening.line(&line.product).map(|past| past.delivered.clone()),

@@ -130,7 +130,6 @@ pub struct RangeContent {
     /// Its net mass in one carton.
     pub net_grams: Option<i64>,
     /// The lots and items.
-    #[ts(type = "Array<string>")]
     pub goods: Vec<Subject>,
     /// The carton numbers of the lots whose subjects do not tell them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -154,7 +153,6 @@ impl RangeContent {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct PackedLine {
     /// The product; the lot or item itself if its product is withheld from us.
-    #[ts(type = "string")]
     pub product: Subject,
     /// Its article number.
     pub number: String,
@@ -196,7 +194,6 @@ pub struct Shipped {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ShippedLine {
     /// The product.
-    #[ts(type = "string")]
     pub product: Subject,
     /// Ordered.
     pub ordered: Quantity,
@@ -214,7 +211,6 @@ pub struct ShippedLine {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ShippedPart {
     /// The shipment.
-    #[ts(type = "string")]
     pub shipment: Subject,
     /// One for each order line, in its unit.
     pub quantities: Vec<Quantity>,

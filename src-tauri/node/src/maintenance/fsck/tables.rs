@@ -12,8 +12,11 @@ use serde_json::Value;
 use std::cell::Cell;
 use std::path::Path;
 use std::sync::Arc;
+use systems::marketplace::state::OrderStage;
 use systems::view::Row;
+use systems::view::Stage;
 use systems::{Payload, State};
+use systems::{RowStatus, SubjectType};
 
 const VIEWS_FILE: &str = "views.db";
 /// Marker file that makes the next start rebuild the views (see `views`).
@@ -155,21 +158,25 @@ fn row_matches(views: &Connection, store: &Store, subject: &Subject, written: &S
         return Ok(false);
     };
     // Inherited recalls depend on other rows, and exceptions that outlast a delivery depend on records.
-    if row.recalled && ["lot", "item", "shipment"].contains(&row.r#type.as_str()) {
+    if row.recalled && matches!(row.r#type, SubjectType::Lot | SubjectType::Item | SubjectType::Shipment) {
         expected.inherit_recall();
     }
     // Whether an order is delivered depends on what its shipments hold.
-    if (&*row.r#type, &*row.status, &*expected.status) == ("order", "delivered", "agreed") {
-        (expected.status, expected.due) = (row.status.clone(), None);
+    if row.r#type == SubjectType::Order
+        && row.has_status(RowStatus::Delivered)
+        && expected.has_status(OrderStage::Agreed)
+    {
+        expected.set_status(RowStatus::Delivered);
+        expected.due = None;
     }
-    if expected.status == "delivered" {
+    if expected.has_status(Stage::Delivered) {
         expected.exceptions = row.exceptions;
     }
     let sorted_by = [
-        row.r#type.clone(),
+        row.r#type.name().to_owned(),
         row.number.clone(),
         row.name.texts().collect::<Vec<_>>().join(" "),
-        row.status.clone(),
+        row.status.name().to_owned(),
         row.at.clone(),
         row.due.clone().unwrap_or_default(),
         row.code.clone().unwrap_or_default(),

@@ -1,6 +1,7 @@
 //! Reply types of the home page.
 
 use super::system::HomeColumn;
+use ledger::Subject;
 use serde::Serialize;
 use systems::shared::money::Money;
 use systems::view::Row;
@@ -90,7 +91,7 @@ pub struct HomeEntry {
     /// `certificate-expiring`, …
     pub code: String,
     /// Subject to open, if any.
-    pub subject: Option<String>,
+    pub subject: Option<Subject>,
     /// Its table row.
     pub row: Option<Row>,
     /// Draft, if it is one.

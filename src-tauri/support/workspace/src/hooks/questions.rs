@@ -26,7 +26,7 @@ pub struct Questions {
     /// Whether another firm's shipment may repeat goods that we have booked, so that only its receipt adds stock.
     pub may_repeat_receipt: fn(&Workspace, shipment: &Subject) -> Result<bool>,
     /// The shipments of an order that are known to carry none of an invoice's goods.
-    pub shipments_outside_invoice: fn(&PendingView<'_>, invoice: &Subject, &OrderView) -> Result<Vec<String>>,
+    pub shipments_outside_invoice: fn(&PendingView<'_>, invoice: &Subject, &OrderView) -> Result<Vec<Subject>>,
     /// The latest ETA of a shipment's containers. A derivation may ask.
     pub last_container_eta: fn(&PendingView<'_>, shipment: &Subject) -> Result<Option<Time>>,
     /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.

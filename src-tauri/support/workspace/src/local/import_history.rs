@@ -84,7 +84,9 @@ pub fn record<T>(
     struct Close<'a>(&'a Workspace);
     impl Drop for Close<'_> {
         fn drop(&mut self) {
-            let Some(recording) = &self.0.import else { return };
+            let Some(recording) = &self.0.carried.import else {
+                return;
+            };
             let mut recording = recording.lock();
             if let Some(number) = recording.number {
                 recording.run.ended = Some((self.0.clock.now(), recording.records));
@@ -108,14 +110,14 @@ pub fn record<T>(
         records: 0,
     };
     let mut workspace = workspace.clone();
-    workspace.import = Some(Arc::new(Mutex::new(recording)));
+    workspace.carried.import = Some(Arc::new(Mutex::new(recording)));
     let _close = Close(&workspace);
     import(&workspace)
 }
 
 /// The number of the import under way, once it has submitted a record.
 pub fn current_number(workspace: &Workspace) -> Option<u32> {
-    workspace.import.as_ref()?.lock().number
+    workspace.carried.import.as_ref()?.lock().number
 }
 
 pub fn save(workspace: &Workspace, number: u32, run: &ImportRun) -> Result<()> {
@@ -126,7 +128,7 @@ pub fn save(workspace: &Workspace, number: u32, run: &ImportRun) -> Result<()> {
 
 /// Adds records to the import under way, if there is one, before they are submitted.
 pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
-    let Some(recording) = &workspace.import else {
+    let Some(recording) = &workspace.carried.import else {
         return Ok(());
     };
     let mut recording = recording.lock();

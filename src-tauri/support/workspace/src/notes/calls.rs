@@ -5,13 +5,14 @@ use crate::calls;
 use crate::open_ledger::Workspace;
 use crate::signing::types::SignResult;
 use base::error::Result;
+use ledger::Subject;
 
 calls!(
     /// The notes and files on a subject.
     fn notes(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
     ) -> Result<NotesPage> {
         super::page(workspace, &subject)
     }
@@ -20,7 +21,7 @@ calls!(
     fn note_add(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
         /// At most 4,000 characters; may be empty if files are attached.
         text: String,
         /// Ids of attached files, at most 8.
@@ -35,7 +36,7 @@ calls!(
     fn note_share(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
         /// From `NoteLine`.
         note: String,
     ) -> Result<SignResult> {
@@ -46,7 +47,7 @@ calls!(
     fn note_remove(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        subject: Subject,
         /// From `NoteLine`.
         note: String,
     ) -> Result<SignResult> {

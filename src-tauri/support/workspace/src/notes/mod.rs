@@ -13,7 +13,6 @@ use crate::records::details::{self, Change};
 use crate::records::private::read_private_field;
 use crate::signing::review;
 use crate::signing::types::SignResult;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use ledger::{Hash, Party, Record, Subject};
@@ -107,21 +106,20 @@ pub fn sign_with_files(workspace: &Workspace, changes: Vec<Change>, attached: Ve
 /// Signs a note with the files of `attached`.
 pub(crate) fn add(
     workspace: &Workspace,
-    subject: &str,
+    about: &Subject,
     text: &str,
     attached: Vec<String>,
     is_shared: bool,
 ) -> Result<SignResult> {
-    let about = parse_subject(subject)?;
-    if workspace.pending().state(&about)?.is_none() {
-        return Err(ErrorCode::UnknownSubject.with("value", subject));
+    if workspace.pending().state(about)?.is_none() {
+        return Err(ErrorCode::UnknownSubject.with("value", about));
     }
     if text.trim().is_empty() && attached.is_empty() {
         return Err(ErrorCode::NoteEmpty.at("text"));
     }
     sign_with_files(
         workspace,
-        vec![note_change(workspace, &about, text, is_shared)?],
+        vec![note_change(workspace, about, text, is_shared)?],
         attached,
     )
 }
@@ -174,18 +172,17 @@ pub fn unreached(workspace: &Workspace, note: &Record, parties: &[Party]) -> Res
 }
 
 /// Our notes on a subject, and those that its other parties have shared with us.
-pub fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
-    let about = parse_subject(subject)?;
+pub fn page(workspace: &Workspace, about: &Subject) -> Result<NotesPage> {
     let us = workspace.party();
     let pending = workspace.pending();
-    let others = details::other_parties(workspace, &about)?;
+    let others = details::other_parties(workspace, about)?;
     let mut authors = BTreeSet::from([us]);
     authors.extend(others.iter().copied());
-    authors.extend(inspectors(workspace, &about)?);
+    authors.extend(inspectors(workspace, about)?);
     let shared = authors.iter().map(|author| (author, true));
     let mut notes = Vec::new();
     for (author, is_shared) in std::iter::once((&us, false)).chain(shared) {
-        for record in notes_of(&pending, author, &about, is_shared)? {
+        for record in notes_of(&pending, author, about, is_shared)? {
             let left_out = unreached(workspace, &record, &others)?;
             let left_out = left_out.iter().map(|party| names::party_name(workspace, party));
             notes.push(NoteLine {
@@ -222,22 +219,20 @@ fn own_note(workspace: &Workspace, about: &Subject, note: &str) -> Result<(Hash,
 }
 
 /// Takes one of our notes off its subject. Those who have read it keep it.
-pub(crate) fn remove(workspace: &Workspace, subject: &str, note: &str) -> Result<SignResult> {
-    let about = parse_subject(subject)?;
-    let (id, is_shared) = own_note(workspace, &about, note)?;
-    review::sign_changes(workspace, vec![removal(workspace, &about, &id, is_shared)?])
+pub(crate) fn remove(workspace: &Workspace, about: &Subject, note: &str) -> Result<SignResult> {
+    let (id, is_shared) = own_note(workspace, about, note)?;
+    review::sign_changes(workspace, vec![removal(workspace, about, &id, is_shared)?])
 }
 
 /// Replaces one of our notes by a copy for the subject's present parties, since readers cannot be added to a record.
-pub(crate) fn share(workspace: &Workspace, subject: &str, note: &str) -> Result<SignResult> {
-    let about = parse_subject(subject)?;
-    let (id, is_shared) = own_note(workspace, &about, note)?;
+pub(crate) fn share(workspace: &Workspace, about: &Subject, note: &str) -> Result<SignResult> {
+    let (id, is_shared) = own_note(workspace, about, note)?;
     let text = read_text(workspace, &id)?.ok_or(ErrorCode::DetailsNotHere)?;
     let documents = attachments::for_record(workspace, &id)?;
     let attached = documents.iter().map(attach::forwarding_id).collect();
     let changes = vec![
-        removal(workspace, &about, &id, is_shared)?,
-        note_change(workspace, &about, &text, true)?,
+        removal(workspace, about, &id, is_shared)?,
+        note_change(workspace, about, &text, true)?,
     ];
     sign_with_files(workspace, changes, attached)
 }

@@ -4,7 +4,6 @@ use super::pending::PendingView;
 use crate::local::contacts::ContactCard;
 use crate::open_ledger::Workspace;
 use crate::reads::or_mark_row;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
@@ -33,7 +32,7 @@ pub fn shown_number(pending: &PendingView<'_>, subject: &Subject) -> Result<Stri
 /// Gives the lots among rows of the tables their carton numbers.
 pub fn show_carton_numbers(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     for row in rows.iter_mut().filter(|row| row.is_a(SubjectType::Lot)) {
-        let read = shown_number(pending, &parse_subject(&row.subject)?);
+        let read = shown_number(pending, &row.subject);
         if let Some(number) = or_mark_row(read.map(Some), row)? {
             row.number = number;
         }
@@ -69,8 +68,7 @@ pub fn refresh_rows<'a>(
     rows: impl IntoIterator<Item = &'a mut Row>,
 ) -> Result<(), NodeError> {
     for row in rows {
-        let found = row.subject.parse::<Subject>().ok().map(|subject| tables.row(&subject));
-        if let Some(mut found) = found.transpose()?.flatten() {
+        if let Some(mut found) = tables.row(&row.subject)? {
             if found.is_a(SubjectType::Lot) {
                 found.number = std::mem::take(&mut row.number);
             }

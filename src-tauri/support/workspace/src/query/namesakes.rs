@@ -6,7 +6,6 @@ use super::pending::PendingView;
 use super::view_types::View;
 use crate::local::import_history::UNDONE_MARK;
 use crate::open_ledger::Workspace;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +19,7 @@ pub(crate) struct Namesakes<'a> {
     /// At least two for each name.
     by_name: BTreeMap<String, Vec<Row>>,
     /// The marks given so far, by subject.
-    marks: BTreeMap<String, String>,
+    marks: BTreeMap<Subject, String>,
 }
 
 impl<'a> Namesakes<'a> {
@@ -53,7 +52,7 @@ impl<'a> Namesakes<'a> {
             .filter_map(|text| self.by_name.get(text))
             .flatten()
             .collect();
-        let row_of = |subject: &Subject| firms.iter().copied().find(|firm| firm.subject == subject.as_str());
+        let row_of = |subject: &Subject| firms.iter().copied().find(|firm| firm.subject == *subject);
         let Some(firm) = candidates.iter().find_map(row_of) else {
             return Ok(None);
         };
@@ -77,7 +76,7 @@ impl<'a> Namesakes<'a> {
     }
 
     fn address(&self, firm: &Row) -> Result<Option<String>> {
-        match self.pending.view(&parse_subject(&firm.subject)?) {
+        match self.pending.view(&firm.subject) {
             Ok(Some(View::Party(view) | View::Partner(view))) => Ok(view.profile.address),
             // Its own page reports the damage, and its number still tells it apart.
             Err(error) if error.code == ErrorCode::NodeDamaged => Ok(None),
@@ -94,7 +93,7 @@ impl<'a> Namesakes<'a> {
             return Ok(marks);
         }
         let workspace = self.pending.workspace;
-        let subject = parse_subject(&row.subject)?;
+        let subject = row.subject.clone();
         let Some(other) = &row.other else {
             marks.name = self.mark(&row.name, &[subject])?;
             return Ok(marks);
@@ -130,7 +129,7 @@ fn remove_linked(workspace: &Workspace, firms: &mut Vec<Row>) -> Result<()> {
         .iter()
         .filter(|firm| (!members.is_empty() || firm.has_status(RowStatus::Archived)) && firm.is_a(SubjectType::Partner))
     {
-        let partner = PartyRef::Partner(parse_subject(&firm.subject)?);
+        let partner = PartyRef::Partner(firm.subject.clone());
         let is_merged = names::survivor(workspace, &partner)? != partner;
         if is_merged || members.contains(&names::id_of(&names::resolve(workspace, &partner)?)) {
             linked.insert(firm.subject.clone());

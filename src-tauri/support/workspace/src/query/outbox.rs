@@ -5,10 +5,9 @@
 use base::error::Result;
 use ledger::{Record, Subject};
 use node::{Node, NodeError};
-use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, OnceLock};
 use systems::Entry;
 
 #[derive(Default)]
@@ -18,19 +17,6 @@ pub(crate) struct OutboxSnapshot {
     entries: OnceLock<BTreeMap<Subject, Entry>>,
     has_searched: AtomicBool,
     has_replayed: AtomicBool,
-}
-
-thread_local! {
-    static PINNED: RefCell<Option<Arc<OutboxSnapshot>>> = const { RefCell::new(None) };
-}
-
-/// Unpins the snapshot when it is dropped.
-pub(crate) struct PinGuard;
-
-impl Drop for PinGuard {
-    fn drop(&mut self) {
-        PINNED.take();
-    }
 }
 
 /// Returns the value of a cell, computing it on first use.
@@ -43,16 +29,6 @@ fn get_or_try_init<T>(cell: &OnceLock<T>, find: impl FnOnce() -> Result<T, NodeE
 }
 
 impl OutboxSnapshot {
-    /// Makes every new view on this thread use this snapshot, as all parts of a derivation must.
-    pub(crate) fn pin(self: &Arc<Self>) -> PinGuard {
-        PINNED.set(Some(Arc::clone(self)));
-        PinGuard
-    }
-
-    pub(crate) fn pinned() -> Option<Arc<Self>> {
-        PINNED.with_borrow(Clone::clone)
-    }
-
     /// Oldest first.
     pub(crate) fn records(&self, node: &Node) -> Result<&[Record]> {
         get_or_try_init(&self.records, || node.outbox()).map(Vec::as_slice)

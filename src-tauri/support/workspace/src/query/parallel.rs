@@ -1,7 +1,5 @@
 //! Spreads independent reads over the processor's cores.
 
-use super::outbox::OutboxSnapshot;
-use crate::records::checked_openings;
 use base::error::{ErrorCode, Result};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -28,7 +26,6 @@ pub fn read_each_with<I: Sync, State, T: Send>(
     let shares = Mutex::new(items.chunks(SHARE).enumerate());
     let next_share = || shares.lock().next();
     let read_shares = || {
-        let _kept = checked_openings::keep();
         let state = start();
         let read_share = |(position, share): (usize, &[I])| {
             let results = share.iter().map(|item| read(&state, item));
@@ -39,8 +36,7 @@ pub fn read_each_with<I: Sync, State, T: Send>(
             .collect::<Result<BTreeMap<usize, Vec<T>>>>()
     };
     // A derivation records only the reads of its own thread.
-    let is_deriving = OutboxSnapshot::pinned().is_some();
-    let threads = if is_deriving || items.len() < 2 * SHARE {
+    let threads = if node::is_recording_inputs() || items.len() < 2 * SHARE {
         1
     } else {
         thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS))
@@ -73,8 +69,7 @@ mod tests {
 
     #[test]
     fn a_derivation_reads_on_its_own_thread() {
-        let _pinned = std::sync::Arc::new(OutboxSnapshot::default()).pin();
-        let threads = read_each(&[(); 20], |()| Ok(thread::current().id())).unwrap();
+        let (threads, _) = node::with_inputs(|| read_each(&[(); 20], |()| Ok(thread::current().id())).unwrap());
         assert_eq!(threads, [thread::current().id(); 20]);
     }
 }

@@ -6,7 +6,6 @@ use super::party_types::{PartyChoice, PartyChoices};
 use super::{names, twins, views};
 use crate::open_ledger::Workspace;
 use crate::read_model;
-use base::convert::parse_subject;
 use base::error::Result;
 use formats::spelling::spelling_key;
 use ledger::{Party, Subject};
@@ -35,7 +34,7 @@ fn active_firms(only_members: bool) -> RowQuery {
         &[SubjectType::Party, SubjectType::Partner]
     };
     RowQuery {
-        type_filter: types.iter().copied().map(String::from).collect(),
+        type_filter: types.to_vec(),
         chip: "active".to_owned(),
         sort: "name".to_owned(),
         limit: u32::MAX,
@@ -47,7 +46,7 @@ fn active_firms(only_members: bool) -> RowQuery {
 pub fn all(workspace: &Workspace, only_members: bool) -> Result<Vec<PartyView>> {
     let mut found = Vec::new();
     for row in workspace.node.rows(&active_firms(only_members))?.rows {
-        found.extend(views::party_view(workspace, &parse_subject(&row.subject)?)?);
+        found.extend(views::party_view(workspace, &row.subject)?);
     }
     Ok(found)
 }
@@ -63,7 +62,7 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
         more |= page.total > query.limit;
         rows.extend(page.rows.into_iter().filter(|row| seen.insert(row.subject.clone())));
     }
-    rows.retain(|row| row.subject == text || !row.number.starts_with(SHOP_PREFIX));
+    rows.retain(|row| row.subject.as_str() == text || !row.number.starts_with(SHOP_PREFIX));
     if named_subject(text).is_none() {
         twins::remove(workspace, &mut rows, |row| row)?;
     }
@@ -101,14 +100,14 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
 
 /// The queries that fill a picker. An exact name or number has its own, since any number of firms may sort before it.
 fn choice_queries(workspace: &Workspace, text: &str, with_key: bool) -> Result<Vec<RowQuery>> {
-    let page = |only_members: bool, text: &str, among: Option<Vec<String>>| RowQuery {
+    let page = |only_members: bool, text: &str, among: Option<Vec<Subject>>| RowQuery {
         text: text.to_owned(),
         among,
         limit: MAX_CHOICES,
         ..active_firms(only_members)
     };
     if let Some(subject) = named_subject(text) {
-        let mut only = page(false, "", Some(vec![subject.to_string()]));
+        let mut only = page(false, "", Some(vec![subject.clone()]));
         only.chip.clear();
         return Ok(vec![only]);
     }
@@ -118,7 +117,7 @@ fn choice_queries(workspace: &Workspace, text: &str, with_key: bool) -> Result<V
     }
     if with_key {
         let linked = workspace.node.with_confirmed(|tables| tables.linked_partners(None))?;
-        queries.push(page(false, text, Some(linked.iter().map(Subject::to_string).collect())));
+        queries.push(page(false, text, Some(linked.iter().cloned().collect())));
     }
     let named = workspace.node.with_outbox(|tables| tables.firms_named(text))?;
     let mut numbered = page(false, "", None);
@@ -142,7 +141,7 @@ fn spellings(row: &Row) -> impl Iterator<Item = &str> {
 }
 
 fn choice_of(workspace: &Workspace, row: Row) -> Result<PartyChoice> {
-    let subject = parse_subject(&row.subject)?;
+    let subject = row.subject.clone();
     let is_partner = row.is_a(SubjectType::Partner);
     let member = if is_partner {
         linked_member(workspace, &subject)?
@@ -151,7 +150,7 @@ fn choice_of(workspace: &Workspace, row: Row) -> Result<PartyChoice> {
     };
     let Some(member) = member else {
         return Ok(PartyChoice {
-            id: row.subject,
+            id: row.subject.to_string(),
             name: row.name,
             number: Some(row.number),
             country: row.country,
@@ -235,7 +234,7 @@ pub fn next_partner_number(workspace: &Workspace, ahead: usize) -> Result<String
 
 /// Widens a filter for a firm's shipments to those that name a partner that is linked to it or merged into it.
 pub fn include_linked_partners(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
-    let Some(firm) = query.filter.party.as_deref().and_then(named_subject) else {
+    let Some(firm) = query.filter.party.as_ref().map(Subject::as_str).and_then(named_subject) else {
         return Ok(());
     };
     let partners = match firm.owner().filter(|owner| Subject::party(owner) == firm) {
@@ -247,9 +246,6 @@ pub fn include_linked_partners(workspace: &Workspace, query: &mut RowQuery) -> R
             &PartyRef::Partner(firm),
         )?)],
     };
-    query.party_aliases = with_duplicates(workspace, partners)?
-        .iter()
-        .map(Subject::to_string)
-        .collect();
+    query.party_aliases = Vec::from_iter(with_duplicates(workspace, partners)?);
     Ok(())
 }

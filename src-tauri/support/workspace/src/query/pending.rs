@@ -62,7 +62,7 @@ impl Workspace {
     pub fn pending(&self) -> PendingView<'_> {
         PendingView {
             workspace: self,
-            outbox: OutboxSnapshot::pinned().unwrap_or_default(),
+            outbox: self.carried.derivation_outbox.clone().unwrap_or_default(),
         }
     }
 }

@@ -64,7 +64,7 @@ fn hide_parcels(query: &mut RowQuery) {
 }
 
 /// The subjects of those rows that have a chip of the board.
-fn with_chip<'a>(workspace: &Workspace, rows: impl Iterator<Item = &'a Row>, chip: &str) -> Result<BTreeSet<String>> {
+fn with_chip<'a>(workspace: &Workspace, rows: impl Iterator<Item = &'a Row>, chip: &str) -> Result<BTreeSet<Subject>> {
     let mut query = by_number(workspace, RowFilter::default(), chip, u32::MAX);
     query.among = Some(rows.map(|row| row.subject.clone()).collect());
     query.documents.sealed = Some(SEALED);
@@ -126,7 +126,7 @@ pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(Numb
                 let kind = usize::try_from(shipment.rank)
                     .ok()
                     .and_then(|rank| INDEXED_KINDS.get(rank));
-                let is_new = rows.iter().all(|(_, row)| row.subject != shipment.subject.as_str());
+                let is_new = rows.iter().all(|(_, row)| row.subject != shipment.subject);
                 if let Some(kind) = kind.filter(|_| is_new) {
                     rows.extend(tables.row(&shipment.subject)?.map(|row| (*kind, row.for_reader(&us))));
                 }
@@ -139,7 +139,7 @@ pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(Numb
 
 fn by_number(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -> RowQuery {
     RowQuery {
-        type_filter: vec![SubjectType::Shipment.into()],
+        type_filter: vec![SubjectType::Shipment],
         filter,
         chip: chip.to_owned(),
         reader: Some(workspace.party()),

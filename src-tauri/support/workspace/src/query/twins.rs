@@ -42,7 +42,7 @@ pub fn is_hidden(workspace: &Workspace, subject: &Subject) -> Result<bool> {
 
 /// Whether a query can find a partner entry that is linked to a member, which stands for it.
 fn lists_linked_partners(workspace: &Workspace, query: &RowQuery) -> Result<bool> {
-    if !workspace.is_alliance() || !query.type_filter.iter().any(|name| name == SubjectType::Partner.name()) {
+    if !workspace.is_alliance() || !query.type_filter.contains(&SubjectType::Partner) {
         return Ok(false);
     }
     let linked = workspace.node.with_confirmed(|tables| tables.linked_partners(None))?;
@@ -60,8 +60,7 @@ pub fn hide(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
 /// Like [`hide`], for rows that have been read.
 pub fn remove<T>(workspace: &Workspace, found: &mut Vec<T>, row: fn(&T) -> &Row) -> Result<()> {
     for one in std::mem::take(found) {
-        let subject = row(&one).subject.parse::<Subject>();
-        if !subject.map_or(Ok(false), |subject| is_hidden(workspace, &subject))? {
+        if !is_hidden(workspace, &row(&one).subject)? {
             found.push(one);
         }
     }

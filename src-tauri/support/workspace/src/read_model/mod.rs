@@ -17,7 +17,8 @@ pub use background::{request_catch_up, start};
 pub use derivation::Derivation;
 pub use refresh::{current, remove_erased, without_collecting};
 pub use shared_reads::SharedReads;
-pub use updating::{await_tables, long_backlog, without_waiting};
+pub(crate) use updating::{Polling, without_waiting};
+pub use updating::{await_tables, long_backlog};
 
 use crate::open_ledger::Workspace;
 use crate::query::names;

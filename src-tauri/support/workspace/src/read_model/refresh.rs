@@ -4,13 +4,13 @@ use super::{SharedReads, derivation, derived_types, updating};
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::parallel::read_each_with;
+use crate::records::checked_openings;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
 use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -20,11 +20,6 @@ use systems::view::Row;
 
 /// Subjects that are saved together; other queries get their turn in between.
 const BATCH_SUBJECTS: u32 = 256;
-
-thread_local! {
-    /// Whether the model was just made current for the page that this thread builds.
-    static IS_COLLECTED: Cell<bool> = const { Cell::new(false) };
-}
 
 type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
 
@@ -102,7 +97,7 @@ impl Collected {
 
     /// Collects, unless that was just done for this page.
     pub(super) fn collect_once(&mut self, workspace: &Workspace) -> Result<()> {
-        if IS_COLLECTED.get() {
+        if workspace.carried.is_collected {
             return Ok(());
         }
         self.collect(workspace)
@@ -133,15 +128,20 @@ impl Collected {
             let _read = self.outbox.entries(node);
         }
         let start = || {
+            let mut deriving = workspace.for_background();
+            deriving.carried.derivation_outbox = Some(Arc::clone(&self.outbox));
             // A thread that gets no connection of its own fails at its first read.
-            let guards = (self.outbox.pin(), node.pin_reader().ok());
-            (workspace.pending(), Rc::new(SharedReads::default()), guards)
+            if let Ok(pinned) = node.pinned() {
+                deriving.node = Arc::new(pinned);
+            }
+            (deriving, Rc::new(SharedReads::default()))
         };
-        let rows = read_each_with(&batch, start, |(pending, reads, _guards), stale| {
+        let _kept = checked_openings::keep(workspace);
+        let rows = read_each_with(&batch, start, |(deriving, reads), stale| {
             let Some((row, participation)) = row_of(&stale.subject) else {
                 return Ok(None);
             };
-            derivation::derive(pending, &stale.subject, row, *participation, reads).map(Some)
+            derivation::derive(&deriving.pending(), &stale.subject, row, *participation, reads).map(Some)
         })?;
         let derived = Vec::from_iter(batch.into_iter().zip(rows));
         // The sample may have switched to another firm.
@@ -157,11 +157,11 @@ impl Collected {
 
 /// The read model, current for the subjects of these types. For a caller that does not wait, a long backlog is an error.
 pub fn current<'a>(workspace: &'a Workspace, types: &[SubjectType]) -> Result<ReadModel<'a>> {
-    if OutboxSnapshot::pinned().is_some() {
+    if workspace.carried.derivation_outbox.is_some() {
         return Err(UserError::bad_reply("a derivation must not query the read model"));
     }
     let refresher = workspace.extension::<Refresher>();
-    if updating::is_polling() {
+    if workspace.carried.polling.is_some() {
         updating::refuse_long_backlog(workspace, types)?;
     } else {
         refresher.with_priority(|collected| collected.collect_once(workspace))?;
@@ -174,7 +174,7 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[SubjectType]) -> Result<Re
 /// describe different states, and the page is read again.
 pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
     const MAX_ATTEMPTS: usize = 4;
-    let types = Vec::from_iter(query.type_filter.iter().map(|name| SubjectType::named(name)));
+    let types = query.type_filter.clone();
     let refresher = workspace.extension::<Refresher>();
     let mut attempts = 0;
     loop {
@@ -206,17 +206,12 @@ fn is_overtaken(workspace: &Workspace, outbox: &OutboxSnapshot) -> Result<bool> 
     Ok(false)
 }
 
-/// Runs the queries of one page on a model that was just made current. Each would otherwise read the whole outbox.
-pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
-    struct Reset;
-    impl Drop for Reset {
-        fn drop(&mut self) {
-            IS_COLLECTED.set(false);
-        }
-    }
-    let _reset = Reset;
-    IS_COLLECTED.set(true);
-    queries()
+/// A handle for the queries of one page, on a model that was just made current. Each would otherwise read the whole
+/// outbox.
+pub fn without_collecting(workspace: &Workspace) -> Workspace {
+    let mut workspace = workspace.clone();
+    workspace.carried.is_collected = true;
+    workspace
 }
 
 /// Removes from the views all traces of names and private fields that have been erased.

@@ -17,11 +17,6 @@ struct Read {
 pub struct SharedReads(RefCell<BTreeMap<(TypeId, String), Read>>);
 
 impl SharedReads {
-    /// How many values it holds.
-    pub(crate) fn count(&self) -> usize {
-        self.0.borrow().len()
-    }
-
     pub fn get<T: Any>(&self, key: &str, read: impl FnOnce() -> Result<T>) -> Result<Rc<T>> {
         let key = (TypeId::of::<T>(), key.to_owned());
         if let Some(known) = self.0.borrow().get(&key)

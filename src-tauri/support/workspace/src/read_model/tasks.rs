@@ -4,6 +4,7 @@ use super::Derivation;
 use crate::hooks::home_types::HomeEntry;
 use crate::hooks::system::HomeColumn;
 use base::error::{Result, UserError};
+use ledger::Subject;
 use ledger::Time;
 use node::model::{ReadModel, Related, Relation};
 use serde::{Deserialize, Serialize};
@@ -20,7 +21,7 @@ const RANKS_PER_CURRENCY: i64 = 1 << 44;
 #[derive(Serialize, Deserialize)]
 struct StoredTask(
     String,
-    Option<String>,
+    Option<Subject>,
     Option<String>,
     BTreeMap<String, String>,
     BTreeMap<String, LocalText>,
@@ -57,7 +58,7 @@ impl Derivation<'_> {
 
     fn push_task(&self, column: HomeColumn, rank: Option<i64>, entry: HomeEntry) {
         let target = entry.group();
-        let other = entry.subject.filter(|subject| subject != self.subject.as_str());
+        let other = entry.subject.filter(|subject| subject != self.subject);
         let task = StoredTask(entry.code, other, entry.time, entry.values, entry.names);
         self.rows.borrow_mut().relations.push(Relation {
             role: column.name(),
@@ -112,7 +113,7 @@ fn stored_page(
     let parse = |related: Related| {
         let StoredTask(code, other, time, values, names) =
             serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
-        let subject = other.or_else(|| Some(related.subject.to_string()));
+        let subject = other.or(Some(related.subject));
         Ok(HomeEntry {
             code,
             subject,

@@ -4,7 +4,8 @@ use super::background;
 use super::refresh::Refresher;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result, UserError};
-use std::cell::Cell;
+use parking_lot::Mutex;
+use std::sync::Arc;
 use std::time::Duration;
 use systems::SubjectType;
 
@@ -13,38 +14,31 @@ pub(super) const MAX_AWAITED: u64 = 2_000;
 /// How long a polling caller waits for the tables.
 const TABLES_TIMEOUT: Duration = Duration::from_secs(1);
 
-thread_local! {
-    /// Whether the caller would rather ask again than wait.
-    static IS_POLLING: Cell<bool> = const { Cell::new(false) };
-    /// The backlog for which such a caller was refused.
-    static REFUSED_BACKLOG: Cell<Option<u64>> = const { Cell::new(None) };
+/// A caller who would rather ask again than wait.
+#[derive(Default)]
+pub(crate) struct Polling {
+    /// The backlog for which one of its queries was refused.
+    refused_backlog: Mutex<Option<u64>>,
 }
 
 /// Runs a call that fails with `updating` where it would wait long. It also fails if it has passed over that error,
 /// since its reply would lack something.
-pub fn without_waiting<T>(call: impl FnOnce() -> Result<T>) -> Result<T> {
-    struct Reset;
-    impl Drop for Reset {
-        fn drop(&mut self) {
-            IS_POLLING.set(false);
-            REFUSED_BACKLOG.set(None);
-        }
-    }
-    let _reset = Reset;
-    IS_POLLING.set(true);
-    let reply = call();
-    match REFUSED_BACKLOG.get() {
-        Some(left) => Err(refuse(left)),
+pub(crate) fn without_waiting<T>(workspace: &Workspace, call: impl FnOnce(&Workspace) -> Result<T>) -> Result<T> {
+    let polling = Arc::new(Polling::default());
+    let mut workspace = workspace.clone();
+    workspace.carried.polling = Some(Arc::clone(&polling));
+    let reply = call(&workspace);
+    let refused_backlog = *polling.refused_backlog.lock();
+    match refused_backlog {
+        Some(left) => Err(refuse(&workspace, left)),
         None => reply,
     }
 }
 
-pub(super) fn is_polling() -> bool {
-    IS_POLLING.get()
-}
-
-fn refuse(left: u64) -> UserError {
-    REFUSED_BACKLOG.set(Some(left));
+fn refuse(workspace: &Workspace, left: u64) -> UserError {
+    if let Some(polling) = &workspace.carried.polling {
+        *polling.refused_backlog.lock() = Some(left);
+    }
     UserError {
         retry: true,
         ..ErrorCode::Updating.with("left", left)
@@ -52,14 +46,14 @@ fn refuse(left: u64) -> UserError {
 }
 
 pub(super) fn refuse_long_backlog(workspace: &Workspace, types: &[SubjectType]) -> Result<()> {
-    long_backlog(workspace, types)?.map_or(Ok(()), |left| Err(refuse(left)))
+    long_backlog(workspace, types)?.map_or(Ok(()), |left| Err(refuse(workspace, left)))
 }
 
 /// Waits until the tables show all that is confirmed. After an update they are built anew, before the read model.
 pub fn await_tables(workspace: &Workspace) -> Result<()> {
-    if is_polling() && workspace.node.is_indexing_after(TABLES_TIMEOUT) {
+    if workspace.carried.polling.is_some() && workspace.node.is_indexing_after(TABLES_TIMEOUT) {
         let (indexed, newest) = workspace.node.views_progress();
-        return Err(refuse(newest.saturating_sub(indexed)));
+        return Err(refuse(workspace, newest.saturating_sub(indexed)));
     }
     workspace.node.wait_for_views();
     Ok(())

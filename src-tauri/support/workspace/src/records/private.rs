@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use std::sync::Arc;
 use systems::Payload;
 use systems::parties::sealed::PROFILE_FIELD;
 use systems::sealed_texts::TEXTS_FIELD;
@@ -135,10 +135,10 @@ pub fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<()
 /// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
 /// local store. A value that is not what was signed is an error.
 pub fn readable_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
-    shared_openings(workspace, record).map(Rc::unwrap_or_clone)
+    shared_openings(workspace, record).map(Arc::unwrap_or_clone)
 }
 
-fn shared_openings(workspace: &Workspace, record: &Hash) -> Result<Rc<Vec<Opening>>> {
+fn shared_openings(workspace: &Workspace, record: &Hash) -> Result<Arc<Vec<Opening>>> {
     checked_openings::once(workspace, record, || {
         let us = workspace.party();
         let mut openings = workspace.private.checked_openings(&workspace.node, record)?;
@@ -154,7 +154,7 @@ pub fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateVa
     let failure = OnceCell::new();
     let mut openings = shared_openings(workspace, record)?;
     if openings.iter().all(|opening| opening.name == TEXTS_FIELD) && workspace.is_alliance() {
-        openings = Rc::new(transport_numbers::verified(workspace, record)?);
+        openings = Arc::new(transport_numbers::verified(workspace, record)?);
     }
     let values = values_of(openings.iter(), |id| {
         workspace.node.known_record(id).unwrap_or_else(|error| {

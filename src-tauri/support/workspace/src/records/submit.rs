@@ -11,14 +11,10 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
 use node::transport::Presence;
 use node::{BatchTicket, NodeError, Outcome, Receipt};
-use std::cell::Cell;
 use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
-
-thread_local! {
-    /// How many records this thread has had stored, on any ledger: a call may open the one on which it signs.
-    static STORED_RECORDS: Cell<usize> = const { Cell::new(0) };
-}
 
 pub fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>> {
     let signer = Signer::new(workspace, identity);
@@ -27,10 +23,12 @@ pub fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraf
 
 /// Runs a use case. If storage fails after it has stored records, the error says that these count, so that nobody
 /// enters them again.
-pub fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Result<T> {
-    let before = STORED_RECORDS.get();
-    use_case().map_err(|error| {
-        let stored = STORED_RECORDS.get() - before;
+pub fn reporting_stored_records<T>(workspace: &Workspace, use_case: impl FnOnce(&Workspace) -> Result<T>) -> Result<T> {
+    let stored = Arc::new(AtomicUsize::new(0));
+    let mut workspace = workspace.clone();
+    workspace.carried.stored_records = Some(Arc::clone(&stored));
+    use_case(&workspace).map_err(|error| {
+        let stored = stored.load(Ordering::Relaxed);
         if stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
             ErrorCode::PartlySigned
                 .with("records", stored)
@@ -42,18 +40,22 @@ pub fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Resu
 }
 
 /// Every answer of the node to a submission passes through here, to be counted.
-pub fn take_receipts(answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Receipt>> {
+pub fn take_receipts(workspace: &Workspace, answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Receipt>> {
     let receipts = answer.map_err(|error| match error {
         // After a failed write or sync, only the next start shows what reached the disk.
         NodeError::Database(_) | NodeError::Io { .. } => ErrorCode::SigningUncertain.with("what", error),
         other => other.into(),
     })?;
+    let mut stored = 0;
     let mut is_cut_short = false;
     for receipt in &receipts {
         match &receipt.outcome {
-            Outcome::Confirmed { .. } | Outcome::Signed => STORED_RECORDS.set(STORED_RECORDS.get() + 1),
+            Outcome::Confirmed { .. } | Outcome::Signed => stored += 1,
             Outcome::Refused(violation) => is_cut_short |= violation.rule == NodeError::DiskFull.code(),
         }
+    }
+    if let Some(count) = &workspace.carried.stored_records {
+        count.fetch_add(stored, Ordering::Relaxed);
     }
     if is_cut_short {
         Err(NodeError::DiskFull.into())
@@ -75,7 +77,7 @@ pub fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Resul
     import_history::note(workspace, &records)?;
     if workspace.network().is_none() {
         require_role(workspace, &records)?;
-        return take_receipts(workspace.node.submit(records));
+        return take_receipts(workspace, workspace.node.submit(records));
     }
     edits::note(workspace, &records)?;
     Submission::start(workspace, records)?.wait(workspace, || Ok(true))
@@ -118,13 +120,13 @@ impl Submission {
     fn wait(self, workspace: &Workspace, may_stay_pending: impl Fn() -> Result<bool>) -> Result<Vec<Receipt>> {
         let Self { ids, ticket } = self;
         let Some(network) = workspace.network() else {
-            return take_receipts(ticket.wait());
+            return take_receipts(workspace, ticket.wait());
         };
         let mut waited = Duration::ZERO;
         let mut saved = false;
         loop {
             if let Some(receipts) = ticket.wait_for(POLL_INTERVAL).transpose() {
-                return take_receipts(receipts);
+                return take_receipts(workspace, receipts);
             }
             waited += POLL_INTERVAL;
             if !saved {
@@ -139,7 +141,7 @@ impl Submission {
                     id,
                     outcome: Outcome::Signed,
                 };
-                return take_receipts(Ok(ids.into_iter().map(signed).collect()));
+                return take_receipts(workspace, Ok(ids.into_iter().map(signed).collect()));
             }
         }
     }

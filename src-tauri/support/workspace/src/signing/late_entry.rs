@@ -51,7 +51,7 @@ pub fn answering<T>(
 ) -> Result<T> {
     let counts = Mutex::default();
     let mut workspace = workspace.clone();
-    workspace.count_question = Some(Arc::new(CountQuestion { answer, counts }));
+    workspace.carried.count_question = Some(Arc::new(CountQuestion { answer, counts }));
     use_case(&workspace).map_err(|error| match unanswered(&workspace) {
         Some(counts) => error.with("later_counts", serde_json::json!(counts)),
         None => error,
@@ -60,17 +60,17 @@ pub fn answering<T>(
 
 /// Whether there is a caller to ask. Background work has none.
 pub fn can_ask(workspace: &Workspace) -> bool {
-    workspace.count_question.is_some()
+    workspace.carried.count_question.is_some()
 }
 
 /// Whether the later counts included the entry, if the caller has said.
 pub fn answer(workspace: &Workspace) -> Option<bool> {
-    workspace.count_question.as_ref()?.answer
+    workspace.carried.count_question.as_ref()?.answer
 }
 
 /// Notes a count to ask about, unless the caller has answered.
 pub fn ask(workspace: &Workspace, count: LaterCount) {
-    if let Some(CountQuestion { answer: None, counts }) = workspace.count_question.as_deref() {
+    if let Some(CountQuestion { answer: None, counts }) = workspace.carried.count_question.as_deref() {
         let mut counts = counts.lock();
         if !counts.contains(&count) {
             counts.push(count);
@@ -80,6 +80,6 @@ pub fn ask(workspace: &Workspace, count: LaterCount) {
 
 /// The counts that have been noted in this call, if any.
 pub fn unanswered(workspace: &Workspace) -> Option<Vec<LaterCount>> {
-    let counts = workspace.count_question.as_ref()?.counts.lock().clone();
+    let counts = workspace.carried.count_question.as_ref()?.counts.lock().clone();
     (!counts.is_empty()).then_some(counts)
 }

@@ -108,7 +108,7 @@ pub fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<
 /// Signs and submits without a review, for ledger creation and scripted stories.
 pub fn sign_without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult> {
     let records = sign_payloads(workspace, &payloads)?;
-    let signed = signed_from_receipts(take_receipts(workspace.node.submit(records))?)?;
+    let signed = signed_from_receipts(take_receipts(workspace, workspace.node.submit(records))?)?;
     workspace.node.wait_for_views();
     Ok(signed)
 }

@@ -202,7 +202,7 @@ fn views_show_votes_and_weights() {
         committed_records(&world)[4].record,
         &lookup,
     );
-    assert_eq!((row.r#type.as_str(), row.status.as_str()), ("alliance", "proposed"));
+    assert_eq!((row.r#type.name(), row.status.name()), ("alliance", "proposed"));
     assert_eq!(row.number, party("S").to_string());
 }
 
@@ -222,7 +222,7 @@ fn member_row_uses_party_name() {
         committed_records(&world)[4].record,
         &lookup,
     );
-    assert_eq!((row.name.en.as_deref(), row.status.as_str()), (Some("S"), "admitted"));
+    assert_eq!((row.name.en.as_deref(), row.status.name()), (Some("S"), "admitted"));
 }
 
 #[test]

@@ -423,7 +423,7 @@ fn all_maxima_hold_on_one_order_with_a_contract() {
     );
     assert_eq!((order.complete, pieces(&world, 499)), (true, [100, 1]));
     let last = &order.shipments[99];
-    assert_eq!(last.subject, world.subject("shipment:@M:S100").as_str());
+    assert_eq!(last.subject, world.subject("shipment:@M:S100"));
     assert_eq!(last.arrived.as_deref(), Some("2026-01-23T04:00:00.000Z"));
     // The last goods came on the third day after the deadline, and the invoices are four days overdue.
     assert_eq!([penalty(&world, 0), penalty(&world, 3)], [150, 20]);

@@ -38,8 +38,7 @@ pub enum DisputeStage {
 /// A dispute.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct DisputeView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Own number.
     pub number: String,
     /// The side that opened it.
@@ -49,11 +48,11 @@ pub struct DisputeView {
     /// Its stage.
     pub stage: DisputeStage,
     /// The contract of the claim, or the order of the entry.
-    pub about: String,
+    pub about: Subject,
     /// The contract that names the third party.
-    pub contract: Option<String>,
+    pub contract: Option<Subject>,
     /// The order, if it is about one that we may read.
-    pub order: Option<String>,
+    pub order: Option<Subject>,
     /// The order's value, if its prices are disclosed or forwarded to us. The application fills it in.
     pub value: Option<Money>,
     /// The claim.
@@ -150,14 +149,14 @@ pub fn dispute_view(
     };
     let records = entry.iter().flat_map(|entry| &entry.records);
     Some(DisputeView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         by: dispute.by.to_string(),
         against: dispute.against.to_string(),
         stage,
-        about: dispute.about.to_string(),
-        contract: contract.map(ToString::to_string),
-        order: order.or(is_order.then_some(&dispute.about)).map(ToString::to_string),
+        about: dispute.about.clone(),
+        contract: contract.cloned(),
+        order: order.or(is_order.then_some(&dispute.about)).cloned(),
         value: None,
         claim: dispute.claim.map(|claim| claim.to_string()),
         clause: term.map(|(index, _)| index),
@@ -177,7 +176,6 @@ pub fn dispute_view(
 pub(crate) fn fill_dispute_row(row: &mut Row, dispute: &DisputeState, lookup: &Lookup<'_>) {
     row.set_counterparty([Subject::party(&dispute.against)], lookup);
     let about = dispute.claim.and_then(|_| lookup(&dispute.about));
-    let stage = serde_json::to_value(stage(dispute, contract_of(about.as_deref()))).unwrap_or_default();
-    row.status = stage.as_str().unwrap_or_default().to_owned();
+    row.set_status(stage(dispute, contract_of(about.as_deref())));
     row.due = dispute.referral.map(|referral| referral.until.to_string());
 }

@@ -78,7 +78,7 @@ fn filing_view_lists_versions_requests_and_decisions() {
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let row = crate::view::row(&subject, &world.entries[&subject], history[0].record, &lookup);
     assert_eq!(
-        (row.status.as_str(), row.name.en.as_deref()),
+        (row.status.name(), row.name.en.as_deref()),
         ("released", Some("EU, low value (H7)"))
     );
     assert_eq!(row.place.and_then(|place| place.en).as_deref(), Some("Xi'an"));

@@ -443,8 +443,8 @@ fn review_view_includes_reply_and_order() {
     let [review] = &reviews[..] else { panic!("{reviews:?}") };
     assert_eq!((review.stars, review.reply.is_some()), (2, true));
     assert_eq!(
-        (&review.subject, review.order.as_str()),
-        (&review_subject(), world.subject(ORDER).as_str())
+        (review.subject.as_str(), review.order.as_str()),
+        (review_subject().as_str(), world.subject(ORDER).as_str())
     );
 }
 

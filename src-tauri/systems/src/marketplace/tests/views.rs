@@ -129,14 +129,11 @@ fn rows_show_status_and_counterparty() {
     let order = line(ORDER);
     let invoice = read(INVOICE, "M");
     assert_eq!(
-        (order.status.as_str(), order.name.en.as_deref()),
+        (order.status.name(), order.name.en.as_deref()),
         ("received", Some("Cover"))
     );
     assert_eq!(order.quantity.unwrap().to_string(), "20 H87");
-    assert_eq!(
-        (invoice.status.as_str(), invoice.name.en.as_deref()),
-        ("owed", Some("B"))
-    );
+    assert_eq!((invoice.status.name(), invoice.name.en.as_deref()), ("owed", Some("B")));
     let standard = "OEKO-TEX Standard 100";
     // B created the order, M the invoice and the loan from E. A row never shows the reader's own name, except that a
     // certificate always shows its holder.

@@ -49,7 +49,7 @@ pub struct ClaimView {
     /// Last moment at which the certificate is valid.
     pub until: Option<String>,
     /// The evidence covers only these lots; none: all of the product.
-    pub lots: Vec<String>,
+    pub lots: Vec<Subject>,
 }
 
 impl ClaimView {
@@ -137,7 +137,7 @@ pub fn claim_backings(subject: &Subject, listing: &ListingState, lookup: &Lookup
 
 /// The product's lots that a certificate covers: empty if it covers the whole product, `None` if it concerns other
 /// goods.
-fn covered_lots(listing: &ListingState, certificate: &CertificateState, lookup: &Lookup<'_>) -> Option<Vec<String>> {
+fn covered_lots(listing: &ListingState, certificate: &CertificateState, lookup: &Lookup<'_>) -> Option<Vec<Subject>> {
     let product = listing.offered_product()?;
     if certificate.links.contains(product) {
         return Some(Vec::new());
@@ -146,12 +146,7 @@ fn covered_lots(listing: &ListingState, certificate: &CertificateState, lookup: 
         Some(GoodsFacts::Lot { product: known, .. }) => known == Some(product),
         _ => false,
     };
-    let lots: Vec<String> = certificate
-        .links
-        .iter()
-        .filter(of_product)
-        .map(ToString::to_string)
-        .collect();
+    let lots: Vec<Subject> = certificate.links.iter().filter(of_product).cloned().collect();
     (!lots.is_empty()).then_some(lots)
 }
 
@@ -159,7 +154,7 @@ fn evaluate_certificate(
     claim: &ClaimRef,
     certificate: &CertificateState,
     validity: Validity,
-    lots: Option<Vec<String>>,
+    lots: Option<Vec<Subject>>,
     issuer: String,
 ) -> ClaimView {
     let status = match validity {
@@ -210,7 +205,7 @@ fn evaluate_lot(
         _ => return not_covered,
     };
     ClaimView {
-        lots: vec![lot.to_string()],
+        lots: vec![lot.clone()],
         ..view
     }
 }

@@ -30,8 +30,7 @@ pub enum InvoiceStatus {
 /// An invoice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct InvoiceView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The seller's own number.
     pub number: String,
     /// The issuer.
@@ -39,11 +38,13 @@ pub struct InvoiceView {
     /// The debtor.
     pub buyer: PartyRef,
     /// Its first order; empty if it has none.
-    pub order: String,
+    #[serde(serialize_with = "crate::view::empty_if_none")]
+    #[ts(as = "String")]
+    pub order: Option<Subject>,
     /// Its further orders.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
-    pub more_orders: Vec<String>,
+    pub more_orders: Vec<Subject>,
     /// The seller has taken it back, so nothing is left to pay.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[ts(as = "Option<bool>", optional)]
@@ -61,7 +62,7 @@ pub struct InvoiceView {
     /// The deadline has passed and it is not settled.
     pub overdue: bool,
     /// The loan that it is pledged to.
-    pub pledged: Option<String>,
+    pub pledged: Option<Subject>,
     /// The payee while it is pledged.
     pub lender: Option<String>,
     /// Payments, oldest first.
@@ -70,9 +71,8 @@ pub struct InvoiceView {
 
 impl InvoiceView {
     /// All its orders.
-    pub fn orders(&self) -> impl Iterator<Item = &str> {
-        let all = std::iter::once(&self.order).chain(&self.more_orders);
-        all.map(String::as_str).filter(|order| !order.is_empty())
+    pub fn orders(&self) -> impl Iterator<Item = &Subject> {
+        self.order.iter().chain(&self.more_orders)
     }
 }
 
@@ -90,7 +90,7 @@ pub struct PaymentView {
 /// The view of an invoice at a time, from its records, oldest first.
 #[must_use]
 pub fn invoice_view(subject: &Subject, committed: &[CommittedRecord<'_>], now: Time) -> Option<InvoiceView> {
-    invoice_views(committed, now).find(|view| view.subject == subject.as_str())
+    invoice_views(committed, now).find(|view| view.subject == *subject)
 }
 
 /// Builds all invoices from these records, which may be an order's history, since invoice records propagate to the
@@ -119,8 +119,8 @@ pub(super) fn invoice_views<'a>(
             number: subject_number(&subject),
             seller: subject_owner(&subject),
             buyer: state.payer.clone(),
-            order: record.order.as_ref().map(ToString::to_string).unwrap_or_default(),
-            more_orders: record.orders().skip(1).map(ToString::to_string).collect(),
+            order: record.order.clone(),
+            more_orders: record.orders().skip(1).cloned().collect(),
             void: state.void,
             record: first.record.id().to_string(),
             made: first.time.to_string(),
@@ -128,10 +128,10 @@ pub(super) fn invoice_views<'a>(
             standing: state.status(),
             owed: state.owed,
             overdue: !state.settled && !state.void && now > state.due,
-            pledged: state.pledged.as_ref().map(|pledge| pledge.finance.to_string()),
+            pledged: state.pledged.as_ref().map(|pledge| pledge.finance.clone()),
             lender: state.pledged.as_ref().map(|pledge| pledge.lender.to_string()),
             payments: payment_views(later),
-            subject: subject.to_string(),
+            subject: subject.clone(),
         })
     })
 }

@@ -9,6 +9,7 @@ use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::row::{Row, name_of};
 use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
+use crate::{RowStatus, ShownStatus};
 use ledger::{Subject, Time};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,12 +18,11 @@ use ts_rs::TS;
 /// A listing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ListingView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Number of the product.
     pub number: String,
     /// Product subject.
-    pub product: String,
+    pub product: Subject,
     /// Its name.
     pub name: LocalText,
     /// GTIN-14, if any.
@@ -57,14 +57,13 @@ pub struct ListingView {
 /// A review.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ReviewView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The buyer that wrote it.
     pub author: String,
     /// The listing it is about.
-    pub listing: String,
+    pub listing: Subject,
     /// The order whose goods receipt it rests on.
-    pub order: String,
+    pub order: Subject,
     /// 1 (bad) to 5 (good).
     pub stars: u8,
     /// The text.
@@ -87,8 +86,7 @@ pub struct ReplyView {
 /// A certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct CertificateView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its number.
     pub number: String,
     /// Standard or scheme.
@@ -98,7 +96,7 @@ pub struct CertificateView {
     /// The party whose goods are certified.
     pub holder: String,
     /// Products and lots it covers.
-    pub scope: Vec<String>,
+    pub scope: Vec<Subject>,
     /// The claim topics it supports.
     pub about: Vec<ClaimAbout>,
     /// First moment of validity.
@@ -137,9 +135,9 @@ pub fn listing_view(
     let gtin = facts.and_then(|facts| facts.gtin).map(str::to_owned);
     let own = &page.identifiers;
     Some(ListingView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
-        product: product.to_string(),
+        product: product.clone(),
         name: facts.map(|facts| facts.name.clone()).unwrap_or_default(),
         hs: facts.and_then(|facts| facts.hs).map(str::to_owned),
         unit: facts.map(|facts| facts.unit),
@@ -180,13 +178,13 @@ pub fn review_views(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
                 let standing = subject.filter(|subject| seen.insert(subject.clone()));
                 views.extend(standing.map(|subject| ReviewView {
                     author: committed.record.party().to_string(),
-                    listing: record.listing.to_string(),
-                    order: record.order.to_string(),
+                    listing: record.listing.clone(),
+                    order: record.order.clone(),
                     stars: record.stars,
                     text: record.text.clone(),
                     at: at(),
                     reply: replies.remove(&subject),
-                    subject: subject.to_string(),
+                    subject: subject.clone(),
                 }));
             }
             _ => {}
@@ -212,12 +210,12 @@ pub fn certificate_view(
         _ => None,
     });
     Some(CertificateView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         standard: state.standard.clone(),
         issuer: subject_owner(subject),
         holder: record.holder.to_string(),
-        scope: state.links.iter().map(ToString::to_string).collect(),
+        scope: state.links.clone(),
         about: state.about.clone(),
         valid_from: state.valid_from.to_string(),
         valid_until: state.valid_until.to_string(),
@@ -244,11 +242,11 @@ impl ListingState {
         row.country = Some(self.origin.clone());
         row.recalled = self.recalls > 0;
         let status = match (row.recalled, self.ended) {
-            (true, _) => "recalled",
-            (false, true) => "ended",
-            (false, false) => "on-offer",
+            (true, _) => RowStatus::Recalled,
+            (false, true) => RowStatus::Ended,
+            (false, false) => RowStatus::OnOffer,
         };
-        row.status = status.to_owned();
+        row.set_status(status);
     }
 }
 
@@ -261,7 +259,11 @@ impl CertificateState {
         row.other = holder.map(|holder| name_of(&Subject::party(&holder), lookup));
         row.name = LocalText::in_all_languages(&self.standard);
         row.due = Some(self.valid_until.to_string());
-        row.status = if self.revoked { "revoked" } else { "ok" }.to_owned();
+        row.set_status(if self.revoked {
+            RowStatus::Revoked
+        } else {
+            RowStatus::Ok
+        });
     }
 }
 
@@ -272,6 +274,6 @@ impl ReviewState {
         if let Some(State::Listing(listing)) = listing.as_deref() {
             fill_product_columns(row, listing, lookup);
         }
-        row.status = self.stars.to_string();
+        row.status = ShownStatus::stars(self.stars);
     }
 }

@@ -21,8 +21,7 @@ use ts_rs::TS;
 /// An order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OrderView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The creator's own order number.
     pub number: String,
     /// The party that created it.
@@ -68,7 +67,7 @@ pub struct OrderView {
     /// The open change proposal.
     pub change: Option<OpenChangeView>,
     /// Its contract.
-    pub contract: Option<String>,
+    pub contract: Option<Subject>,
     /// Shipments that carry its goods, oldest first.
     pub shipments: Vec<OrderShipmentView>,
     /// The end of the withdrawal period.
@@ -91,7 +90,7 @@ pub struct OrderView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OrderLineView {
     /// The product.
-    pub product: String,
+    pub product: Subject,
     /// Ordered quantity.
     pub ordered: Quantity,
     /// Its share of the order value.
@@ -118,8 +117,7 @@ pub struct OpenChangeView {
 /// A shipment of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OrderShipmentView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// When its goods first reached the delivery place.
     pub arrived: Option<String>,
     /// It arrived after the deadline or is overdue.
@@ -166,7 +164,7 @@ pub struct ReturnView {
     /// How much of what was paid for the goods was refunded.
     pub refund: Option<Bps>,
     /// The return shipment.
-    pub shipment: Option<String>,
+    pub shipment: Option<Subject>,
 }
 
 /// The view of an order at a time, from its whole state and its whole records, oldest first.
@@ -180,7 +178,7 @@ pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
     let shipments = tracked_shipments(order, committed)
         .into_iter()
         .map(|(subject, tracked)| OrderShipmentView {
-            subject: subject.to_string(),
+            subject: subject.clone(),
             arrived: tracked.arrival_time().map(|arrival| arrival.to_string()),
             // Once the order is complete, no other shipment is awaited.
             late: (tracked.found > 0 || !complete) && tracked.arrival_time().unwrap_or(now) > by,
@@ -200,7 +198,7 @@ pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
             .any(|commitment| Some(commitment.hash) == order.prices)
     };
     Some(OrderView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         number: subject_number(subject),
         owner: subject_owner(subject),
         buyer: order.buyer.clone(),
@@ -224,7 +222,7 @@ pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
         until: order.until.map(|until| until.to_string()),
         over: order.until.is_some_and(|until| now > until),
         change: open_change_view(order, committed),
-        contract: order.contract.as_ref().map(ToString::to_string),
+        contract: order.contract.clone(),
         shipments: shipments.collect(),
         withdrawal_until: order.withdrawal_until().map(|until| until.to_string()),
         returns: return_views(order, committed),
@@ -261,7 +259,7 @@ fn line_views(order: &OrderState) -> Vec<OrderLineView> {
             Quantity::from_millionths(amount, line.quantity.unit)
         };
         OrderLineView {
-            product: line.product.to_string(),
+            product: line.product.clone(),
             ordered: line.quantity.clone(),
             share: line.share,
             received: amount(&order.received),
@@ -317,7 +315,7 @@ fn return_views(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Vec<Re
                         view.standing = ReturnStatus::Refunded;
                     }
                     view.refund = Some(record.refund);
-                    view.shipment = record.shipment.as_ref().map(ToString::to_string);
+                    view.shipment = record.shipment.clone();
                 }
             }
             _ => {}

@@ -1,6 +1,7 @@
 //! Builds the views and rows of tenders and opinions, and the totals of a group order.
 
 use super::order::with_extra_count;
+use crate::RowStatus;
 use crate::marketplace::records::TenderOpened;
 use crate::marketplace::state::{OpinionState, TenderState};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
@@ -16,8 +17,7 @@ use ts_rs::TS;
 /// A request for quotation or a group order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct TenderView {
-    /// Subject.
-    pub subject: String,
+    pub subject: Subject,
     /// The buyer that opened it.
     pub buyer: String,
     /// The seller, if it is a group order.
@@ -43,7 +43,7 @@ pub fn tender_view(
         return None;
     };
     Some(TenderView {
-        subject: subject.to_string(),
+        subject: subject.clone(),
         buyer: subject_owner(subject),
         seller: state.seller().map(|seller| seller.to_string()),
         terms: terms.clone(),
@@ -102,18 +102,17 @@ impl TenderState {
         row.quantity = (self.further == 0).then(|| self.quantity.clone());
         row.due = Some(self.until.to_string());
         let status = match (self.closed, product) {
-            (true, _) => "closed",
-            (false, Some(_)) => "gathering",
-            (false, None) => "seeking",
+            (true, _) => RowStatus::Closed,
+            (false, Some(_)) => RowStatus::Gathering,
+            (false, None) => RowStatus::Seeking,
         };
-        status.clone_into(&mut row.status);
+        row.set_status(status);
     }
 }
 
 impl OpinionState {
     /// Fills in the row, with the stance as status.
     pub(crate) fn fill_row(&self, row: &mut Row) {
-        let stance = serde_json::to_value(self.stance).unwrap_or_default();
-        stance.as_str().unwrap_or_default().clone_into(&mut row.status);
+        row.set_status(self.stance);
     }
 }

@@ -1,6 +1,7 @@
 //! The state of a reservation, and the links of a shipment or lot with its reservations replaced by their goods.
 
 use super::Reservation;
+use crate::RowStatus;
 use crate::logistics::records::count_packages;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::state_parts::insert_link;
@@ -77,11 +78,11 @@ impl ReservationState {
 
     /// `open`, `closed` or `released`.
     #[must_use]
-    pub const fn status(&self) -> &'static str {
+    pub const fn status(&self) -> RowStatus {
         match (self.closed.is_some(), self.released) {
-            (true, _) => "closed",
-            (false, true) => "released",
-            (false, false) => "open",
+            (true, _) => RowStatus::Closed,
+            (false, true) => RowStatus::Released,
+            (false, false) => RowStatus::Open,
         }
     }
 }

@@ -82,10 +82,10 @@ fn sample_filing() -> FilingView {
         reason: Some(local_text("Weighed again.", "已重新称重。", "Neu gewogen.")),
     };
     FilingView {
-        subject: order_subject().to_string(),
+        subject: order_subject(),
         number: "JL0117-H1".to_owned(),
         owner: String::new(),
-        shipment: String::new(),
+        shipment: "tracking:1".parse().unwrap(),
         status: FilingStatus::Released,
         declaration: sample_declaration(),
         versions: vec![version(0, None), version(1, Some("A digit was wrong."))],

@@ -53,7 +53,7 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
     import(app, &seen, json!([]));
     let workspace = app.workspace().unwrap();
     let shipment = own(app, "shipment", number);
-    let input = packing::draft(&workspace, shipment.as_str()).unwrap().input;
+    let input = packing::draft(&workspace, &shipment).unwrap().input;
     assert!(
         packing::unreviewed(&workspace, &input).unwrap().changes.is_empty(),
         "{number}"

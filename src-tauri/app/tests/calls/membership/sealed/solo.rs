@@ -135,7 +135,7 @@ fn a_call_that_has_read_a_private_field_does_not_keep_it_past_its_erasure() {
         let fields = ::workspace::records::private::readable_fields(&workspace, &first.record.id());
         json!(fields.unwrap()).to_string().contains(EMAIL)
     };
-    let _kept = ::workspace::records::checked_openings::keep();
+    let _kept = ::workspace::records::checked_openings::keep(&workspace);
     assert!(is_readable() && is_readable());
     std::thread::scope(|scope| drop(scope.spawn(|| erase(&firm, &partner, None))));
     assert!(!is_readable());

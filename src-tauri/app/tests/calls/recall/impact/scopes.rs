@@ -48,10 +48,13 @@ fn scope_selects_goods_that_meet_all_its_conditions() {
         assert_eq!(found.join(" "), expected, "{scope}");
     }
     assert_eq!(
-        firm.impact(json!({ "supplier": wire_co })).about,
-        [firm.own("lot", "W1")]
+        json!(firm.impact(json!({ "supplier": wire_co })).about),
+        json!([firm.own("lot", "W1")])
     );
-    assert_eq!(firm.impact(json!({ "subjects": [product] })).about, [product]);
+    assert_eq!(
+        json!(firm.impact(json!({ "subjects": [product] })).about),
+        json!([product])
+    );
     for (scope, code) in [
         (json!({ "site": " " }), "impact.no-scope"),
         (json!({ "from": "3.11.2026" }), "impact.day"),
@@ -188,7 +191,7 @@ fn holders_are_customers_or_suppliers_and_doubts_are_named() {
     let line = &single.holders[0].lines[0];
     assert_eq!((lot.whole, lot.quantity.value, lot.units), (false, 1, 1));
     assert_eq!((single.holders.len(), line.serials.concat().as_str()), (1, "1"));
-    assert_eq!(single.about, [item]);
+    assert_eq!(json!(single.about), json!([item]));
 
     let trace = firm.machine.call(json!({ "call": "trace", "subject": wire }));
     let facts = |number: &str| -> Value {

@@ -165,7 +165,7 @@ fn expired_or_revoked_certificate_backs_no_claim_in_search() {
     let market = MarketFixture::open(YEAR_MS);
     let safe = |later: i64| {
         let query = RowQuery {
-            type_filter: vec!["listing".to_owned()],
+            type_filter: vec![systems::SubjectType::Listing],
             text: "mug".to_owned(),
             offers: OfferFilter {
                 backed: Some(ClaimAbout::Safety),

@@ -6,7 +6,6 @@ pub(super) mod tasks;
 use super::query::guarantee::VALUE_FIELD;
 use super::types::{GuaranteeDebt, GuaranteePaymentInput};
 use super::{export, note_field, payment_day};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::currencies::money_text;
 use ledger::Subject;
@@ -34,8 +33,7 @@ pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Resu
 
 /// The report or confirmation of a payment.
 pub(super) fn payment_change(workspace: &Workspace, input: &GuaranteePaymentInput) -> Result<Change> {
-    let subject = parse_subject(&input.guarantee)?;
-    let guarantee = super::query::guarantee::read(&workspace.pending(), &subject)?;
+    let guarantee = super::query::guarantee::read(&workspace.pending(), &input.guarantee)?;
     let call = guarantee.sheet.calls.iter().find(|call| call.clause == input.clause);
     let call = call.ok_or_else(|| ErrorCode::LendingNothingToPay.at("clause"))?;
     let mut debts = std::iter::once(&call.claim).chain(&call.recourse);
@@ -52,7 +50,7 @@ pub(super) fn payment_change(workspace: &Workspace, input: &GuaranteePaymentInpu
         fields.insert(VALUE_FIELD.to_owned(), json!(value));
     }
     let payment = GuaranteePayment {
-        guarantee: subject,
+        guarantee: input.guarantee.clone(),
         contract: guarantee.state.contract.clone(),
         clause: input.clause,
         step: input.step,

@@ -2,7 +2,6 @@
 
 use super::invoiced_orders;
 use crate::lending::types::LendingAlert;
-use base::convert::parse_subject;
 use base::error::Result;
 use goods::concerns::Finder;
 use goods::concerns::types::{ConcernKind, Concerns};
@@ -20,12 +19,12 @@ use workspace::query::{names, views};
 pub(crate) fn find(pending: &PendingView<'_>, finder: &mut Finder<'_>, view: &View) -> Result<Vec<LendingAlert>> {
     let flags = match view {
         View::Finance(finance) => {
-            let concerns = finder.of(&parse_subject(&finance.subject)?)?;
-            return of_invoice(pending, &parse_subject(&finance.invoice)?, &concerns);
+            let concerns = finder.of(&finance.subject)?;
+            return of_invoice(pending, &finance.invoice, &concerns);
         }
         View::Loan(loan) => vec![(LendingAlert::Dispute, loan.contested)],
         View::Guarantee(guarantee) => {
-            let contract = names::row(pending.workspace, &parse_subject(&guarantee.contract)?)?;
+            let contract = names::row(pending.workspace, &guarantee.contract)?;
             vec![
                 (LendingAlert::Dispute, contract.has_status(RowStatus::Disputed)),
                 (
@@ -77,10 +76,10 @@ fn of_invoiced_order(pending: &PendingView<'_>, invoice: &Subject, subject: &Sub
         return Ok(Vec::new());
     };
     let mut invoices = order.invoices.iter();
-    let is_denied = invoices.any(|one| one.subject == invoice.as_str() && one.standing == InvoiceStatus::Disputed);
+    let is_denied = invoices.any(|one| one.subject == *invoice && one.standing == InvoiceStatus::Disputed);
     let mut is_recalled = false;
     for line in &order.lines {
-        let product = names::row(pending.workspace, &parse_subject(&line.product)?)?;
+        let product = names::row(pending.workspace, &line.product)?;
         is_recalled |= product.recalled || product.recalled_lots.is_some_and(|lots| lots > 0);
     }
     Ok(raised(vec![

@@ -4,10 +4,11 @@ use super::exposure::{Exposures, no_exposure};
 use super::{alerts, book, figures, firm, under_correction};
 use crate::lending::roles::{ANSWERED_INQUIRY, ARREARS_OF, REPAID_BY};
 use crate::lending::types::{AssessedFirm, LendingAssessment, PaymentRecord};
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::Result;
 use chrono::Datelike as _;
 use goods::concerns::Finder;
+use ledger::Subject;
 use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::goods::PartyRef;
 use trade::billing::query::firm::subjects_of_firm;
@@ -18,9 +19,9 @@ use workspace::query::{days, names};
 use workspace::read_model;
 
 /// The assessment of a financing or loan; empty unless we are its lender.
-pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAssessment> {
+pub(crate) fn assess(workspace: &Workspace, subject: &Subject) -> Result<LendingAssessment> {
     let pending = workspace.pending();
-    let found = figures::read(&pending, &parse_subject(subject)?)?;
+    let found = figures::read(&pending, subject)?;
     let sides = found
         .as_ref()
         .and_then(|found| book::obligors(&found.view, &workspace.party()));
@@ -46,9 +47,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
             lacks_amounts: all.unknown.contains(&firm.id).then_some(true),
             under_correction: under_correction::numbers(&pending, Some(&firm.id))?,
             payments: payment_record(workspace, &firm.id)?,
-            inquiry: ANSWERED_INQUIRY
-                .first(workspace, &names::id_of(&firm.id))?
-                .map(|inquiry| inquiry.to_string()),
+            inquiry: ANSWERED_INQUIRY.first(workspace, &names::id_of(&firm.id))?,
             firm,
             is_debtor,
             exposures,

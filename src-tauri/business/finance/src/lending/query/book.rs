@@ -5,7 +5,7 @@ use super::exposure::Exposures;
 use super::{alerts, figures, firm, under_correction};
 use crate::lending::roles::IN_BOOK;
 use crate::lending::types::{GuaranteeDebt, LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::Result;
 use base::sort::IndirectSort;
 use goods::concerns::Finder;
@@ -73,7 +73,7 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
         .with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
     let mut finder = Finder::new(workspace);
     for row in rows {
-        let Some(figures) = figures::read(pending, &parse_subject(&row.subject)?)? else {
+        let Some(figures) = figures::read(pending, &row.subject)? else {
             continue;
         };
         let Some((borrower, debtor)) = obligors(&figures.view, &workspace.party()) else {
@@ -82,7 +82,7 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
         if let Some((amount, until)) = open_offer(workspace, &figures, &row) {
             offers.push(LendingOffer {
                 subject: row.subject.clone(),
-                r#type: row.r#type.clone(),
+                r#type: row.r#type,
                 number: row.number.clone(),
                 borrower: firm(workspace, &borrower)?,
                 amount,

@@ -2,7 +2,6 @@
 
 use super::{invoiced_orders, visibility};
 use crate::lending::types::{FinanceChecks, InvoiceCheck, InvoiceFinding};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::concerns::types::ConcernKind;
 use ledger::Subject;
@@ -19,20 +18,20 @@ pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceCh
     let Some(View::Finance(view)) = pending.view(subject)? else {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
     };
-    let invoice = parse_subject(&view.invoice)?;
+    let invoice = &view.invoice;
     let unshared = visibility::unshared(&pending, &view)?;
-    let state = pending.state(&invoice)?;
+    let state = pending.state(invoice)?;
     // A lender that was passed over keeps a copy that is no longer current.
-    let is_current = !workspace.node.is_withheld(&invoice)?;
+    let is_current = !workspace.node.is_withheld(invoice)?;
     let Some(facts) = state.as_deref().and_then(State::invoice).filter(|_| is_current) else {
         let checks = vec![unsigned(InvoiceFinding::InvoiceUnknown)];
         return Ok(FinanceChecks { checks, unshared });
     };
-    let mut receipt = check_receipt(&pending, &invoice)?;
+    let mut receipt = check_receipt(&pending, invoice)?;
     if receipt.passed {
         let concerns = goods::concerns::of(workspace, subject)?;
         let is_hidden = subject.owner() != Some(workspace.party())
-            && unshared.iter().any(|one| one.r#type == SubjectType::Shipment.name());
+            && unshared.iter().any(|one| one.r#type == SubjectType::Shipment);
         receipt.passed = concerns.found.is_empty() && !concerns.unknown.contains(&ConcernKind::Hold) && !is_hidden;
     }
     let pledge = match facts.pledged {
@@ -40,7 +39,7 @@ pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceCh
         Some(pledged) if pledged == subject => InvoiceFinding::PledgedHere,
         Some(_) => InvoiceFinding::PledgedElsewhere,
     };
-    let checks = vec![check_acceptance(&pending, &invoice)?, receipt, unsigned(pledge)];
+    let checks = vec![check_acceptance(&pending, invoice)?, receipt, unsigned(pledge)];
     Ok(FinanceChecks { checks, unshared })
 }
 

@@ -3,10 +3,10 @@
 use super::guarantee::Guarantee;
 use super::{amount_of, balance, days_after, guarantee, loan};
 use crate::lending::types::FinanceBalance;
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
+use systems::RowStatus;
 use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::money::{Bps, Money};
 use systems::view::{FinanceView, GuaranteeView, Row};
@@ -178,14 +178,13 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     if !row.is_a(SubjectType::Finance) {
         return Ok(());
     }
-    let subject = parse_subject(&row.subject)?;
-    let state = or_mark_row(pending.state(&subject), row)?;
+    let state = or_mark_row(pending.state(&row.subject), row)?;
     let Some(State::Finance(finance)) = state.as_deref() else {
         return Ok(());
     };
     let us = pending.workspace.party();
     let now = pending.workspace.clock.now();
-    let is_seller = subject.owner() == Some(us);
+    let is_seller = row.subject.owner() == Some(us);
     let mut offers = finance.offers.iter();
     let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));
     let invoice = or_mark_row(pending.state(&finance.invoice), row)?;
@@ -194,11 +193,11 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
         .and_then(State::invoice)
         .and_then(|invoice| invoice.financing_obstacle(now));
     if finance.declined.contains(&us) {
-        "declined".clone_into(&mut row.status);
+        row.set_status(RowStatus::Declined);
     } else if obstacle.is_some() && row.has_status(FinanceStage::Asked) {
-        "lapsed".clone_into(&mut row.status);
+        row.set_status(RowStatus::Lapsed);
     } else if is_offered && finance.stage == FinanceStage::Asked {
-        "offered".clone_into(&mut row.status);
+        row.set_status(RowStatus::Offered);
     }
     Ok(())
 }

@@ -17,8 +17,7 @@ pub(crate) mod visibility;
 
 pub(super) use assessment::assess;
 
-use super::types::{LendingBook, LendingFirm, LoanSheet};
-use base::convert::parse_subject;
+use super::types::{LendingBook, LendingFirm};
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
@@ -32,11 +31,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, resolve};
 use workspace::query::pending::PendingView;
 use workspace::records::private::read_private_field;
-
-/// A loan's schedule and balance.
-pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanSheet> {
-    Ok(loan::read(&workspace.pending(), &parse_subject(subject)?)?.sheet)
-}
 
 /// Our book.
 pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {

@@ -2,15 +2,14 @@
 
 use super::{firm, invoiced_orders};
 use crate::lending::types::UnsharedSubject;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Party, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::credit::view::FinanceStage;
 use systems::grants::grant_subject;
 use systems::shared::goods::PartyRef;
 use systems::view::FinanceView;
+use systems::{HasSubjectType, State};
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -39,7 +38,7 @@ impl<'a> Sharing<'a> {
         for order in invoiced_orders(pending, invoice)? {
             if let Some(View::Order(order)) = pending.view(&order)? {
                 for shipment in &order.shipments {
-                    sharing.add_shipment(parse_subject(&shipment.subject)?, seller)?;
+                    sharing.add_shipment(shipment.subject.clone(), seller)?;
                 }
             }
         }
@@ -113,14 +112,14 @@ pub(super) fn unshared(pending: &PendingView<'_>, view: &FinanceView) -> Result<
     if view.seller != us.to_string() {
         lenders.retain(|lender| *lender == us);
     }
-    let mut sharing = Sharing::read(pending, &parse_subject(&view.invoice)?)?;
+    let mut sharing = Sharing::read(pending, &view.invoice)?;
     let mut found = Vec::new();
     for lender in lenders {
         for (subject, can_grant) in sharing.hidden_from(&lender, workspace.clock.now())? {
             found.push(UnsharedSubject {
-                r#type: subject.type_name().to_owned(),
+                r#type: subject.subject_type(),
                 number: names::number_of(&subject),
-                subject: subject.to_string(),
+                subject,
                 lender: firm(workspace, &PartyRef::Party(lender))?,
                 can_grant,
             });

@@ -10,7 +10,6 @@ use super::types::{
 };
 use crate::data_sheets::missing_attributes;
 use crate::supply_chain::goods::Goods;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
 use ledger::{Subject, Time};
@@ -41,7 +40,7 @@ fn is_near(later: Day, day: Day) -> bool {
 /// Our active products, by number.
 pub fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Product.into()],
+        type_filter: vec![SubjectType::Product],
         by: workspace.party().to_string(),
         chip: "active".to_owned(),
         sort: "number".to_owned(),
@@ -49,7 +48,7 @@ pub fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
         ..RowQuery::default()
     };
     let rows = workspace.node.rows(&query)?.rows;
-    rows.iter().map(|row| parse_subject(&row.subject)).collect()
+    Ok(rows.into_iter().map(|row| row.subject).collect())
 }
 
 /// The certificates of a product, or of a lot and its product, as they stand today.
@@ -143,9 +142,9 @@ pub(crate) fn assess_under(
         };
         assessed.push(GoodsConformity {
             markets: markets.iter().map(in_market).collect::<Result<_>>()?,
-            subject: goods.subject.to_string(),
-            number: goods.number.clone(),
-            product: goods.product.to_string(),
+            subject: goods.subject,
+            number: goods.number,
+            product: goods.product,
             name: goods.name,
             hs: goods.hs,
             certificates,

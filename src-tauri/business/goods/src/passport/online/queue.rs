@@ -139,7 +139,7 @@ pub fn status(workspace: &Workspace) -> Result<WebsiteStatus> {
     }
     if let Some(failure) = website::failure(workspace)? {
         status.error = Some(failure.error);
-        status.error_subject = failure.subject.map(|subject| subject.to_string());
+        status.error_subject = failure.subject;
     }
     Ok(status)
 }

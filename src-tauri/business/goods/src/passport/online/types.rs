@@ -1,6 +1,7 @@
 //! Reply types of the firm's website.
 
 use base::error::UserError;
+use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -26,7 +27,7 @@ pub enum PageState {
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct WebsitePage {
     /// A product, a lot or a consumer's order.
-    pub subject: String,
+    pub subject: Subject,
     /// Its state.
     pub state: PageState,
 }
@@ -59,7 +60,7 @@ pub struct WebsiteStatus {
     /// Why an upload has failed. It is tried again.
     pub error: Option<UserError>,
     /// The product, lot or order, if the error concerns only its page.
-    pub error_subject: Option<String>,
+    pub error_subject: Option<Subject>,
 }
 
 /// How many of the pages that a recall affects were read back with it.

@@ -8,6 +8,7 @@ use node::RowQuery;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use systems::ShownStatus;
 use systems::shared::corrections::void_pairs;
 use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
@@ -50,7 +51,7 @@ struct Cache {
     version: Option<Version>,
     events: Vec<Arc<StoredEvent>>,
     /// The status of each subject, and an event for each of its confirmed records.
-    subjects: BTreeMap<Subject, (String, Vec<Arc<StoredEvent>>)>,
+    subjects: BTreeMap<Subject, (ShownStatus, Vec<Arc<StoredEvent>>)>,
 }
 
 /// Our events in the order of their capture, unconfirmed ones included.
@@ -62,7 +63,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Arc<StoredEvent>>> {
     outbox.retain(|record| record.subjects().iter().any(|one| one.as_str().starts_with(&ours)));
     workspace.node.wait_for_views();
     let query = |limit| RowQuery {
-        type_filter: vec![SubjectType::Event.into()],
+        type_filter: vec![SubjectType::Event],
         by: party.to_string(),
         limit,
         ..RowQuery::default()
@@ -73,7 +74,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Arc<StoredEvent>>> {
     let mut cache = cache.lock();
     if cache.version != version {
         let rows = workspace.node.rows(&query(u32::MAX))?.rows.into_iter();
-        let statuses = rows.filter_map(|row| Some((row.subject.parse::<Subject>().ok()?, row.status)));
+        let statuses = rows.map(|row| (row.subject, row.status));
         cache.read_confirmed(workspace, &statuses.collect())?;
         let confirmed = cache.subjects.values().flat_map(|(_, events)| events);
         let mut events: Vec<Arc<StoredEvent>> = confirmed.cloned().collect();
@@ -88,7 +89,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Arc<StoredEvent>>> {
 
 impl Cache {
     /// Reads the subjects that are new or have another status.
-    fn read_confirmed(&mut self, workspace: &Workspace, statuses: &BTreeMap<Subject, String>) -> Result<()> {
+    fn read_confirmed(&mut self, workspace: &Workspace, statuses: &BTreeMap<Subject, ShownStatus>) -> Result<()> {
         self.subjects.retain(|subject, (status, events)| {
             statuses.get(subject) == Some(&*status) && events.iter().all(|event| event.is_final)
         });

@@ -224,9 +224,7 @@ fn short_id(id: &str) -> &str {
 pub(crate) fn firms_by_gln(workspace: &Workspace) -> Result<BTreeMap<String, PartyRef>> {
     let mut firms = BTreeMap::new();
     for view in parties::all(workspace, false)? {
-        let Ok(subject) = view.subject.parse::<Subject>() else {
-            continue;
-        };
+        let subject = view.subject;
         let firm = match subject.owner().filter(|owner| subject == Subject::party(owner)) {
             Some(party) => PartyRef::Party(party),
             None => PartyRef::Partner(subject.clone()),

@@ -99,7 +99,7 @@ fn add_events(workspace: &Workspace, log: &EventLog, named: &[&Named], offset: u
         .any(|one| one.goods.gtin.is_some() || one.goods.lot.is_some());
     for (index, sums) in amounts.into_iter().rev().skip(offset as usize).take(MAX_EVENTS) {
         page.events.extend(log.events.get(index).map(|event| EpcEvent {
-            subject: event.subject.to_string(),
+            subject: event.subject.clone(),
             event_type: event.kind.name().to_owned(),
             at: event.at.clone(),
             step: event.step.clone(),
@@ -195,7 +195,9 @@ fn class_id(goods: &Goods) -> String {
 
 /// A container that only events describe, as a search result.
 pub struct FoundContainer {
-    /// Its `subject` is the identifier in the events.
+    /// Its identifier in the events.
+    pub id: String,
+    /// The ledger has no subject for it, so the row's is a placeholder.
     pub row: Row,
     /// The lots of the ledger that are in it now.
     pub lots: Vec<Subject>,
@@ -226,12 +228,11 @@ pub fn find_container(
         }
     }
     let row = Row {
-        subject: id.clone(),
-        r#type: "epc".to_owned(),
+        r#type: SubjectType::Epc,
         number: number.to_owned(),
         name: LocalText::default(),
         ..Row::from_subject(&Subject::validators())
     };
     let lots = lots.into_iter().collect();
-    Ok(Some(FoundContainer { row, lots }))
+    Ok(Some(FoundContainer { id, row, lots }))
 }

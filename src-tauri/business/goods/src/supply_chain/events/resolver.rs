@@ -5,7 +5,6 @@ use crate::supply_chain::lot_identity::LotIndex;
 use crate::supply_chain::lots::lot_numbers::qualified_number;
 use crate::supply_chain::serial_numbers::list::SerialList;
 use crate::supply_chain::{links, serial_numbers};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use node::RowQuery;
@@ -38,14 +37,14 @@ pub struct Resolver<'a> {
 impl<'a> Resolver<'a> {
     pub fn new(workspace: &'a Workspace) -> Result<Self> {
         let query = RowQuery {
-            type_filter: vec![SubjectType::Product.into()],
+            type_filter: vec![SubjectType::Product],
             limit: u32::MAX,
             ..RowQuery::default()
         };
         let mut by_gtin = BTreeMap::<_, Vec<_>>::new();
         let mut by_article = BTreeMap::new();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
-            let subject = parse_subject(&row.subject)?;
+            let subject = row.subject.clone();
             let is_ours = subject.owner() == Some(workspace.party());
             if let Some(gtin) = &row.code {
                 let products = by_gtin.entry(format!("{gtin:0>14}")).or_default();

@@ -1,5 +1,6 @@
 //! Reply types for what EPCIS events say about goods.
 
+use ledger::Subject;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use systems::shared::goods::{EventTime, Quantity};
@@ -44,7 +45,7 @@ pub struct EpcContent {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct EpcEvent {
     /// Its subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its EPCIS type.
     pub event_type: String,
     /// When.

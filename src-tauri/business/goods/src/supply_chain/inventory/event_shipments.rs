@@ -154,8 +154,9 @@ pub fn of_events(
     if lots.is_empty() {
         return Ok(Vec::new());
     }
-    let pending = workspace.pending();
     let model = stock_model(workspace)?;
+    let collected = without_collecting(workspace);
+    let pending = collected.pending();
     if let Some(goods) = goods {
         let wanted = BTreeSet::from_iter(model.stock_balances(goods, true)?.into_iter().map(|stock| stock.lot));
         lots.retain(|lot| wanted.contains(*lot));
@@ -178,7 +179,7 @@ pub fn of_events(
         // Most lots are used up, and their histories need not be read.
         if loose > 0 || matches!(pending.state(lot)?.as_deref(), Some(State::Lot(made)) if made.singled > 0) {
             let day = past_day.unwrap_or(NaiveDate::MAX);
-            found.push(without_collecting(|| of_lot(&pending, events, first, loose, day))?);
+            found.push(of_lot(&pending, events, first, loose, day)?);
         }
     }
     found.retain(|shipped| shipped.at_most.value > 0);

@@ -20,14 +20,17 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     let Some(kind) = query.type_filter.first() else {
         return Ok(());
     };
-    let mut received = RECEIVED.targets(workspace, kind)?;
-    let ours = format!("{kind}:{}:", workspace.party());
-    received.retain(|(goods, _)| !goods.starts_with(&ours));
+    let mut received = Vec::new();
+    for (goods, _) in RECEIVED.targets(workspace, kind.name())? {
+        let goods = parse_subject(&goods)?;
+        if goods.owner() != Some(workspace.party()) {
+            received.push(goods);
+        }
+    }
     if !received.is_empty() {
-        let own = OWN.subjects(workspace, kind)?;
-        let received = received.into_iter().map(|(goods, _)| goods);
+        let own = OWN.subjects(workspace, kind.name())?;
         let wanted = query.among.take().map(BTreeSet::from_iter);
-        let all = own.iter().map(Subject::to_string).chain(received);
+        let all = own.into_iter().chain(received);
         query.among = Some(
             all.filter(|one| wanted.as_ref().is_none_or(|wanted| wanted.contains(one)))
                 .collect(),
@@ -51,7 +54,8 @@ fn set_quantity(stocks: &[StockBalance], row: &mut Row) {
     if is_kept
         && row
             .shipment
-            .as_deref()
+            .as_ref()
+            .map(Subject::as_str)
             .is_some_and(|last| deliveries.all(|came| came.as_str() != last))
     {
         row.place = None;
@@ -82,7 +86,7 @@ pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Resu
     query.is_our_stock = our_stock;
     let mut page = read_model::rows(workspace, &query)?;
     for row in page.rows.iter_mut().filter(|row| row.is_a(SubjectType::Lot)) {
-        let lot = parse_subject(&row.subject)?;
+        let lot = row.subject.clone();
         if lot.owner() != Some(us) {
             if !our_stock {
                 continue;
@@ -99,7 +103,7 @@ pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Resu
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ReceivedStock {
     /// The shipment that brought it.
-    pub shipment: String,
+    pub shipment: Subject,
     /// How much.
     pub left: Quantity,
 }
@@ -113,7 +117,7 @@ pub fn first_received(workspace: &Workspace, lot: &Subject) -> Result<Option<Rec
     let mut stocks = current_stocks(workspace)?.stock_balances(lot, false)?.into_iter();
     Ok(stocks.find(|stock| packable_amount(stock) > 0).and_then(|stock| {
         Some(ReceivedStock {
-            shipment: stock.received_in?.to_string(),
+            shipment: stock.received_in?,
             left: Quantity::from_millionths(stock.millionths, stock.unit),
         })
     }))

@@ -70,9 +70,9 @@ pub struct StockOnHand {
 /// What we hold of a lot, or of one delivery of it.
 #[derive(Debug, Serialize, TS)]
 pub struct StockOnHandRow {
-    pub lot: String,
+    pub lot: Subject,
     pub number: String,
-    pub received_in: Option<String>,
+    pub received_in: Option<Subject>,
     /// The number of that shipment.
     pub shipment: Option<String>,
     /// The number of the shipment that brought it, also of a bought-in lot of ours.
@@ -82,11 +82,11 @@ pub struct StockOnHandRow {
     pub quantity: Quantity,
     /// What a count is compared with: `quantity` and what is left of `surplus_lots`.
     pub booked: Quantity,
-    pub surplus_lots: Vec<String>,
+    pub surplus_lots: Vec<Subject>,
     /// The shipment in which it is still under way.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub awaited_in: Option<String>,
+    pub awaited_in: Option<Subject>,
     /// What is received, but not in `quantity` until `received_in` is delivered.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -98,7 +98,7 @@ pub struct StockOnHandRow {
     /// The purchase whose goods receipt has rejected that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub rejected_in: Option<String>,
+    pub rejected_in: Option<Subject>,
     /// A recall blocks it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -118,10 +118,10 @@ pub struct StockMovement {
     pub day: String,
     /// Its label is `stock.moves.KIND`.
     pub kind: String,
-    pub lot: String,
+    pub lot: Subject,
     pub number: String,
     /// The subject and number of the shipment, or of the lot that was made from it.
-    pub document: Option<(String, String)>,
+    pub document: Option<(Subject, String)>,
     /// RecordId; none for the sum of a lot's items.
     pub record: Option<String>,
     pub change: Quantity,
@@ -191,12 +191,12 @@ fn model(workspace: &Workspace) -> Result<ReadModel<'_>> {
 }
 
 /// The purchase whose receipt has rejected goods of a stock.
-fn rejected_in(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result<Option<String>> {
+fn rejected_in(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result<Option<Subject>> {
     let rejects = |line: &receipts::ReceiptLine| line.stock() == *stock && line.rejected.value > 0;
     let mut all = receipts::read(pending, delivery)?.into_iter();
     Ok(all
         .find(|receipt| receipt.lines.iter().any(rejects))
-        .map(|receipt| receipt.order.to_string()))
+        .map(|receipt| receipt.order))
 }
 
 fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: bool) -> Result<StockOnHandRow> {
@@ -207,18 +207,15 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
     let held = balance.millionths + balance.in_transit;
     let delivery = if_here(receipts::delivery_of(pending, &stock))?.flatten();
     Ok(StockOnHandRow {
-        lot: stock.lot.to_string(),
+        lot: stock.lot.clone(),
         number: carton_number(pending, &stock.lot)?,
-        received_in: stock.received_in.as_ref().map(Subject::to_string),
+        received_in: stock.received_in.clone(),
         shipment: stock.received_in.as_ref().map(number_of),
         delivery: delivery.as_ref().map(number_of),
         quantity: quantity(held),
         booked: quantity(surplus.iter().map(|(_, left)| *left).fold(held, i64::saturating_add)),
-        surplus_lots: surplus.iter().map(|(lot, _)| lot.to_string()).collect(),
-        awaited_in: delivery
-            .as_ref()
-            .filter(|_| balance.in_transit > 0)
-            .map(Subject::to_string),
+        surplus_lots: surplus.iter().map(|(lot, _)| lot.clone()).collect(),
+        awaited_in: delivery.clone().filter(|_| balance.in_transit > 0),
         awaiting_delivery: (balance.awaiting_delivery > 0).then(|| quantity(balance.awaiting_delivery)),
         blocked: (balance.blocked > 0).then(|| quantity(balance.blocked)),
         rejected_in: match &delivery {
@@ -301,9 +298,9 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
         StockMovement {
             day: moved.day.to_string(),
             kind: moved.kind,
-            lot: moved.lot.to_string(),
+            lot: moved.lot.clone(),
             number: number(&moved.lot),
-            document: is_document.then(|| (moved.source.to_string(), number(&moved.source))),
+            document: is_document.then(|| (moved.source.clone(), number(&moved.source))),
             record: moved.record.map(|record| record.to_string()),
             change: Quantity::from_millionths(moved.millionths, moved.unit),
             place: (!is_on_hand).then_some(moved.place),

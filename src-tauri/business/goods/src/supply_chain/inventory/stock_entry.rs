@@ -36,10 +36,9 @@ const MAX_LINES: usize = 200;
 #[serde(deny_unknown_fields)]
 pub struct StockEntryLine {
     /// The lot.
-    #[ts(type = "string")]
     pub lot: Subject,
     /// The shipment that has delivered it to us.
-    #[ts(optional, type = "string")]
+    #[ts(optional)]
     pub received_in: Option<Subject>,
     /// How much.
     pub quantity: Quantity,

@@ -52,7 +52,7 @@ pub struct StockList {
 /// The stock of a product.
 #[derive(Debug, Serialize, TS)]
 pub struct ProductStock {
-    pub product: String,
+    pub product: Subject,
     pub number: String,
     pub name: LocalText,
     /// What is on the shelf: `on_hand` and `items`, less `gone`.
@@ -78,8 +78,8 @@ pub struct ProductStock {
 #[derive(Debug, Serialize, TS)]
 pub struct ListedLot {
     /// With `received_in`, the stock that a count of the whole lot names.
-    pub lot: String,
-    pub received_in: Option<String>,
+    pub lot: Subject,
+    pub received_in: Option<Subject>,
     /// As on its cartons.
     pub number: String,
     /// The earliest expiry date.
@@ -107,7 +107,7 @@ pub struct ListedLot {
 /// One supplier's part of the goods with a lot number.
 #[derive(Debug, Serialize, TS)]
 pub struct SupplierStock {
-    pub lot: String,
+    pub lot: Subject,
     pub name: LocalText,
     pub on_hand: Quantity,
     /// Its row of the spreadsheet.
@@ -233,8 +233,8 @@ fn listed_lot(
         .map(|balance| balance.millionths)
         .reduce(i64::saturating_add);
     Ok(Some(ListedLot {
-        lot: stock.lot.to_string(),
-        received_in: stock.received_in.as_ref().map(Subject::to_string),
+        lot: stock.lot.clone(),
+        received_in: stock.received_in.clone(),
         number: shelf.number.clone(),
         expires: days.first().map(NaiveDate::to_string),
         on_hand: sum(|balance| balance.millionths),
@@ -286,7 +286,7 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
         let zeros = zeros.map(|other| Quantity::from_millionths(0, other.unit));
         let on_hand = sum_by_unit(lots.iter().map(|lot| lot.on_hand.clone()).chain(zeros));
         products.push(ProductStock {
-            product: product.to_string(),
+            product,
             number,
             name,
             remaining: others.remaining(&on_hand),

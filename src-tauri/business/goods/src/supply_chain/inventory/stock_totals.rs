@@ -129,14 +129,15 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
             0
         }
     };
-    let mut others = without_collecting(|| OtherSums::read(workspace, None, None, |one| products.contains(one)))?;
+    let workspace = &without_collecting(workspace);
+    let mut others = OtherSums::read(workspace, None, None, |one| products.contains(one))?;
     let mut totals = Vec::new();
     for (product, balances) in products.iter().zip(&stocks) {
         let others = others.remove(product).unwrap_or_default();
         let mut under_recall = total(balances, recalled);
         if let Some(held) = &others.items {
             // In doubt, the recalled items are the accepted ones.
-            let amount = without_collecting(|| items::recalled(workspace, product))?.min(held.millionths_in(held.unit));
+            let amount = items::recalled(workspace, product)?.min(held.millionths_in(held.unit));
             under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, held.unit)));
         }
         let loose = total(balances, |balance| balance.millionths);

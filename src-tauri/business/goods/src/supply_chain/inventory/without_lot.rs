@@ -144,19 +144,18 @@ impl<'a> Departures<'a> {
     pub fn read(workspace: &'a Workspace, product: Option<&Subject>, day: Option<NaiveDate>) -> Result<Self> {
         let past_day = day.filter(|day| *day < today(workspace));
         let model = whole_model(workspace)?;
-        without_collecting(|| {
-            Ok(Self {
-                pending: workspace.pending(),
-                model,
-                past_day,
-                // A solo firm's one computer knows every receipt and packing.
-                overdrawn: if workspace.is_alliance() {
-                    overdrawn::all(workspace)?
-                } else {
-                    Vec::new()
-                },
-                by_events: event_shipments::read(workspace, product, past_day)?,
-            })
+        let collected = &without_collecting(workspace);
+        Ok(Self {
+            pending: workspace.pending(),
+            model,
+            past_day,
+            // A solo firm's one computer knows every receipt and packing.
+            overdrawn: if workspace.is_alliance() {
+                overdrawn::all(collected)?
+            } else {
+                Vec::new()
+            },
+            by_events: event_shipments::read(collected, product, past_day)?,
         })
     }
 

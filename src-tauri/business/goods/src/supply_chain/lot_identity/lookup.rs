@@ -4,7 +4,6 @@ use super::index::{LotIndex, SEARCH_INDEX};
 use super::numbers::{carton_number, has_number, new_delivery};
 use crate::supply_chain::lots::lot_numbers::stored_number;
 use crate::supply_chain::lots::lot_records::LotRecords;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use node::RowQuery;
@@ -62,7 +61,7 @@ pub struct NumberedLot {
     /// Its supplier, or our own firm.
     pub supplier: LocalText,
     /// Their subjects, the first to bear the number first.
-    pub deliveries: Vec<String>,
+    pub deliveries: Vec<Subject>,
 }
 
 /// Our lots that go by a number. The number alone means the first.
@@ -80,7 +79,7 @@ pub fn lots_numbered(workspace: &Workspace, number: &str) -> Result<Vec<Numbered
             found.push(NumberedLot {
                 article: identity.product.as_ref().map(names::number_of).unwrap_or_default(),
                 supplier: names::display_name(workspace, &identity.supplier)?,
-                deliveries: deliveries.map(Subject::to_string).collect(),
+                deliveries: deliveries.cloned().collect(),
             });
         }
         rest.retain(|lot| !same.contains(lot));
@@ -120,7 +119,7 @@ pub fn search_cartons(query: &mut RowQuery) {
 /// The lots that have the text in a carton number which the tables lack.
 pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>> {
     let mut query = RowQuery {
-        type_filter: vec![SubjectType::Lot.into()],
+        type_filter: vec![SubjectType::Lot],
         text: text.to_owned(),
         limit,
         reader: Some(workspace.party()),
@@ -131,7 +130,7 @@ pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>>
     let key = node::number_key(text);
     let mut found = Vec::new();
     for mut row in read_model::rows(workspace, &query)?.rows {
-        let numbers = super::all_numbers(&pending, &parse_subject(&row.subject)?)?;
+        let numbers = super::all_numbers(&pending, &row.subject)?;
         let mut all = numbers.former.iter().chain([&numbers.number]);
         if all.any(|one| *one != row.number && node::number_key(one).contains(&key)) {
             row.number.clone_from(&numbers.number);
@@ -146,7 +145,7 @@ pub fn join_deliveries(workspace: &Workspace, rows: Vec<Row>) -> Result<Vec<Row>
     let mut index = LotIndex::open(workspace)?;
     let mut joined: Vec<(Row, BTreeSet<Subject>)> = Vec::new();
     for mut row in rows {
-        let lot = parse_subject(&row.subject)?;
+        let lot = row.subject.clone();
         row.number = carton_number(&index.pending, &lot)?;
         let first = joined
             .iter_mut()

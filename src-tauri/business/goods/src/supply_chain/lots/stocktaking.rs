@@ -6,7 +6,6 @@
 use super::lot_records::LotRecords;
 use super::making;
 use crate::publications::{self, Publication};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -48,7 +47,7 @@ impl From<&Making> for Stocktaking {
 /// Until a lot is shipped, its row has the place of its record. Removes that unless it is known to have been stated.
 pub fn hide_unstated_place(pending: &PendingView<'_>, row: &mut Row) {
     if row.is_a(SubjectType::Lot) && row.shipment.is_none() && row.place.is_some() {
-        let unstated = parse_subject(&row.subject).and_then(|lot| Stocktaking::of(pending, &lot));
+        let unstated = Stocktaking::of(pending, &row.subject);
         row.place = row.place.take().filter(|_| unstated.is_ok_and(|one| !one.place));
     }
 }

@@ -5,7 +5,6 @@ use crate::supply_chain::links::product_of;
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::lots::origin::lot_origin;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::{RowQuery, number_key};
@@ -75,7 +74,7 @@ impl Batch<'_> {
     pub(super) fn similar_number(&self, material: &LotMaterial, number: &str) -> Result<Option<String>> {
         let key = number_key(number);
         let query = RowQuery {
-            type_filter: vec![SubjectType::Lot.into()],
+            type_filter: vec![SubjectType::Lot],
             by: self.workspace.party().to_string(),
             text: key.clone(),
             limit: u32::MAX,
@@ -83,7 +82,7 @@ impl Batch<'_> {
         };
         for row in self.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
             let is_similar = row.number != number && number_key(&row.number) == key;
-            if is_similar && self.is_of_material(&parse_subject(&row.subject)?, material)? {
+            if is_similar && self.is_of_material(&row.subject, material)? {
                 return Ok(Some(row.number));
             }
         }

@@ -3,7 +3,7 @@
 use crate::supply_chain::links::product_of;
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::lots::origin::lot_origin;
-use base::convert::{any_language, parse_subject};
+use base::convert::any_language;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::Subject;
@@ -51,22 +51,22 @@ pub struct UsedMaterial {
 
 fn material(pending: &PendingView<'_>, input: &AmountView) -> Result<Option<UsedMaterial>> {
     let workspace = pending.workspace;
-    let lot = parse_subject(&input.subject)?;
-    let Some(product) = product_of(workspace, &lot)? else {
+    let lot = &input.subject;
+    let Some(product) = product_of(workspace, lot)? else {
         return Ok(None);
     };
-    let supplier = match pending.view(&lot)? {
+    let supplier = match pending.view(lot)? {
         Some(View::Lot(view)) => view.maker.filter(|maker| *maker != PartyRef::Party(workspace.party())),
         _ => None,
     };
     let supplier = supplier.map(|firm| names::display_name(workspace, &firm)).transpose()?;
-    let state = pending.state(&lot)?;
+    let state = pending.state(lot)?;
     Ok(Some(UsedMaterial {
         material: names::number_of(&product),
         name: names::row(workspace, &product)?.name,
         quantity: input.quantity.clone(),
         supplier: supplier.map(|name| any_language(&name).to_owned()),
-        origin: state.map_or(Ok(None), |state| lot_origin(pending, &lot, &state))?,
+        origin: state.map_or(Ok(None), |state| lot_origin(pending, lot, &state))?,
     }))
 }
 

@@ -9,7 +9,6 @@ use super::lot_identity::{entered_lot, new_delivery};
 use super::lots::making::{self, country_as_place};
 use super::lots::stocktaking::Stocktaking;
 use super::stocks::Stock;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use formats::spelling::spelling_key;
@@ -295,7 +294,7 @@ impl Batch<'_> {
             return Ok(Some(created.clone()));
         }
         let query = RowQuery {
-            type_filter: vec![subject_type.into()],
+            type_filter: vec![subject_type],
             by: self.workspace.party().to_string(),
             text: name.to_owned(),
             limit: u32::MAX,
@@ -312,7 +311,7 @@ impl Batch<'_> {
             .iter()
             .filter(|row| row.name.texts().any(|text| spelling_key(text) == key));
         match (numbered, named.next(), named.next()) {
-            (Some(row), ..) | (None, Some(row), None) => Ok(Some(parse_subject(&row.subject)?)),
+            (Some(row), ..) | (None, Some(row), None) => Ok(Some(row.subject.clone())),
             (None, Some(_), Some(_)) => Err(ErrorCode::MaterialAmbiguous.with("value", name)),
             (None, None, _) => Ok(None),
         }

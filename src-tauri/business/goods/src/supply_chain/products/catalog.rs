@@ -14,7 +14,7 @@ use workspace::open_ledger::Workspace;
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CatalogProduct {
     /// Its subject.
-    pub subject: String,
+    pub subject: Subject,
     /// Its article number.
     pub number: String,
     /// Its GTIN.
@@ -28,7 +28,7 @@ pub struct CatalogProduct {
 /// The active products that we know, the seller's first: a trader also sells those of other firms.
 pub fn products(workspace: &Workspace, seller: Option<Party>) -> Result<Vec<CatalogProduct>> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Product.into()],
+        type_filter: vec![SubjectType::Product],
         chip: "active".to_owned(),
         sort: "number".to_owned(),
         limit: u32::MAX,
@@ -36,7 +36,7 @@ pub fn products(workspace: &Workspace, seller: Option<Party>) -> Result<Vec<Cata
     };
     let mut rows = workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
     let seller = seller.unwrap_or_else(|| workspace.party());
-    rows.sort_by_cached_key(|row| owner(&row.subject) != Some(seller));
+    rows.sort_by_cached_key(|row| row.subject.owner() != Some(seller));
     let products = rows.into_iter().filter_map(|row| {
         Some(CatalogProduct {
             unit: row.quantity?.unit,
@@ -71,11 +71,7 @@ impl<'a> Catalog<'a> {
         let mut found = self.with_code(code).into_iter().copied();
         let first = found.next()?;
         found
-            .all(|other| owner(&other.subject) != owner(&first.subject))
+            .all(|other| other.subject.owner() != first.subject.owner())
             .then_some(first)
     }
-}
-
-fn owner(product: &str) -> Option<Party> {
-    product.parse::<Subject>().ok()?.owner()
 }

@@ -9,6 +9,7 @@ use ledger::{DAY_MILLIS, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed};
+use systems::logistics::view::MovementKind;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::shared::stock::uses;
@@ -69,7 +70,9 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
                 return Ok(None);
             }
             match workspace.pending().view(shipment)? {
-                Some(View::Shipment(view)) if view.movements.iter().all(|moved| moved.event != "departed") => {
+                Some(View::Shipment(view))
+                    if view.movements.iter().all(|moved| moved.event != MovementKind::Departed) =>
+                {
                     blocked_cargo(workspace, shipment, &view.packages, departed.at.time, earlier)
                 }
                 _ => Ok(None),

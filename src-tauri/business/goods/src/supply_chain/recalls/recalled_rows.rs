@@ -2,7 +2,7 @@
 //! the ledger.
 
 use super::blocking::{recalled_off_ledger, stemming_from};
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::Result;
 use ledger::Subject;
 use node::{RowPage, RowQuery};
@@ -26,7 +26,7 @@ fn is_unmarked(row: &Row) -> bool {
         && !row.has_status(RowStatus::Cancelled)
 }
 
-fn add_lots(rows: &mut [Row], reached: &BTreeMap<String, u32>) {
+fn add_lots(rows: &mut [Row], reached: &BTreeMap<Subject, u32>) {
     for row in rows
         .iter_mut()
         .filter(|row| row.is_a(SubjectType::Product) && !row.recalled)
@@ -47,7 +47,7 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     }
     let named = named(pending.workspace)?;
     for row in rows.iter_mut().filter(|row| is_unmarked(row)) {
-        if !stemming_from(pending, [&parse_subject(&row.subject)?], &named)?.is_empty() {
+        if !stemming_from(pending, [&row.subject], &named)?.is_empty() {
             row.inherit_recall();
         }
     }
@@ -55,10 +55,10 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
 }
 
 /// The named goods of one type and all that are made from them. A product has the number of its further lots.
-fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<String, u32>> {
+fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<Subject, u32>> {
     let mut open = Vec::from_iter(named(workspace)?);
     let mut seen = BTreeSet::new();
-    let mut found = BTreeMap::<String, u32>::new();
+    let mut found = BTreeMap::<Subject, u32>::new();
     let mut lots = BTreeSet::new();
     while let Some(goods) = open.pop() {
         if matches!(
@@ -70,7 +70,7 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<String
             open.extend(derived.filter(|one| wanted == SubjectType::Item || !one.is_a(SubjectType::Item)));
         }
         if wanted != SubjectType::Product {
-            found.extend(goods.is_a(wanted).then(|| (goods.to_string(), 1)));
+            found.extend(goods.is_a(wanted).then(|| (goods.clone(), 1)));
         } else if goods.is_a(SubjectType::Item) {
             lots.extend(
                 workspace
@@ -94,7 +94,7 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<String
                 counted.insert(product.clone(), BTreeSet::from_iter(goods));
             }
             if !counted[product].contains(lot) && workspace.node.recalled_items(product, lot)?.is_empty() {
-                *found.entry(product.to_string()).or_default() += 1;
+                *found.entry(product.clone()).or_default() += 1;
             }
         }
     }
@@ -103,7 +103,7 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<String
 
 /// A page of products, lots or items. The filter for recalled ones counts these too, and lists them first.
 pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) -> Result<RowPage>) -> Result<RowPage> {
-    let listed = SubjectType::named(query.type_filter.first().map_or("", String::as_str));
+    let listed = query.type_filter.first().copied().unwrap_or(SubjectType::Unknown);
     let mut reached = reached(workspace, listed)?;
     reached.retain(|goods, _| query.among.as_ref().is_none_or(|among| among.contains(goods)));
     if reached.is_empty() {

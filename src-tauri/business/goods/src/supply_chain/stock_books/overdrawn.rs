@@ -37,7 +37,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, stock: &Stock, shipment: &Subj
     let excess = excess_of(derivation.workspace, stock)?;
     if excess > 0 {
         let mut entry = home_entry("stock-overdrawn", None, None, &[("shipment", number_of(shipment))]);
-        entry.subject = Some(stock.lot.to_string());
+        entry.subject = Some(stock.lot.clone());
         let excess = Quantity::from_millionths(excess, unit);
         entry.names.insert("excess".to_owned(), quantity_text(&excess));
         derivation.add_task(HomeColumn::Now, entry);

@@ -159,7 +159,7 @@ impl<'a> Context<'a> {
 
     /// None also if it cannot be read on this computer; what a carton holds is then asked.
     pub(in crate::files) fn usual_packing(&self, product: &Product) -> Option<UsualPacking> {
-        trade::packing::usual::usual(self.workspace, product.subject.as_str()).ok()?
+        trade::packing::usual::usual(self.workspace, &product.subject).ok()?
     }
 
     fn find_product(&self, row: &mut RowParser<'_>, choices: &[&'static str]) -> Option<ProductAnswer> {

@@ -18,7 +18,9 @@ use super::report::notes;
 use super::report::remark::{REFUSED_WHOLE, Remark, row_problem};
 use super::report::tally::Outcomes;
 use super::rows::group::RowGroup;
-use super::types::{ImportChange, ImportQuestion, ImportReport, ImportRow, ImportValues, MAX_PREVIEW_ROWS, RowProblem};
+use super::types::{
+    ImportChange, ImportQuestion, ImportReport, ImportRow, ImportValues, MAX_PREVIEW_ROWS, RowProblem, RowState,
+};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
 use base::i18n::Language;
@@ -182,9 +184,9 @@ pub(super) fn summarize(values: &ImportValues, identical: usize, language: Langu
 /// Counts a document's rows and lists them. One that is stored already is listed once.
 pub(super) fn add_to_preview(document: &Document, all: &mut ImportValues) {
     let (state, count) = match (&document.differences, &document.build) {
-        (None, _) => ("new", &mut all.new),
-        (Some(_), Some(_)) => ("changed", &mut all.changed),
-        (Some(_), None) => ("unchanged", &mut all.unchanged),
+        (None, _) => (RowState::New, &mut all.new),
+        (Some(_), Some(_)) => (RowState::Changed, &mut all.changed),
+        (Some(_), None) => (RowState::Unchanged, &mut all.unchanged),
     };
     let changes = document.differences.clone().unwrap_or_default();
     let has_conflict = changes.iter().any(|change| change.conflict);
@@ -199,7 +201,7 @@ pub(super) fn add_to_preview(document: &Document, all: &mut ImportValues) {
         all.rows.push(ImportRow {
             row: *row,
             id: document.id.clone(),
-            state: state.to_owned(),
+            state,
             values: document.values.get(i).cloned().unwrap_or_default(),
             changes: changes.clone(),
         });

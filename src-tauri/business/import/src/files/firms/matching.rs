@@ -2,8 +2,8 @@
 
 use super::{Firm, NewPartner};
 use crate::files::rows::likeness::{Likeness, Particulars};
-use base::convert::{any_language, in_language, parse_subject};
-use base::error::Result;
+use base::convert::{any_language, in_language};
+use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::firm_names::FirmName;
 use formats::spelling::spelling_key;
@@ -72,7 +72,7 @@ impl PartnerDirectory {
     pub(in crate::files) fn load(workspace: &Workspace, language: Language) -> Result<Self> {
         let us = workspace.party();
         let query = RowQuery {
-            type_filter: vec![SubjectType::Party.into(), SubjectType::Partner.into()],
+            type_filter: vec![SubjectType::Party, SubjectType::Partner],
             limit: u32::MAX,
             ..RowQuery::default()
         };
@@ -82,13 +82,13 @@ impl PartnerDirectory {
             if row.has_status(RowStatus::Archived) && row.number.starts_with(UNDONE_MARK) {
                 continue;
             }
-            let subject = parse_subject(&row.subject)?;
+            let subject = &row.subject;
             let name = in_language(&row.name, language);
-            let (who, label, number) = if subject == Subject::party(&us) {
+            let (who, label, number) = if *subject == Subject::party(&us) {
                 (PartyRef::Party(us), name.to_owned(), "")
             } else if row.is_a(SubjectType::Partner) && subject.owner() == Some(us) {
                 let label = format!("{name} ({})", row.number);
-                (PartyRef::Partner(subject), label, row.number.as_str())
+                (PartyRef::Partner(subject.clone()), label, row.number.as_str())
             } else {
                 continue;
             };
@@ -416,7 +416,9 @@ impl PartnerDirectory {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(partner_id(node::random()?)),
         };
-        let subject = parse_subject(&format!("partner:{us}:{id}"))?;
+        let subject = SubjectType::Partner
+            .subject(&us, id)
+            .map_err(|_| ErrorCode::BadSubject.with("value", &id))?;
         (record.id, record.profile.visibility) = (Some(id.clone()), Some(Visibility::Unlisted));
         Ok(NewPartner { subject, record })
     }

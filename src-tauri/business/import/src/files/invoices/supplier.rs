@@ -102,7 +102,7 @@ fn clash(
         return Ok(Some("import.number-reused"));
     }
     let shares = Vec::from_iter(known.iter().flat_map(|invoice| &invoice.shares));
-    let is_elsewhere = purchase.is_some_and(|purchase| shares.iter().all(|share| share.order != purchase.as_str()));
+    let is_elsewhere = purchase.is_some_and(|purchase| shares.iter().all(|share| share.order != *purchase));
     Ok((is_elsewhere && !shares.is_empty()).then_some("import.invoice-elsewhere"))
 }
 

@@ -2,12 +2,13 @@
 
 use super::{ImportJob, run};
 use crate::files::source::{ImportContent, ImportFile};
-use crate::files::types::{ImportOptions, ImportReport, RowProblem};
+use crate::files::types::{ImportOptions, ImportReport, JobState, RowProblem};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::table::Mapping;
 use goods::supply_chain::events::types::EventGoodsState;
 use ledger::Hash;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use workspace::open_ledger::Workspace;
@@ -32,8 +33,8 @@ pub fn run(workspace: &Arc<Workspace>, name: &str, bytes: Vec<u8>, language: Lan
     let progress = job.progress();
     match progress.error {
         Some(error) => Err(error),
-        None if progress.state == "done" => Ok(with_waiting_lots(progress.report)),
-        None => Err(ErrorCode::ProgramFault.with("what", progress.state)),
+        None if progress.state == JobState::Done => Ok(with_waiting_lots(progress.report)),
+        None => Err(ErrorCode::ProgramFault.with("what", json!(progress.state).as_str().unwrap_or_default())),
     }
 }
 

@@ -4,7 +4,7 @@ use super::run;
 use crate::files::plan::gaps::Gaps;
 use crate::files::source::ImportContent;
 use crate::files::source::mappings::check_mapping;
-use crate::files::types::{CorrectedCell, ImportProgress};
+use crate::files::types::{CorrectedCell, ImportProgress, JobState};
 use crate::files::{plan, shops};
 use base::error::{ErrorCode, Result};
 use formats::table::{self, Mapping};
@@ -43,7 +43,7 @@ pub(crate) fn start(
     crate::history::undo_job::require_idle(workspace)?;
     let mut file = job.file();
     let is_as_previewed = mapping.as_ref().is_none_or(|mapping| *mapping == file.mapping)
-        && job.progress().state == "looked-at"
+        && job.progress().state == JobState::Previewed
         && corrections == file.options.corrections.as_deref().unwrap_or_default();
     let gaps = if is_as_previewed {
         job.gaps.clone()

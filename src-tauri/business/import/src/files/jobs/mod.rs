@@ -11,7 +11,7 @@ use super::plan::gaps::Gaps;
 use super::report::{problems, tally};
 use super::source::imported::previous_import;
 use super::source::{ImportContent, ImportFile};
-use super::types::{CorrectedCell, ImportProgress, ImportReport, RowProblem};
+use super::types::{CorrectedCell, ImportProgress, ImportReport, JobState, RowProblem};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
@@ -83,7 +83,7 @@ pub(super) struct ImportJob {
 impl ImportJob {
     pub(super) fn new(file: ImportFile, language: Language, total: u32) -> Self {
         let progress = ImportProgress {
-            state: "looked-at".to_owned(),
+            state: JobState::Previewed,
             done: 0,
             of: total,
             report: ImportReport::default(),
@@ -113,9 +113,9 @@ impl ImportJob {
     pub(super) fn progress(&self) -> ImportProgress {
         let limit = self.file.lock().options.max_problems;
         let progress = self.progress.lock();
-        let limit = limit.map(|limit| if progress.state == "running" { 0 } else { limit });
+        let limit = limit.map(|limit| if progress.state == JobState::Running { 0 } else { limit });
         ImportProgress {
-            state: progress.state.clone(),
+            state: progress.state,
             done: progress.done,
             of: progress.of,
             report: problems::limited(&progress.report, limit),
@@ -124,7 +124,7 @@ impl ImportJob {
     }
 
     fn is_running(&self) -> bool {
-        self.progress.lock().state == "running"
+        self.progress.lock().state == JobState::Running
     }
 
     pub(super) fn cancel(&self) {

@@ -13,7 +13,7 @@ use crate::files::report::tally;
 use crate::files::source::imported::mark_imported;
 use crate::files::source::{ImportContent, ImportFile, save_source};
 use crate::files::statuses::status;
-use crate::files::types::CorrectedCell;
+use crate::files::types::{CorrectedCell, JobState};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
 use formats::fields::SheetKind;
@@ -53,10 +53,10 @@ pub(super) fn start(
 ) -> Result<()> {
     {
         let mut progress = job.progress.lock();
-        if progress.state == "running" {
+        if progress.state == JobState::Running {
             return Err(UserError::new(ErrorCode::ImportRunning));
         }
-        progress.state = "running".to_owned();
+        progress.state = JobState::Running;
         progress.done = 0;
         progress.error = None;
     }
@@ -68,7 +68,7 @@ pub(super) fn start(
     let worker = Arc::clone(job);
     let import = import.to_owned();
     let work = move || {
-        let _kept = checked_openings::keep();
+        let _kept = checked_openings::keep(&workspace);
         let notify = || {
             workspace
                 .listeners
@@ -76,9 +76,9 @@ pub(super) fn start(
         };
         let file = worker.file();
         let run = |workspace: &Workspace| {
-            let sign = || run_import(workspace, &worker, &corrections, is_all_or_nothing, &notify);
-            let state = reporting_stored_records(sign);
-            if !matches!(state, Ok("done")) {
+            let sign = |workspace: &Workspace| run_import(workspace, &worker, &corrections, is_all_or_nothing, &notify);
+            let state = reporting_stored_records(workspace, sign);
+            if !matches!(state, Ok(JobState::Done)) {
                 // The tally is that of the whole plan.
                 worker.update_progress(|progress| progress.report.tally.clear());
             }
@@ -88,13 +88,13 @@ pub(super) fn start(
         let key = Some(file.imported_file_key());
         let recorded = || import_history::record(&workspace, &file.name, file.content.name(), key, run);
         let outcome = worker.in_turn(&workspace, || run_logged("import", recorded));
-        match outcome.unwrap_or(Ok("cancelled")) {
+        match outcome.unwrap_or(Ok(JobState::Cancelled)) {
             Ok(state) => worker.update_progress(|progress| {
-                tracing::info!(state, accepted = progress.report.accepted, "import ended");
-                progress.state = state.to_owned();
+                tracing::info!(?state, accepted = progress.report.accepted, "import ended");
+                progress.state = state;
             }),
             Err(error) => worker.update_progress(|progress| {
-                progress.state = "failed".to_owned();
+                progress.state = JobState::Failed;
                 progress.error = Some(error);
             }),
         }
@@ -104,7 +104,7 @@ pub(super) fn start(
     match thread {
         Ok(thread) => *job.thread.lock() = Some(thread),
         Err(error) => {
-            job.update_progress(|progress| progress.state = "failed".to_owned());
+            job.update_progress(|progress| progress.state = JobState::Failed);
             return Err(ErrorCode::NoThread.with("what", error));
         }
     }
@@ -117,7 +117,7 @@ fn run_import(
     corrections: &[CorrectedCell],
     is_all_or_nothing: bool,
     notify: &dyn Fn(),
-) -> Result<&'static str> {
+) -> Result<JobState> {
     let file = job.file();
     if file.content.is_status() {
         let (report, _) = status::run(workspace, &file, corrections, job.language, true)?;
@@ -125,7 +125,7 @@ fn run_import(
             (progress.done, progress.of, progress.report) = (report.accepted, report.accepted, report)
         });
         remember_file(workspace, job, file);
-        return Ok("done");
+        return Ok(JobState::Done);
     }
     let basis = PlanBasis::now(workspace, &file, corrections)?;
     let mut plan = match job.take_plan(basis.as_ref()) {
@@ -143,10 +143,10 @@ fn run_import(
     if let (Some(documents), ImportContent::Sheet(sheet, _)) = (&plan.documents, &file.content)
         && !sign_documents(workspace, job, *sheet, documents, notify)?
     {
-        return Ok("cancelled");
+        return Ok(JobState::Cancelled);
     }
     if !sign_rows(workspace, job, &file, &mut plan, notify)? {
-        return Ok("cancelled");
+        return Ok(JobState::Cancelled);
     }
     super::actual_dates::sign(workspace, job, &file.name, plan.events)?;
     plan.prices.sign(workspace)?;
@@ -184,7 +184,7 @@ fn finish_import(
     job: &ImportJob,
     file: &ImportFile,
     goods: Option<GoodsPlan>,
-) -> Result<&'static str> {
+) -> Result<JobState> {
     if let Some(mut goods) = goods {
         goods.sign(workspace)?;
         job.update_progress(|progress| progress.report.goods = goods.report());
@@ -199,7 +199,7 @@ fn finish_import(
     }
     // Wait for the indexes, so that the imported rows are visible once `done` is reported.
     workspace.node.wait_for_views();
-    Ok("done")
+    Ok(JobState::Done)
 }
 
 /// Signs documents batch by batch. Returns false if the import was cancelled.

@@ -14,7 +14,6 @@ use crate::files::rows::group::RowGroup;
 use crate::files::rows::parser::RowParser;
 use crate::files::source::ImportContent;
 use crate::files::types::ImportChange;
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::{NaiveDate, NaiveTime};
 use formats::answers::Question;
@@ -490,7 +489,7 @@ fn complete_stored(
     let Some(&BestBefore::Day(day)) = best_before else {
         return Ok(Document::keeping(group, kept));
     };
-    let lot = parse_subject(&stored.subject)?;
+    let lot = stored.subject.clone();
     let known = expiry::of(&context.workspace.pending(), &lot)?;
     kept.extend(
         known
@@ -560,8 +559,8 @@ fn other_goods(
     quantity: &Quantity,
 ) -> Result<Vec<String>> {
     let mut differences = Vec::from_iter(context.other_quantity(row, number, &stored.made, quantity));
-    if stored.product != product.subject.as_str() {
-        let old = names::row(context.workspace, &parse_subject(&stored.product)?)?.number;
+    if stored.product != product.subject {
+        let old = names::row(context.workspace, &stored.product)?.number;
         differences.push(context.difference(row, number, "product", [old, product.number.clone()]));
     }
     Ok(differences)

@@ -8,7 +8,7 @@ use crate::files::rows::group::RowGroup;
 use crate::files::rows::order_status::Status;
 use crate::files::rows::parser::RowParser;
 use crate::files::types::ImportChange;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{Result, UserError};
 use base::i18n::{self, Language};
 use formats::cell_value::{self, ImportValue};
@@ -99,7 +99,7 @@ pub(super) fn warn_of_remarks(workspace: &Workspace, group: &mut RowGroup<'_>, s
         return Ok(false);
     }
     let mut notes = Vec::from_iter(stored.agreed.lines.iter().filter_map(|line| line.text.clone()));
-    for decoded in workspace.pending().history(&parse_subject(&stored.view.subject)?)? {
+    for decoded in workspace.pending().history(&stored.view.subject)? {
         let fields = readable_fields(workspace, &decoded.stored.record.id())?;
         for name in [INTERNAL_NOTE, PARTNER_NOTE, "note"] {
             notes.extend(fields.get(name).and_then(serde_json::Value::as_str).map(str::to_owned));
@@ -194,7 +194,7 @@ pub(in crate::files) fn apply_status(
             row.warn("status", &row.text("status").unwrap_or_default(), code);
             Document::default()
         }
-        None => cancellation(parse_subject(&view.subject)?, view.stage),
+        None => cancellation(view.subject.clone(), view.stage),
     };
     document.differences = Some(vec![ImportChange {
         field: "status".to_owned(),

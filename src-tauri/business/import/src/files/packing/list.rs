@@ -9,7 +9,6 @@ use crate::files::lots::stock_questions;
 use crate::files::rows::group::RowGroup;
 use crate::files::rows::reader::SheetReader;
 use crate::files::types::ImportChange;
-use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n;
 use formats::cell_value::ImportValue;
@@ -50,7 +49,7 @@ pub(in crate::files) fn read(
         return Ok(None);
     };
     let workspace = context.workspace;
-    let mut draft = match packing::draft(workspace, subject.as_str()) {
+    let mut draft = match packing::draft(workspace, &subject) {
         Ok(draft) => draft,
         Err(error) => return Ok(Some(Document::refused(error))),
     };
@@ -154,7 +153,7 @@ fn find(context: &Context<'_>, subject_type: SubjectType, number: Option<&str>) 
         return Ok(Some(own));
     }
     let query = RowQuery {
-        type_filter: vec![subject_type.into()],
+        type_filter: vec![subject_type],
         filter: RowFilter {
             numbers: Some(vec![number.to_owned()]),
             ..RowFilter::default()
@@ -167,7 +166,7 @@ fn find(context: &Context<'_>, subject_type: SubjectType, number: Option<&str>) 
     let mut rows = context.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
     rows.retain(|row| row.number == number);
     let only = rows.pop().filter(|_| rows.is_empty());
-    only.map(|row| parse_subject(&row.subject)).transpose()
+    Ok(only.map(|row| row.subject))
 }
 
 fn find_order(context: &Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Subject>> {

@@ -17,7 +17,7 @@ use workspace::open_ledger::Workspace;
 
 fn known_values(workspace: &Workspace) -> Result<KnownValues> {
     let query = RowQuery {
-        type_filter: vec![SubjectType::Product.into(), SubjectType::Partner.into()],
+        type_filter: vec![SubjectType::Product, SubjectType::Partner],
         by: workspace.party().to_string(),
         limit: u32::MAX,
         ..RowQuery::default()

@@ -51,7 +51,6 @@ use sums::Sums;
 use survey::Survey;
 use systems::Payload;
 use workspace::open_ledger::Workspace;
-use workspace::records::checked_openings;
 
 /// Sections that are planned at the same time, if there are as many cores.
 const MAX_THREADS: usize = 4;
@@ -369,10 +368,7 @@ impl SheetPlanner<'_> {
             for first in 0..count {
                 let (sender, queue) = sync_channel(1);
                 let mut own = sections.iter().skip(first).step_by(count);
-                let work = move || {
-                    let _kept = checked_openings::keep();
-                    own.all(|section| sender.send(self.plan_section(section)).is_ok())
-                };
+                let work = move || own.all(|section| sender.send(self.plan_section(section)).is_ok());
                 let thread = std::thread::Builder::new().name("import-plan".to_owned());
                 let thread = thread.spawn_scoped(scope, work);
                 threads.push(thread.map_err(|error| ErrorCode::NoThread.with("what", error))?);

@@ -4,7 +4,7 @@ use crate::files::changes::existing::ExistingRow;
 use crate::files::check::ready::ReadyRow;
 use crate::files::field_values;
 use crate::files::products::prices;
-use crate::files::types::{ImportRow, ImportValues, MAX_PREVIEW_ROWS};
+use crate::files::types::{ImportRow, ImportValues, MAX_PREVIEW_ROWS, RowState};
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::cell_value::ImportValue;
@@ -26,7 +26,7 @@ pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec
             all.rows.push(ImportRow {
                 row: row.row,
                 id: row.id.clone(),
-                state: "new".to_owned(),
+                state: RowState::New,
                 values,
                 changes: Vec::new(),
             });
@@ -38,8 +38,8 @@ pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec
             row.changes.iter().any(|change| change.applied),
             ready.contains(&row.row) || row.changes.iter().any(|change| change.field == prices::FIELD),
         ) {
-            (false, _) => ("unchanged", &mut all.unchanged),
-            (true, true) => ("changed", &mut all.changed),
+            (false, _) => (RowState::Unchanged, &mut all.unchanged),
+            (true, true) => (RowState::Changed, &mut all.changed),
             // The rules reject it, and the report gives the reason.
             (true, false) => continue,
         };
@@ -50,7 +50,7 @@ pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec
             all.rows.push(ImportRow {
                 row: row.row,
                 id: row.id,
-                state: state.to_owned(),
+                state,
                 values: BTreeMap::new(),
                 changes: row.changes,
             });
@@ -60,7 +60,7 @@ pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec
 
 /// Puts the new rows first, and adds the firms. `partners` are those that the import creates.
 pub(super) fn finish(workspace: &Workspace, all: &mut ImportValues, partners: &[Payload]) -> Result<()> {
-    all.rows.order_by_key(|row| row.state != "new");
+    all.rows.order_by_key(|row| row.state != RowState::New);
     fill_party_names(workspace, partners, &mut all.rows)?;
     let partners = partners.iter().filter_map(Payload::partner);
     all.partners = partners

@@ -6,7 +6,7 @@ use crate::files::documents::{Document, signing};
 use crate::files::products::prices::FIELD;
 use crate::files::report::notes;
 use crate::files::rows::parsed::RowPrice;
-use crate::files::types::{ImportChange, ImportOptions, ImportReport, ImportValues};
+use crate::files::types::{ImportChange, ImportOptions, ImportReport, ImportValues, RowState};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use base::sort::IndirectSort;
@@ -161,7 +161,7 @@ impl PricePlan {
             }
         }
         let by_row: BTreeMap<u32, &RowPrice> = self.changed.iter().map(|new| (new.row, new)).collect();
-        for row in values.rows.iter_mut().filter(|row| row.state == "new") {
+        for row in values.rows.iter_mut().filter(|row| row.state == RowState::New) {
             row.values
                 .extend(by_row.get(&row.row).map(|new| (FIELD.to_owned(), new.value(new.price))));
         }

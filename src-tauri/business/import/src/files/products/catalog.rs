@@ -2,7 +2,7 @@
 
 use super::similar::SIMILAR_PRODUCT;
 use crate::history::marks;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::Result;
 use base::i18n::Language;
 use goods::supply_chain::products::product_index::{Match, ProductIndex};
@@ -31,19 +31,18 @@ pub(crate) struct Catalog(ProductIndex<Product>);
 impl Catalog {
     pub(crate) fn load(workspace: &Workspace, language: Language) -> Result<Self> {
         let query = RowQuery {
-            type_filter: vec![SubjectType::Product.into()],
+            type_filter: vec![SubjectType::Product],
             by: workspace.party().to_string(),
             limit: u32::MAX,
             ..RowQuery::default()
         };
         let mut catalog = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
-            let subject = parse_subject(&row.subject)?;
-            if row.has_status(RowStatus::Archived) && marks::is_removed(workspace, &subject)? {
+            if row.has_status(RowStatus::Archived) && marks::is_removed(workspace, &row.subject)? {
                 continue;
             }
             let product = Product {
-                subject,
+                subject: row.subject,
                 number: row.number.clone(),
                 unit: row.quantity.as_ref().map_or(Unit::H87, |quantity| quantity.unit),
                 label: format!("{} {}", row.number, in_language(&row.name, language)),

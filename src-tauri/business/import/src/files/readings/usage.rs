@@ -4,7 +4,7 @@ use super::store::column_key;
 use crate::files::types::ValueQuestion;
 use crate::files::types::readings::FileReading;
 use crate::history::past_import;
-use crate::history::types::PastImport;
+use crate::history::types::{PastImport, PastImportState};
 use base::error::Result;
 use node::LocalStore;
 use serde_json::json;
@@ -94,6 +94,6 @@ pub(crate) fn affected(workspace: &Workspace, changed: &ChangedReadings) -> Resu
     }
     let imports = all.into_iter().rev().map(|number| past_import(workspace, number));
     let mut imports = imports.collect::<Result<Vec<_>>>()?;
-    imports.retain(|import| import.state != "undone");
+    imports.retain(|import| import.state != PastImportState::Undone);
     Ok(imports)
 }

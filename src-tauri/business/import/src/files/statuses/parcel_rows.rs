@@ -118,7 +118,7 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
         });
     }
     for (_, row) in shipments::numbered(pending.workspace, &all)?.into_iter().flatten() {
-        if !consumers::is_shop_subject(pending, &base::convert::parse_subject(&row.subject)?)? {
+        if !consumers::is_shop_subject(pending, &row.subject)? {
             return Ok(Match::Freight);
         }
     }

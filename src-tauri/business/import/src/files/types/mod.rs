@@ -165,6 +165,15 @@ pub struct ImportValues {
     pub partners: Vec<(LocalText, String)>,
 }
 
+/// How a row compares with what is stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RowState {
+    New,
+    Changed,
+    Unchanged,
+}
+
 /// A row as it will be signed.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ImportRow {
@@ -173,7 +182,8 @@ pub struct ImportRow {
     /// Its own number.
     pub id: String,
     /// `new`, `changed`, `unchanged`.
-    pub state: String,
+    #[ts(as = "String")]
+    pub state: RowState,
     /// The fields of a new row.
     pub values: BTreeMap<String, ImportValue>,
     /// Its differences from the stored values.
@@ -339,11 +349,25 @@ pub struct RowProblem {
     pub reason: String,
 }
 
+/// How far an import has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum JobState {
+    /// Not started yet.
+    #[serde(rename = "looked-at")]
+    Previewed,
+    Running,
+    Done,
+    Cancelled,
+    Failed,
+}
+
 /// The progress of an import.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ImportProgress {
     /// `running`, `done`, `cancelled`, `failed`.
-    pub state: String,
+    #[ts(as = "String")]
+    pub state: JobState,
     /// Rows done.
     pub done: u32,
     /// Total rows to import.

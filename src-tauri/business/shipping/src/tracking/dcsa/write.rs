@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{CorrectionReason, ExceptionCode};
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
 use systems::view::ShipmentView;
 use workspace::query::timeline::DecodedRecord;
@@ -23,7 +24,7 @@ pub fn write_events(
     records: &[DecodedRecord],
     progress: Option<&ShipmentProgress>,
 ) -> Value {
-    let prefix = format!("{:.16}", Hash::of(view.subject.as_bytes()).to_string());
+    let prefix = format!("{:.16}", Hash::of(view.subject.as_str().as_bytes()).to_string());
     let port = progress.and_then(|progress| progress.port_of_discharge.as_ref());
     let mut written = Vec::new();
     for (at, container) in progress.iter().flat_map(|progress| &progress.containers).enumerate() {
@@ -134,14 +135,14 @@ fn estimates(view: &ShipmentView, container: &ContainerProgress, port: Option<&P
         .collect()
 }
 
-/// The type and code of a move, and the name of its signed movement if it can have one.
-fn codes(kind: StatusKind) -> Option<((&'static str, &'static str), &'static str)> {
-    let equipment = |code| Some((("EQUIPMENT", code), ""));
+/// The type and code of a move, and its signed movement if it can have one.
+fn codes(kind: StatusKind) -> Option<((&'static str, &'static str), Option<MovementKind>)> {
+    let equipment = |code| Some((("EQUIPMENT", code), None));
     match kind {
-        StatusKind::Departed => Some((("TRANSPORT", "DEPA"), "departed")),
-        StatusKind::Arrived => Some((("TRANSPORT", "ARRI"), "arrived")),
-        StatusKind::Delivered => Some((("EQUIPMENT", "DROP"), "delivered")),
-        StatusKind::Packed => Some((("EQUIPMENT", "STUF"), "packed")),
+        StatusKind::Departed => Some((("TRANSPORT", "DEPA"), Some(MovementKind::Departed))),
+        StatusKind::Arrived => Some((("TRANSPORT", "ARRI"), Some(MovementKind::Arrived))),
+        StatusKind::Delivered => Some((("EQUIPMENT", "DROP"), Some(MovementKind::Delivered))),
+        StatusKind::Packed => Some((("EQUIPMENT", "STUF"), Some(MovementKind::Packed))),
         // The standard knows a transloading only as the loading that ends it.
         StatusKind::Transloaded => equipment("LOAD"),
         StatusKind::EmptyPickedUp => equipment("GTOT"),
@@ -156,13 +157,13 @@ fn history(view: &ShipmentView, lines: &[ContainerEvent]) -> Vec<(String, Value)
     let mut events = Vec::new();
     let mut unused = Vec::from_iter(&view.movements);
     for line in lines {
-        let Some((codes, name)) = codes(line.kind) else {
+        let Some((codes, movement)) = codes(line.kind) else {
             continue;
         };
         let is_there = |place: &Place| line.place.as_ref().is_some_and(|own| is_same_place(own, place));
         let signed = unused
             .iter()
-            .position(|moved| moved.event == name && is_there(&moved.place));
+            .position(|moved| Some(moved.event) == movement && is_there(&moved.place));
         let signed = signed.map(|at| unused.remove(at));
         let mut actual = event(codes, "ACT", &local_time(&line.at), line.place.as_ref());
         match line.kind {

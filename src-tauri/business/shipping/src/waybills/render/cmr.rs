@@ -7,6 +7,7 @@ use super::model::Waybill;
 use formats::gazetteer::is_same_place;
 use print::page::{Align, Cell, Paper, Sheet, Style};
 use systems::logistics::records::Leg;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::{Mode, Place};
 use trade::papers::render::table::text;
 
@@ -21,7 +22,7 @@ fn road_stretch(waybill: &Waybill) -> Option<[&Leg; 2]> {
     let is_in_china = |place: &Place| place.country.as_deref() == Some("CN");
     let has_reached = |place: &Place| {
         let mut movements = waybill.view.movements.iter();
-        movements.any(|moved| moved.event != "packed" && is_same_place(&moved.place, place))
+        movements.any(|moved| moved.event != MovementKind::Packed && is_same_place(&moved.place, place))
     };
     let stretches = waybill.stretches(Mode::Truck);
     let mut ends = stretches.filter_map(|legs| Some([legs.first()?, legs.last()?]));
@@ -49,7 +50,8 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
     let starts = waybill.origin() == Some(&first.from);
     let ends = waybill.destination() == Some(&last.to);
     let mut movements = waybill.view.movements.iter();
-    let departed = movements.find(|moved| moved.event == "departed" && is_same_place(&moved.place, &first.from));
+    let departed =
+        movements.find(|moved| moved.event == MovementKind::Departed && is_same_place(&moved.place, &first.from));
     let planned = first.departs.map(|time| day_at(time, &first.from).to_string());
     let taken_over = [
         waybill.pickup_address.clone().filter(|_| starts),

@@ -4,6 +4,7 @@ use crate::freight::facts::Freight;
 use crate::receiving::outcome::CountedPackages;
 use print::letterhead::Letterhead;
 use systems::logistics::records::Leg;
+use systems::logistics::view::MovementKind;
 use systems::logistics::view::{MovementView, ShipmentView};
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
 use trade::purchases::found_goods::FoundGoods;
@@ -97,11 +98,17 @@ impl Waybill {
 
     /// The first departure.
     pub(crate) fn departure(&self) -> Option<&MovementView> {
-        self.view.movements.iter().find(|moved| moved.event == "departed")
+        self.view
+            .movements
+            .iter()
+            .find(|moved| moved.event == MovementKind::Departed)
     }
 
     pub fn delivery(&self) -> Option<&MovementView> {
-        self.view.movements.iter().find(|moved| moved.event == "delivered")
+        self.view
+            .movements
+            .iter()
+            .find(|moved| moved.event == MovementKind::Delivered)
     }
 
     /// The runs of consecutive legs by this mode.

@@ -6,7 +6,6 @@ use super::invoice::AMOUNT_FIELD;
 use super::known_accounts::changed_from;
 use crate::billing::types::{BankAccount, BankNotice, BankStanding, InvoiceSheet, OwnBankAccount};
 use crate::orders::query::TERMS_FIELD;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Commitment, Hash, Opening, Party, Subject, Time};
 use node::PrivateValue;
@@ -312,7 +311,7 @@ pub(super) fn bank_of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -
     let (Ok(seller), None) = (sheet.seller.parse::<Party>(), &sheet.lender) else {
         return Ok(None);
     };
-    let records = pending.history(&parse_subject(&sheet.subject)?)?;
+    let records = pending.history(&sheet.subject)?;
     let mut issued = records.iter().filter(|decoded| names_account(decoded, &seller));
     let issued = issued.find(|decoded| decoded.stored.record.id().to_string() == sheet.record);
     let seller = Statements::read(pending, &seller)?;
@@ -320,7 +319,7 @@ pub(super) fn bank_of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -
         read_private_field::<Forwarded>(workspace, &stored.record.id(), BANK_FIELD)?
             .map(|forwarded| (stored.time, forwarded))
     } else if let Some(order) = sheet.orders().next()
-        && let Some((view, records)) = order_records(pending, &parse_subject(order)?)?
+        && let Some((view, records)) = order_records(pending, order)?
     {
         account_of_order(workspace, &seller, &view, &records)?
     } else {

@@ -9,7 +9,6 @@ use crate::billing::types::{BilledPart, InvoiceSheet, OrderBalance};
 use crate::orders::opening::OpeningQuantities;
 use crate::orders::query::order_calculation;
 use crate::pricing::{Calculation, Part};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::rc::Rc;
@@ -48,7 +47,7 @@ fn invoiced_before(workspace: &Workspace, view: &OrderView, opening: &OpeningQua
     };
     let is_whole = |line: &OrderLineView| Some(opening.invoiced(&line.product)) >= line.ordered.millionths();
     let calculation = whole.part(Part {
-        quantities: &whole.spread(|product| opening.invoiced(product.as_str()), &[]),
+        quantities: &whole.spread(|product| opening.invoiced(product), &[]),
         is_last: view.closed || view.lines.iter().all(is_whole),
         ..Part::default()
     })?;
@@ -106,19 +105,16 @@ impl OrderBook {
 
     /// The invoices for a shipment's goods that are not wholly credited. One that names no shipment counts if the
     /// order has no other.
-    pub(crate) fn invoices_of<'a>(&'a self, shipment: &'a str) -> impl Iterator<Item = &'a InvoiceSheet> {
+    pub(crate) fn invoices_of<'a>(&'a self, shipment: &'a Subject) -> impl Iterator<Item = &'a InvoiceSheet> {
         self.invoices.iter().filter(move |sheet| {
-            let part = sheet
-                .billed
-                .as_ref()
-                .and_then(|billed| billed.part_of(self.subject.as_str()));
+            let part = sheet.billed.as_ref().and_then(|billed| billed.part_of(&self.subject));
             let named = part.filter(|part| !part.shipments.is_empty());
             !sheet.cancelled && named.map_or(self.view.shipments.len() == 1, |part| part.names(shipment))
         })
     }
 
     pub(crate) fn has_invoice_for(&self, shipment: &Subject) -> bool {
-        self.invoices_of(shipment.as_str()).next().is_some()
+        self.invoices_of(shipment).next().is_some()
     }
 
     /// All that no further invoice is to bill: [`Self::parts`], what is credited finally, and what was invoiced before.
@@ -137,16 +133,24 @@ impl OrderBook {
     pub fn parts(&self) -> Vec<(i64, BilledPart)> {
         self.invoices
             .iter()
-            .flat_map(|sheet| signed_parts(sheet, self.subject.as_str()))
+            .flat_map(|sheet| signed_parts(sheet, &self.subject))
             .collect()
     }
 }
 
 /// What an invoice bills of an order, with the sign 1, and what its credit notes take back, with −1.
-pub fn signed_parts<'a>(sheet: &'a InvoiceSheet, order: &'a str) -> impl Iterator<Item = (i64, BilledPart)> + 'a {
+pub fn signed_parts<'a>(sheet: &'a InvoiceSheet, order: &'a Subject) -> impl Iterator<Item = (i64, BilledPart)> + 'a {
+    signed_parts_named(sheet, order.as_str())
+}
+
+/// The same for an order as the stored parts name it; the name is empty if the invoice has no order.
+pub(crate) fn signed_parts_named<'a>(
+    sheet: &'a InvoiceSheet,
+    order: &'a str,
+) -> impl Iterator<Item = (i64, BilledPart)> + 'a {
     let credited = sheet.credit_notes.iter().map(|note| (-1, &note.credited));
     let documents = sheet.billed.iter().map(|billed| (1, billed)).chain(credited);
-    documents.filter_map(move |(sign, billed)| Some((sign, billed.part_of(order)?)))
+    documents.filter_map(move |(sign, billed)| Some((sign, billed.part_named(order)?)))
 }
 
 /// The calculations of signed parts.
@@ -157,7 +161,7 @@ pub(crate) fn calculations(parts: &[(i64, BilledPart)]) -> Vec<(i64, &Calculatio
 /// The deposits that the seller has recorded in this currency.
 pub(super) fn deposits_of(pending: &PendingView<'_>, order: &OrderView, currency: &str) -> Result<AnnotatedPayments> {
     match &order.seller {
-        PartyRef::Party(seller) => annotated_payments(pending, seller, &parse_subject(&order.subject)?, currency),
+        PartyRef::Party(seller) => annotated_payments(pending, seller, &order.subject, currency),
         PartyRef::Partner(_) => Ok(AnnotatedPayments::default()),
     }
 }
@@ -215,7 +219,7 @@ pub(crate) fn of_deposits(balance: &OrderBalance, book: &OrderBook) -> Vec<Entry
             .map(|billed| (1, &sheet.record, billed))
             .chain(credited)
         {
-            let used = billed.part_of(book.subject.as_str()).map_or(0, |part| part.deposit);
+            let used = billed.part_of(&book.subject).map_or(0, |part| part.deposit);
             entries.push(EntryKind::DepositUse.entry(record, &billed.day, sign * used));
         }
     }

@@ -4,10 +4,11 @@ use crate::billing::types::{DepartureBasis, InvoiceSheet};
 use crate::orders::payment_terms::Milestone;
 use crate::orders::query::prices_and_terms;
 use crate::orders::types::{Instalment, PaymentTrigger};
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
 use formats::gazetteer::is_same_place;
+use ledger::Subject;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::Mode;
 use systems::view::ShipmentView;
 use workspace::query::days::{day_of, day_of_event};
@@ -35,7 +36,8 @@ pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasi
     let mode = main_mode(view)?;
     let main = view.legs.iter().find(|leg| leg.mode == mode)?;
     let mut movements = view.movements.iter();
-    let departed = movements.find(|one| one.event == "departed" && one.mode.is_none_or(|mode| mode == main.mode));
+    let departed =
+        movements.find(|one| one.event == MovementKind::Departed && one.mode.is_none_or(|mode| mode == main.mode));
     let recorded = departed.map(|one| (day_of_event(&one.at), DepartureBasis::Recorded));
     recorded.or_else(|| main.departs.map(|time| (day_of(time), DepartureBasis::Planned)))
 }
@@ -45,8 +47,8 @@ pub(crate) fn day_of_milestone(view: &ShipmentView, milestone: Milestone) -> Opt
     let mode = main_mode(view)?;
     let port = &view.legs.iter().rfind(|leg| leg.mode == mode)?.to;
     let reached = view.movements.iter().rfind(|movement| match milestone {
-        Milestone::Arrival => movement.event == "arrived" && is_same_place(&movement.place, port),
-        Milestone::Delivery => movement.event == "delivered",
+        Milestone::Arrival => movement.event == MovementKind::Arrived && is_same_place(&movement.place, port),
+        Milestone::Delivery => movement.event == MovementKind::Delivered,
     });
     reached.map(|movement| day_of_event(&movement.at))
 }
@@ -59,19 +61,20 @@ pub fn due_by_departure(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Re
     })
 }
 
-fn due_of_order(pending: &PendingView<'_>, invoice: &InvoiceSheet, order: &str) -> Result<Option<NaiveDate>> {
+fn due_of_order(pending: &PendingView<'_>, invoice: &InvoiceSheet, order: &Subject) -> Result<Option<NaiveDate>> {
     Lookups::run(|lookups| {
         let part = invoice.billed.as_ref()?.part_of(order)?;
-        let named = part.shipments.last().map(|last| last.shipment.as_str());
         // Not the order's sheet, whose products would become inputs of every invoice that was paid late.
-        let View::Order(order) = lookups.value(pending.view(&parse_subject(order).ok()?))? else {
+        let View::Order(order) = lookups.value(pending.view(order))? else {
             return None;
         };
         let priced = order.prices.as_ref()?.parse().ok()?;
         let (_, terms) = lookups.value(if_here(prices_and_terms(pending.workspace, &priced, order.lines.len())))?;
         let days = days_after_departure(terms.schedule.as_deref())?;
-        let shipment = named.or_else(|| order.shipments.first().map(|first| first.subject.as_str()))?;
-        let shipment = parse_subject(shipment).ok()?;
+        let shipment = match part.shipments.last() {
+            Some(named) => named.shipment.parse().ok()?,
+            None => order.shipments.first()?.subject.clone(),
+        };
         let (day, _) = departure(&lookups.value(if_here(shipments::shipment_view(pending, &shipment)))?)?;
         day.checked_add_days(Days::new(days.into()))
     })

@@ -7,6 +7,7 @@ use crate::billing::types::{BilledPart, InvoiceSheet};
 use crate::pricing::Part;
 use crate::shipments::shipped_of;
 use base::error::Result;
+use ledger::Subject;
 use systems::Payload;
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
@@ -19,15 +20,15 @@ impl InvoiceSheet {
 }
 
 /// What the buyer has accepted of a shipment, if it has counted that.
-fn accepted_goods(book: &OrderBook, records: &[DecodedRecord], shipment: &str) -> Option<Goods> {
+fn accepted_goods(book: &OrderBook, records: &[DecodedRecord], shipment: &Subject) -> Option<Goods> {
     let mut accepted = None;
     for decoded in records {
         if let Payload::GoodsReceived(count) = &decoded.payload
             && count.order == book.subject
-            && count.shipment.as_str() == shipment
+            && count.shipment == *shipment
         {
             let deltas = count.quantity_deltas();
-            let goods = deltas.map(|(product, received, rejected)| (product.to_string(), received - rejected));
+            let goods = deltas.map(|(product, received, rejected)| (product.clone(), received - rejected));
             add_goods(accepted.get_or_insert_with(Goods::new), 1, goods);
         }
     }
@@ -46,9 +47,9 @@ fn unbilled_goods(
     let mut unbilled = Goods::new();
     let mut left_out = unbilled_returns(book);
     for sent in &shipped.shipments {
-        let shipment = sent.shipment.as_str();
+        let shipment = &sent.shipment;
         let is_credited = |part: &BilledPart| part.shipments.is_empty() || part.names(shipment);
-        if book.has_invoice_for(&sent.shipment) || credits.iter().any(is_credited) {
+        if book.has_invoice_for(shipment) || credits.iter().any(is_credited) {
             let packed = packed_goods(&shipped, shipment);
             if let Some(accepted) = accepted_goods(book, records, shipment) {
                 let mut short = packed.clone();
@@ -81,7 +82,7 @@ pub(super) fn forgone_parts(
 ) -> Result<Vec<BilledPart>> {
     let notes = book.invoices.iter().flat_map(|sheet| &sheet.credit_notes);
     let finals = notes.filter(|note| note.credited.is_final);
-    let credits = Vec::from_iter(finals.filter_map(|note| note.credited.part_of(book.subject.as_str())));
+    let credits = Vec::from_iter(finals.filter_map(|note| note.credited.part_of(&book.subject)));
     if credits.is_empty() {
         return Ok(credits);
     }
@@ -90,7 +91,7 @@ pub(super) fn forgone_parts(
     for credit in &credits {
         let mut quantities = Vec::new();
         for line in &credit.calculation.lines {
-            let left = room.entry(line.product.to_string()).or_default();
+            let left = room.entry(line.product.clone()).or_default();
             let taken = millionths(&line.quantity).min((*left).max(0));
             *left -= taken;
             quantities.push(taken);

@@ -8,7 +8,6 @@ use crate::billing::types::{
     BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, MAX_BILLED, PaymentLine, SetOffClause, SetOffFacts,
 };
 use crate::pricing::arithmetic::pro_rata;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use ledger::{Hash, Party, Record, Subject};
@@ -219,7 +218,7 @@ pub(crate) fn build_sheet(
     records: &[DecodedRecord],
 ) -> Result<InvoiceSheet> {
     let workspace = pending.workspace;
-    let subject = parse_subject(&view.subject)?;
+    let subject = &view.subject;
     let issued = view.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
     let mut fields = readable_fields(workspace, &issued)?;
     let money = take_money(&mut fields);
@@ -249,7 +248,7 @@ pub(crate) fn build_sheet(
         EntryKind::Invoice.entry(&sheet.record, &sheet.day, balance.total),
         EntryKind::DepositUse.entry(&sheet.record, &sheet.day, balance.amount - balance.total),
     ]);
-    let refunds = annotated_payments(pending, &seller, &subject, &balance.currency)?;
+    let refunds = annotated_payments(pending, &seller, subject, &balance.currency)?;
     sheet.is_incomplete = refunds.is_incomplete.then_some(true);
     sheet
         .entries
@@ -258,7 +257,7 @@ pub(crate) fn build_sheet(
     let mut seen = std::collections::BTreeSet::new();
     for decoded in records {
         let record = &decoded.stored.record;
-        if record.subjects().contains(&subject) && seen.insert(record.id()) {
+        if record.subjects().contains(subject) && seen.insert(record.id()) {
             let earlier = refunds.partition_point(|(time, _)| *time <= decoded.stored.time);
             for (_, line) in refunds.drain(..earlier) {
                 add_payment(&mut sheet, &mut balance, line);

@@ -104,8 +104,8 @@ fn for_each_account(
             && let Some((given, time)) = named_in(&issuing.stored)?
         {
             let payments = records.iter().filter(|decoded| match &decoded.payload {
-                Payload::InvoicePaid(paid) => paid.invoice.as_str() == invoice.subject,
-                Payload::PaymentConfirmed(confirmed) => is_keyless && confirmed.invoice.as_str() == invoice.subject,
+                Payload::InvoicePaid(paid) => paid.invoice == invoice.subject,
+                Payload::PaymentConfirmed(confirmed) => is_keyless && confirmed.invoice == invoice.subject,
                 _ => false,
             });
             visit(given, time, first_transfer(derivation.workspace, payments)?);

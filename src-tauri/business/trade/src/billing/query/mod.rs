@@ -20,7 +20,6 @@ pub use invoice::read_invoice;
 
 use super::types::{CreditNote, InvoiceSheet};
 use crate::shipments;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use book::OrderBook;
 use ledger::Subject;
@@ -59,8 +58,8 @@ pub fn mark_cancelled(pending: &PendingView<'_>, row: &mut Row) {
 }
 
 /// `None` if the invoice has a credit note whose amount this device lacks.
-fn is_cancelled(pending: &PendingView<'_>, subject: &str) -> Result<Option<bool>> {
-    let Some((View::Invoice(view), records)) = view_and_records(pending, &parse_subject(subject)?)? else {
+fn is_cancelled(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<bool>> {
+    let Some((View::Invoice(view), records)) = view_and_records(pending, subject)? else {
         return Ok(Some(false));
     };
     let notes = records
@@ -95,15 +94,14 @@ pub(crate) fn invoices_of_shipment(workspace: &Workspace, shipment: &Subject) ->
         let Some(book) = OrderBook::find(&pending, &order)? else {
             continue;
         };
-        for sheet in book.invoices_of(shipment.as_str()) {
-            let invoice = parse_subject(&sheet.subject)?;
-            if !found.contains(&invoice) {
-                found.push(invoice);
+        for sheet in book.invoices_of(shipment) {
+            if !found.contains(&sheet.subject) {
+                found.push(sheet.subject.clone());
             }
         }
     }
     for sheet in orderless::invoices(&pending, shipment)? {
-        found.push(parse_subject(&sheet.subject)?);
+        found.push(sheet.subject);
     }
     Ok(found)
 }

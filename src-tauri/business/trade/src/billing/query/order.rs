@@ -15,7 +15,6 @@ use crate::pricing::arithmetic::pro_rata;
 use crate::pricing::{Calculation, Part, Pricing, apportion};
 use crate::shipments::shipped::awaiting_departure;
 use crate::shipments::{orders_of, shipped_of};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use systems::contracts::records::{Condition, Side};
@@ -29,8 +28,8 @@ use workspace::query::view_types::View;
 
 /// The buyer's deposits that were settled under an order's contract.
 fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -> Result<i64> {
-    let contract = order.contract.as_deref().map(parse_subject).transpose()?;
-    let Some(Some(View::Contract(view))) = contract.map(|contract| pending.view(&contract)).transpose()? else {
+    let contract = order.contract.as_ref().map(|contract| pending.view(contract));
+    let Some(Some(View::Contract(view))) = contract.transpose()? else {
         return Ok(0);
     };
     let of_buyer = view.clauses.iter().filter(|one| one.clause.debtor() == Side::Buyer);
@@ -39,7 +38,7 @@ fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -
 }
 
 /// What an invoice bills of an order, less what is credited; of one without lines, its amount less all credits.
-fn invoiced_by(sheet: &InvoiceSheet, order: &str) -> i64 {
+fn invoiced_by(sheet: &InvoiceSheet, order: &Subject) -> i64 {
     if sheet.billed.is_none() {
         let balance = sheet.balance.as_ref();
         return balance.map_or(0, |balance| share_of(sheet, order, balance.amount - balance.credited));
@@ -50,11 +49,11 @@ fn invoiced_by(sheet: &InvoiceSheet, order: &str) -> i64 {
 }
 
 /// An order's share of what is paid or open on an invoice, by what the invoice asks for each of its orders.
-pub(super) fn share_of(sheet: &InvoiceSheet, order: &str, amount: i64) -> i64 {
+pub(super) fn share_of(sheet: &InvoiceSheet, order: &Subject, amount: i64) -> i64 {
     if sheet.more_orders.is_empty() {
         return amount;
     }
-    let payable = |order: &str| {
+    let payable = |order: &Subject| {
         signed_parts(sheet, order)
             .map(|(sign, part)| sign * (part.total() - part.deposit))
             .sum::<i64>()
@@ -108,7 +107,7 @@ pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calcul
         add_goods(&mut left, -sign, part.goods());
     }
     let earlier = calculations(&parts);
-    let quantities = whole.spread(|product| left.get(product.as_str()).copied().unwrap_or(0), &earlier);
+    let quantities = whole.spread(|product| left.get(product).copied().unwrap_or(0), &earlier);
     whole.part(Part {
         quantities: &quantities,
         earlier: &earlier,
@@ -170,7 +169,7 @@ fn forgone_value(book: &OrderBook) -> i64 {
     let mut value: i64 = book.forgone.iter().map(BilledPart::total).sum();
     for sheet in book.invoices.iter().filter(|sheet| sheet.billed.is_none()) {
         for note in sheet.credit_notes.iter().filter(|note| note.credited.is_final) {
-            value += share_of(sheet, book.subject.as_str(), note.credited.payable());
+            value += share_of(sheet, &book.subject, note.credited.payable());
         }
     }
     value
@@ -189,7 +188,7 @@ fn value_to_invoice(
     if has_ended(&book.view) || (unbilled > 0 && is_counted_in_full(workspace, &book.view)?) {
         let rest = final_rest(workspace, book, &agreed()?)?;
         let amount_only = book.invoices.iter().filter(|sheet| sheet.billed.is_none());
-        let billed: i64 = amount_only.map(|sheet| invoiced_by(sheet, book.subject.as_str())).sum();
+        let billed: i64 = amount_only.map(|sheet| invoiced_by(sheet, &book.subject)).sum();
         return Ok((rest.total - billed).min(unbilled));
     }
     let returned = unbilled_returns(book);
@@ -219,7 +218,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let deposits: Vec<_> = deposits.lines.into_iter().map(|(_, line)| line).collect();
     let received: i64 = deposits.iter().map(|line| line.amount + line.transfer.charges).sum();
     let parts = book.settled_parts();
-    let order = book.subject.as_str();
+    let order = &book.subject;
     let deposit_agreed = sum_of(|due| due == PaymentTrigger::Deposit);
     let deposit_received = received + contract_deposits(pending, &book.view, total)?;
     let invoiced: i64 = book.invoices.iter().map(|sheet| invoiced_by(sheet, order)).sum();
@@ -273,7 +272,7 @@ fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<In
     let mut share = 0_i64;
     let mut unmet = 0_i64;
     for subject in sheet.orders() {
-        let book = OrderBook::find(pending, &parse_subject(subject)?)?;
+        let book = OrderBook::find(pending, subject)?;
         let Some(order) = book.map(|book| order_balance(pending, &book)).transpose()?.flatten() else {
             return Ok(None);
         };
@@ -297,8 +296,7 @@ pub(crate) fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
 }
 
 /// The money side of an order, shipment or invoice.
-pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<BillingPage> {
-    let subject = &parse_subject(subject)?;
+pub(crate) fn billing_page(workspace: &Workspace, subject: &Subject) -> Result<BillingPage> {
     let pending = workspace.pending();
     let mut order = None;
     let mut bank = None;
@@ -323,7 +321,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         SubjectType::Shipment => {
             for of in orders_of(workspace, subject)? {
                 if let Some(book) = OrderBook::find(&pending, &of)? {
-                    invoices.extend(book.invoices_of(subject.as_str()).cloned().map(without_lines));
+                    invoices.extend(book.invoices_of(subject).cloned().map(without_lines));
                 }
             }
             invoices.extend(
@@ -339,11 +337,11 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
     let billed = invoices
         .iter()
         .map(|sheet| sheet.subject.clone())
-        .chain([subject.to_string()]);
+        .chain([subject.clone()]);
     let void = invoices.first().filter(|sheet| sheet.void);
     let replacement = void.map(|void| REPLACES.first(workspace, &format!("{}\n{}", void.seller, void.number)));
     Ok(BillingPage {
-        replaced_by: replacement.transpose()?.flatten().map(|invoice| invoice.to_string()),
+        replaced_by: replacement.transpose()?.flatten(),
         rejected: rejected::count(workspace, billed.collect(), None)?,
         order,
         invoices,
@@ -356,10 +354,9 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
 }
 
 /// An invoice's state learns of its financing only with the pledge.
-fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<String>> {
+fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<Subject>> {
     if !invoice.is_a(SubjectType::Invoice) {
         return Ok(None);
     }
-    let request = FINANCING_ASKED.first(pending.workspace, invoice.as_str())?;
-    Ok(request.map(|request| request.to_string()))
+    FINANCING_ASKED.first(pending.workspace, invoice.as_str())
 }

@@ -28,7 +28,7 @@ impl PayableItem {
         let is_payable = sheet.lender.is_none() && sheet.standing != InvoiceStatus::Settled;
         let open = if is_payable { balance.open.max(0) } else { 0 };
         Some(Self {
-            subject: sheet.subject.clone(),
+            subject: sheet.subject.to_string(),
             number: sheet.number.clone(),
             due: Some(sheet.due.clone()),
             currency: balance.currency.clone(),
@@ -45,7 +45,7 @@ impl PayableItem {
             _ => (balance.total - balance.invoiced - balance.deposit_received + balance.deposit_used).max(0),
         };
         Self {
-            subject: view.subject.clone(),
+            subject: view.subject.to_string(),
             number: view.number.clone(),
             due: None,
             currency: balance.currency.clone(),

@@ -36,7 +36,7 @@ fn customer_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Su
 /// How many there are, if any, of these orders and invoices, and of all those of the firm with the subjects `buyer`.
 pub(crate) fn count(
     workspace: &Workspace,
-    mut subjects: BTreeSet<String>,
+    mut subjects: BTreeSet<Subject>,
     buyer: Option<&[Subject]>,
 ) -> Result<Option<u32>> {
     let pending = workspace.pending();
@@ -56,7 +56,7 @@ pub(crate) fn count(
         };
         if let Some((ordered_by, buyer)) = ordered_by.zip(buyer) {
             if buyer.contains(&subject_of(ordered_by)) {
-                subjects.insert(topic(&record)?.to_string());
+                subjects.insert(topic(&record)?);
             } else {
                 of_others.insert(topic(&record)?);
             }
@@ -76,21 +76,18 @@ pub(crate) fn count(
         };
         if let Some((about, buyer)) = about.zip(buyer) {
             if customer_of(&pending, about)?.is_some_and(|customer| buyer.contains(&customer)) {
-                subjects.insert(about.to_string());
-            } else if !subjects.contains(about.as_str()) {
+                subjects.insert(about.clone());
+            } else if !subjects.contains(about) {
                 of_others.extend(created_subjects(&payload, record.party()));
                 continue;
             }
         }
         let is_counted = match &payload {
             Payload::Invoiced(_) | Payload::Credited(_) | Payload::InvoicePaid(_) | Payload::PaymentConfirmed(_) => {
-                record
-                    .subjects()
-                    .iter()
-                    .any(|subject| subjects.contains(subject.as_str()))
+                record.subjects().iter().any(|subject| subjects.contains(subject))
             }
             Payload::MarketplaceAnnotated(annotation) => {
-                subjects.contains(annotation.about.as_str())
+                subjects.contains(&annotation.about)
                     && record.commits().iter().any(|field| field.name == TRANSFER_FIELD)
             }
             _ => false,
@@ -98,11 +95,7 @@ pub(crate) fn count(
         if is_counted {
             count += 1;
             // A refund names only its invoice.
-            subjects.extend(
-                created_subjects(&payload, record.party())
-                    .iter()
-                    .map(ToString::to_string),
-            );
+            subjects.extend(created_subjects(&payload, record.party()));
         }
     }
     Ok((count > 0).then_some(count))

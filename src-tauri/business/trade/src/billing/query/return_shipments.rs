@@ -5,7 +5,6 @@ use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};
 use crate::shipments::catalogue::Catalogue;
 use crate::shipments::types::Shipped;
 use crate::shipments::{orders_of, shipped_of};
-use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::Subject;
@@ -36,13 +35,13 @@ impl GoodsBack {
         }
         let [mut by_return, mut by_delivery]: [BTreeMap<Subject, Goods>; 2] = Default::default();
         for tracked in &order.shipments {
-            let delivery = parse_subject(&tracked.subject)?;
-            for shipment in packed_from(pending, &delivery)? {
+            let delivery = &tracked.subject;
+            for shipment in packed_from(pending, delivery)? {
                 let back = shipment_view(pending, &shipment)?;
                 if back.stage != Stage::Delivered || back.consignee != order.seller {
                     continue;
                 }
-                let goods = goods_of(pending, order, &delivery, &back)?;
+                let goods = goods_of(pending, order, delivery, &back)?;
                 if !goods.is_empty() {
                     add_goods(by_return.entry(shipment).or_default(), 1, goods.clone());
                     add_goods(by_delivery.entry(delivery.clone()).or_default(), 1, goods);
@@ -68,7 +67,7 @@ impl GoodsBack {
 
 /// What a shipment carries of an order, less what has come back of it.
 pub(crate) fn kept_goods(shipped: &Shipped, back: Option<&GoodsBack>, shipment: &Subject) -> Goods {
-    let mut kept = packed_goods(shipped, shipment.as_str());
+    let mut kept = packed_goods(shipped, shipment);
     let returned = back.and_then(|back| back.by_delivery.get(shipment));
     add_goods(&mut kept, -1, returned.cloned().unwrap_or_default());
     kept
@@ -122,7 +121,7 @@ fn goods_of(pending: &PendingView<'_>, order: &OrderView, delivery: &Subject, ba
             .filter(|content| content.received_in.as_ref() == Some(delivery));
         let quantities = taken.map(|content| {
             (
-                catalogue.product_of(&content.subject).to_string(),
+                catalogue.product_of(&content.subject).clone(),
                 millionths(&package.total_of(content)),
             )
         });

@@ -5,7 +5,6 @@ use super::return_shipments::{GoodsBack, kept_goods};
 use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};
 use crate::billing::types::{BillingQuantity, InvoiceSheet, OrderReturns, ReturnShipment};
 use crate::pricing::{Calculation, Part};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use systems::Payload;
 use systems::marketplace::state::OrderStage;
@@ -30,7 +29,7 @@ pub(crate) fn unbilled_returns(book: &OrderBook) -> Goods {
 fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
     let [mut invoiced, mut credited, mut counted, mut concerned]: [Goods; 4] = Default::default();
     for sheet in book.invoices.iter().filter(|sheet| !sheet.cancelled) {
-        for (sign, part) in signed_parts(sheet, book.subject.as_str()) {
+        for (sign, part) in signed_parts(sheet, &book.subject) {
             add_goods(&mut invoiced, sign, part.goods());
             add_goods(&mut credited, i64::from(sign < 0), part.goods());
         }
@@ -80,10 +79,10 @@ fn billed_returns(book: &OrderBook) -> Vec<(&InvoiceSheet, Goods)> {
     for is_rest in [false, true] {
         for (sheet, share) in sheets.iter().zip(&mut shares) {
             let mut room = Goods::new();
-            for (sign, part) in signed_parts(sheet, book.subject.as_str()) {
+            for (sign, part) in signed_parts(sheet, &book.subject) {
                 add_goods(&mut room, sign, part.goods());
                 for sent in &back.shipped.shipments {
-                    if !is_rest && sign > 0 && part.names(sent.shipment.as_str()) {
+                    if !is_rest && sign > 0 && part.names(&sent.shipment) {
                         add_goods(&mut room, -1, kept_goods(&back.shipped, Some(back), &sent.shipment));
                     }
                 }
@@ -107,7 +106,7 @@ fn billed_returns(book: &OrderBook) -> Vec<(&InvoiceSheet, Goods)> {
 pub(crate) fn lines_to_credit(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Vec<BillingQuantity>> {
     let mut lines = Vec::new();
     for order in invoice.orders() {
-        let book = OrderBook::read(pending, &parse_subject(order)?)?;
+        let book = OrderBook::read(pending, order)?;
         let is_due = order_returns(pending, &book)?.is_some_and(|returns| returns.to_credit.contains(&invoice.subject));
         for (_, goods) in billed_returns(&book)
             .iter()
@@ -115,10 +114,10 @@ pub(crate) fn lines_to_credit(pending: &PendingView<'_>, invoice: &InvoiceSheet)
         {
             lines.extend(book.view.lines.iter().filter_map(|line| {
                 Some(BillingQuantity {
-                    product: line.product.clone(),
+                    product: line.product.to_string(),
                     quantity: Quantity::from_millionths(*goods.get(&line.product)?, line.ordered.unit),
                     key: None,
-                    order: Some(order.to_owned()),
+                    order: Some(order.to_string()),
                     price: None,
                     per_selling_unit: None,
                     discount: None,
@@ -147,7 +146,7 @@ pub(crate) fn order_returns(pending: &PendingView<'_>, book: &OrderBook) -> Resu
         });
         let (plan, delivered) = history.first().zip(delivered).ok_or(ErrorCode::BadRecord)?;
         shipments.push(ReturnShipment {
-            subject: shipment.to_string(),
+            subject: shipment.clone(),
             number: names::number_of(shipment),
             record: plan.stored.record.id().to_string(),
             day: days::day_of(delivered).to_string(),
@@ -185,7 +184,7 @@ fn unbilled_requests(book: &OrderBook) -> Goods {
         add_goods(
             &mut unanswered,
             1,
-            lines.map(|line| (line.product.to_string(), millionths(&line.quantity))),
+            lines.map(|line| (line.product.clone(), millionths(&line.quantity))),
         );
     }
     for (sign, part) in book.parts() {
@@ -214,7 +213,7 @@ fn unbilled_requests(book: &OrderBook) -> Goods {
 pub(super) fn value_of(book: &OrderBook, whole: &Calculation, returned: &Goods) -> Result<i64> {
     let parts = book.settled_parts();
     let earlier = calculations(&parts);
-    let quantities = whole.spread(|product| returned.get(product.as_str()).copied().unwrap_or(0), &earlier);
+    let quantities = whole.spread(|product| returned.get(product).copied().unwrap_or(0), &earlier);
     let part = whole.part(Part {
         quantities: &quantities,
         earlier: &earlier,

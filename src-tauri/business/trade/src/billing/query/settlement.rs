@@ -33,7 +33,7 @@ impl OrderSettlement {
         for sheet in book.invoices.iter().filter(|sheet| !sheet.void) {
             let sums = sheet.balance.as_ref().filter(|_| sheet.is_incomplete.is_none())?;
             let share = Money {
-                amount: share_of(sheet, book.subject.as_str(), sums.open),
+                amount: share_of(sheet, &book.subject, sums.open),
                 currency: sums.currency.clone(),
             };
             settlement.add_invoice(&sheet.number, share, sums.days_late > 0);

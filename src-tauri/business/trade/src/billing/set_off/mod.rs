@@ -9,7 +9,6 @@ use super::amount_field;
 use super::query::book::OrderBook;
 use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD, clause_in};
 use super::types::{BankTransfer, Billed, InvoiceSheet};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use print::values;
@@ -48,8 +47,8 @@ fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBoo
     Ok(books)
 }
 
-fn as_invoice(subject: &Subject) -> Option<&str> {
-    subject.is_a(SubjectType::Invoice).then_some(subject.as_str())
+fn as_invoice(subject: &Subject) -> Option<&Subject> {
+    subject.is_a(SubjectType::Invoice).then_some(subject)
 }
 
 pub(crate) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOff>> {
@@ -132,11 +131,7 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
             .balance
             .as_ref()
             .is_some_and(|balance| payment.amount >= balance.open);
-        Ok(vec![payment.confirmed(
-            parse_subject(&invoice.subject)?,
-            report,
-            whole,
-        )?])
+        Ok(vec![payment.confirmed(invoice.subject.clone(), report, whole)?])
     };
     match *next {
         Next::Acknowledge => Ok(vec![met]),
@@ -154,7 +149,7 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
                 return confirm(invoice, &payment, None);
             }
             let report = Payload::InvoicePaid(Paid {
-                invoice: parse_subject(&invoice.subject)?,
+                invoice: invoice.subject.clone(),
                 at: days::start_of(days::today(workspace))?,
             });
             let mut changes = Vec::from_iter((amount == penalty.open()).then_some(met));
@@ -232,7 +227,7 @@ pub(crate) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed:
 pub(crate) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) -> Result<()> {
     for book in books_of(pending, invoice)? {
         for penalty in penalties(pending, &book)? {
-            if matches!(penalty.next(Some(invoice.as_str())), Some(Next::Confirm { .. })) {
+            if matches!(penalty.next(Some(invoice)), Some(Next::Confirm { .. })) {
                 return Err(ErrorCode::BillingSetOffUnconfirmed.with("value", names::number_of(invoice)));
             }
         }

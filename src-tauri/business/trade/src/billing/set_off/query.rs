@@ -4,7 +4,6 @@ use super::types::{SetOff, SetOffStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::invoice::annotated_payments;
 use crate::billing::types::{InvoiceSheet, PaymentLine, SetOffClause};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use systems::contracts::records::{ClauseAmount, Condition, Side};
@@ -36,10 +35,10 @@ pub(crate) struct Penalty<'a> {
 /// None for a firm that is no side of the contract or does not know its value.
 pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> Result<Vec<Penalty<'a>>> {
     let workspace = pending.workspace;
-    let Some(subject) = book.view.contract.as_deref().map(parse_subject).transpose()? else {
+    let Some(subject) = &book.view.contract else {
         return Ok(Vec::new());
     };
-    let Some(state) = pending.state(&subject)? else {
+    let Some(state) = pending.state(subject)? else {
         return Ok(Vec::new());
     };
     let State::Contract(contract) = &*state else {
@@ -74,7 +73,7 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
         let source = SetOffClause {
             contract: subject.clone(),
             clause,
-            met: marked_met(pending, &subject, clause, term)?,
+            met: marked_met(pending, subject, clause, term)?,
         };
         let due = facts
             .as_ref()
@@ -191,12 +190,12 @@ impl<'a> Penalty<'a> {
     }
 
     /// Our step on this invoice, or else on the oldest that allows one.
-    pub(super) fn next(&self, only: Option<&str>) -> Option<Next<'a>> {
+    pub(super) fn next(&self, only: Option<&Subject>) -> Option<Next<'a>> {
         let book: &'a OrderBook = self.book;
         let invoices = Vec::from_iter(book.invoices.iter().filter(|sheet| {
             // The lender of a pledged invoice owes no penalty.
             let is_open = !sheet.void && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none();
-            is_open && only.is_none_or(|only| only == sheet.subject)
+            is_open && only.is_none_or(|only| *only == sheet.subject)
         }));
         for &invoice in invoices.iter().filter(|_| self.is_seller && self.excess() == 0) {
             let mut lines = invoice.payments.iter().chain(&invoice.set_offs.displaced);
@@ -219,7 +218,7 @@ impl<'a> Penalty<'a> {
         self.due > Bps(0) && self.covered() > 0 && self.open() == 0
     }
 
-    pub(crate) fn describe(&self, only: Option<&str>) -> SetOff {
+    pub(crate) fn describe(&self, only: Option<&Subject>) -> SetOff {
         let (step, invoice, amount) = match self.next(only) {
             Some(Next::Declare { invoice, amount }) => (Some(SetOffStep::Declare), Some(invoice), amount),
             Some(Next::Confirm { invoice, report }) => (Some(SetOffStep::Confirm), Some(invoice), report.amount),
@@ -231,7 +230,7 @@ impl<'a> Penalty<'a> {
             !sheet.cancelled && (has_reduction || !sheet.credit_notes.is_empty())
         };
         SetOff {
-            contract: self.source.contract.to_string(),
+            contract: self.source.contract.clone(),
             number: names::number_of(&self.source.contract),
             clause: self.source.clause,
             title: wording::clause_title(&self.term.clause.when),

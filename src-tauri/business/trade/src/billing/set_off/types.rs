@@ -1,5 +1,6 @@
 //! Types of set-offs. Amounts are in minor units.
 
+use ledger::Subject;
 use serde::Serialize;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
@@ -18,7 +19,7 @@ pub enum SetOffStep {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct SetOff {
     /// The contract.
-    pub contract: String,
+    pub contract: Subject,
     /// Its number.
     pub number: String,
     /// Index of the clause, from 0.

@@ -9,13 +9,14 @@ use super::types::{Billed, BillingInput};
 use super::vat_treatment::{VatCase, VatDraft, VatTreatment};
 use crate::paper_gaps::{PaperGap, PaperGapCode as Gap};
 use crate::wording::in_each_language;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
 use case::{has_foreign_number, registrations};
+use ledger::Subject;
 use print::letterhead::Letterhead;
 use serde_json::json;
 use std::collections::BTreeSet;
+use systems::logistics::view::MovementKind;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
 use workspace::hooks::effects::effect_message;
@@ -65,7 +66,7 @@ pub(crate) fn check_input(input: &BillingInput, is_eu_invoice: bool) -> Result<(
 pub(crate) struct SupplyDays {
     pub days: BTreeSet<String>,
     /// A shipment whose departure is not recorded, so that its day is only expected.
-    pub awaited: Option<String>,
+    pub awaited: Option<Subject>,
 }
 
 /// The entered day, or else those on which the carriage of the goods began, or else the invoice's date.
@@ -76,24 +77,24 @@ pub(crate) fn supply_days(pending: &PendingView<'_>, billed: &Billed, orders: &[
         return Ok(found);
     }
     let tracked = orders.iter().flat_map(|order| &order.shipments);
-    let mut carrying: BTreeSet<&str> = tracked.map(|tracked| tracked.subject.as_str()).collect();
+    let mut carrying: BTreeSet<Subject> = tracked.map(|tracked| tracked.subject.clone()).collect();
     let named = billed.shipments();
     // An invoice that was written before the packing belongs to its order's only shipment.
     if !named.is_empty() || carrying.len() > 1 {
-        carrying.retain(|shipment| named.contains(shipment));
+        carrying.retain(|shipment| named.contains(&shipment.as_str()));
     }
     if orders.is_empty() {
-        carrying.extend(named.into_iter().filter(|shipment| parse_subject(shipment).is_ok()));
+        carrying.extend(named.into_iter().filter_map(|shipment| shipment.parse().ok()));
     }
     for shipment in carrying {
-        let Some(view) = if_here(shipments::shipment_view(pending, &parse_subject(shipment)?))? else {
+        let Some(view) = if_here(shipments::shipment_view(pending, &shipment))? else {
             continue;
         };
         let movements = view.movements.iter();
-        let moved = movements.filter(|one| one.event == "departed" || one.event == "delivered");
+        let moved = movements.filter(|one| one.event == MovementKind::Departed || one.event == MovementKind::Delivered);
         let left = moved.map(|one| day_of_event(&one.at)).min();
         if left.is_none() {
-            found.awaited = Some(shipment.to_owned());
+            found.awaited = Some(shipment);
         }
         let day = left.or_else(|| view.legs.first()?.departs.map(day_of));
         found
@@ -108,7 +109,7 @@ pub(crate) fn supply_days(pending: &PendingView<'_>, billed: &Billed, orders: &[
 
 /// What an EU seller's invoice lacks. `sides` and `firms` are seller and buyer; `about` is where it is corrected.
 pub(crate) fn gaps(
-    about: &str,
+    about: &Subject,
     billed: &Billed,
     sides: &[PartyRef; 2],
     firms: [&Letterhead; 2],
@@ -117,7 +118,7 @@ pub(crate) fn gaps(
 ) -> Vec<PaperGap> {
     let [seller, buyer] = firms;
     let [us, customer] = sides.each_ref().map(names::subject_of);
-    let mut checks = vec![(Gap::OwnVatNumber, us.as_str(), registrations(seller).next().is_none())];
+    let mut checks = vec![(Gap::OwnVatNumber, &us, registrations(seller).next().is_none())];
     if let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_unknown.is_none()) {
         let treatment = supply.treatment;
         let has_unrated_part = billed.parts().iter().any(|part| {
@@ -141,9 +142,9 @@ pub(crate) fn gaps(
                 about,
                 national::lacks_national_amount(seller, billed, note),
             ),
-            (Gap::BuyerVatNumber, customer.as_str(), lacks_number),
+            (Gap::BuyerVatNumber, &customer, lacks_number),
         ]);
-        checks.extend(days.awaited.as_deref().map(|shipment| (Gap::Departure, shipment, true)));
+        checks.extend(days.awaited.as_ref().map(|shipment| (Gap::Departure, shipment, true)));
     } else {
         checks.push((Gap::VatTreatment, about, true));
     }
@@ -151,7 +152,7 @@ pub(crate) fn gaps(
     missing
         .map(|(code, subject, _)| PaperGap {
             code,
-            subject: subject.to_owned(),
+            subject: subject.clone(),
         })
         .collect()
 }

@@ -12,7 +12,6 @@ calls!(
     fn unshipped_goods(
         workspace: &Workspace,
         /// The order, or an invoice that has none.
-        #[ts(type = "string")]
         subject: ledger::Subject,
     ) -> Result<UnshippedGoods> {
         super::still_unshipped(workspace, &super::read_sale(workspace, &subject, false)?)
@@ -33,7 +32,6 @@ calls!(
     fn goods_issue_review(
         workspace: &Workspace,
         /// The order, or an invoice that has none.
-        #[ts(type = "string")]
         subject: ledger::Subject,
         /// Whether they have left.
         goods: GoodsIssue,

@@ -124,7 +124,7 @@ fn add_answer(
     let mut answered = Answered(
         sale.lines
             .iter()
-            .map(|line| (line.product.to_string(), line.sold))
+            .map(|line| (line.product.clone(), line.sold))
             .collect(),
     );
     let mut warnings = Vec::new();

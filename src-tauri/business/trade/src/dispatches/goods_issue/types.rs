@@ -24,7 +24,6 @@ pub struct GoodsIssue {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct UnshippedGoods {
     /// The order, or the invoice that has none.
-    #[ts(type = "string")]
     pub subject: Subject,
     /// One for each product, without a lot.
     pub lines: Vec<IssueLine>,
@@ -35,6 +34,5 @@ pub struct UnshippedGoods {
     /// Whether this computer may sign a shipment.
     pub may_book: bool,
     /// Of an invoice: the shipments that hold its other goods.
-    #[ts(type = "Array<string>")]
     pub shipments: Vec<Subject>,
 }

@@ -135,7 +135,7 @@ impl Share<'_> {
             .sum();
         let mut deducted = 0;
         for sheet in &basis.book.invoices {
-            let mut parts = signed_parts(sheet, basis.book.subject.as_str());
+            let mut parts = signed_parts(sheet, &basis.book.subject);
             let own = parts.next().map_or(0, |(_, invoiced)| invoiced.adjustment.min(0));
             // Credit notes also take back each other's reductions, which are no penalties.
             let credited: i64 = parts.map(|(_, note)| note.adjustment).sum();

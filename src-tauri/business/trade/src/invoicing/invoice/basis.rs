@@ -35,7 +35,7 @@ pub(super) struct Basis {
 }
 
 fn quantity_of(goods: &Goods, product: &Subject) -> i64 {
-    goods.get(product.as_str()).copied().unwrap_or_default()
+    goods.get(product).copied().unwrap_or_default()
 }
 
 impl Basis {
@@ -78,7 +78,7 @@ impl Basis {
 
     /// What a shipment carries that is neither billed nor back; `None` if its contents are not recorded.
     pub(super) fn left_in(&self, shipment: &Subject) -> Option<Goods> {
-        if packed_goods(&self.shipped, shipment.as_str()).is_empty() {
+        if packed_goods(&self.shipped, shipment).is_empty() {
             return None;
         }
         let mut left = kept_goods(&self.shipped, self.book.back.as_ref(), shipment);
@@ -155,7 +155,7 @@ impl Basis {
     pub(super) fn proposed_quantities(&self) -> Vec<i64> {
         let has_same_shipments = self.former.as_ref().is_some_and(|former| {
             self.all_shipments()
-                .all(|shipment| former.names(shipment.as_str()) == self.shipments.contains(shipment))
+                .all(|shipment| former.names(shipment) == self.shipments.contains(shipment))
         });
         self.former_quantities()
             .filter(|_| has_same_shipments)
@@ -170,7 +170,7 @@ impl Basis {
     /// of the last shipments of an order that is closed or has left in full.
     pub(super) fn is_last(&self, quantities: &[i64]) -> bool {
         let mut now = Goods::new();
-        let products = self.agreed.lines.iter().map(|line| line.product.to_string());
+        let products = self.agreed.lines.iter().map(|line| line.product.clone());
         add_goods(&mut now, 1, products.zip(quantities.iter().copied()));
         let lines = || self.shipped.lines.iter();
         let (open, _) = self.open_goods();
@@ -203,7 +203,7 @@ impl Basis {
         let (_, mut room) = self.open_goods();
         let mut problems = Vec::new();
         for (at, (line, quantity)) in self.agreed.lines.iter().zip(quantities).enumerate() {
-            let room = room.entry(line.product.to_string()).or_default();
+            let room = room.entry(line.product.clone()).or_default();
             let most = whole
                 .left(at)
                 .min(*room)

@@ -19,7 +19,6 @@ use crate::billing::{billed_fields, check_text, day_or_today, set_off, settlemen
 use crate::orders::terms::check_address;
 use crate::series;
 use crate::series::types::SeriesKind;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use basis::Basis;
 use formats::currencies::money_text;
@@ -87,7 +86,7 @@ impl Request<'_> {
         {
             return Ok(Some(former.clone()));
         }
-        proposed_account(&self.pending, &parse_subject(&draft.target.subject)?, currency)
+        proposed_account(&self.pending, &draft.target.subject, currency)
     }
 
     fn note(&self) -> Result<Option<String>> {

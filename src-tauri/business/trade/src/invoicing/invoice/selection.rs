@@ -107,7 +107,7 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
         .replaced
         .and_then(|replaced| replaced.part_of(&basis.book.subject))
     {
-        let named = those(&|shipment| former.names(shipment.as_str()));
+        let named = those(&|shipment| former.names(shipment));
         if !named.is_empty() || request.carried_over().is_some() {
             return Ok(named);
         }

@@ -205,7 +205,7 @@ impl Taxation {
             is_remembered: self.is_remembered,
             rate: self.rate,
             gaps: vat::gaps(
-                request.about.as_str(),
+                request.about,
                 &draft.billed,
                 sides,
                 [seller, buyer],

@@ -53,7 +53,7 @@ impl Stock {
         let mut blocked = BTreeMap::new();
         let pending = workspace.pending();
         for product in catalogue.products() {
-            let all = workspace::read_model::without_collecting(|| on_hand(workspace, [product]))?;
+            let all = on_hand(&workspace::read_model::without_collecting(workspace), [product])?;
             let lots = stock.free.entry(product.clone()).or_default();
             let mut unfit = BTreeSet::new();
             for free in lots.iter() {

@@ -45,12 +45,7 @@ pub(super) fn refuse(workspace: &Workspace, blocked: Option<&Subject>, row: usiz
     let Some(lot) = blocked else { return Ok(()) };
     let mut value = number.to_owned();
     for case in recall_cases::all(workspace)? {
-        let is_named = case
-            .details
-            .scope
-            .subjects
-            .iter()
-            .any(|one| one.as_str() == lot.as_str());
+        let is_named = case.details.scope.subjects.iter().any(|one| one == lot.as_str());
         if is_named && case.status() != RecallStatus::Withdrawn {
             value = format!("{number} ({})", case.details.number);
         }

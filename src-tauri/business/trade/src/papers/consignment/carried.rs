@@ -3,7 +3,6 @@
 use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use crate::purchases::expected::{arrived_goods, goods_of};
 use crate::shipments::shipped_of;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use systems::shared::goods::{PartyRef, Quantity};
@@ -25,7 +24,7 @@ pub(super) struct Carried {
 impl Carried {
     fn read(workspace: &Workspace, order: &OrderView, shipment: &Subject) -> Result<Self> {
         let shipped = shipped_of(workspace, order)?;
-        let subject = Some(parse_subject(&order.subject)?);
+        let subject = Some(order.subject.clone());
         let mut carried = Self {
             rest: shipped
                 .lines
@@ -72,8 +71,7 @@ impl Carried {
         let found = sum_by_product(arrived.iter().map(|one| (&one.product, &one.sent)));
         if !found.is_empty() && are_same_goods(&found, goods) {
             for (carried, order) in all.iter_mut().zip(orders) {
-                let subject = Some(parse_subject(&order.subject)?);
-                let own = arrived.iter().filter(|one| one.order == subject);
+                let own = arrived.iter().filter(|one| one.order.as_ref() == Some(&order.subject));
                 carried.own = sum_by_product(own.map(|one| (&one.product, &one.sent)));
             }
         }

@@ -5,7 +5,6 @@ use crate::orders::types::OrderSheet;
 use crate::papers::render::consignment::{Charges, LineTerms, TradeLine, is_same_quantity, sum_by_product};
 use crate::pricing::{Calculation, CommercialLine, FeeKind, SellingUnit, apportion};
 use crate::shipments::types::PackedLine;
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
@@ -149,12 +148,10 @@ fn listed_origin(pending: &PendingView<'_>, product: &ProductView) -> Result<Opt
     let Some(listing) = &product.listing else {
         return Ok(None);
     };
-    Ok(
-        match views::confirmed_view(pending.workspace, &parse_subject(listing)?)? {
-            Some(View::Listing(listing)) => Some(listing.page.origin),
-            _ => None,
-        },
-    )
+    Ok(match views::confirmed_view(pending.workspace, listing)? {
+        Some(View::Listing(listing)) => Some(listing.page.origin),
+        _ => None,
+    })
 }
 
 /// Gives the lines the origins of their packed goods, and the measures where the quantities are equal. The lines of one

@@ -11,10 +11,10 @@ use crate::papers::render::consignment::{Charges, Consignment, PrintedSupply};
 use crate::pricing::TaxGroup;
 use crate::shipments::packing_list;
 use crate::wording::in_each_language;
-use base::convert::{parse_party, parse_subject};
+use base::convert::parse_party;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
-use ledger::{Hash, Time};
+use ledger::{Hash, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::contracts::records::{Condition, Side};
@@ -49,14 +49,14 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     consignment.notify = present.notify;
     shipment::add_credit_terms(&mut consignment, &Vec::from_iter(&sheet.billed));
     let tracked = orders.iter().flat_map(|order| &order.view.shipments);
-    let tracked: BTreeSet<&str> = tracked.map(|tracked| tracked.subject.as_str()).collect();
+    let tracked: BTreeSet<&Subject> = tracked.map(|tracked| &tracked.subject).collect();
     let mut named = sheet.billed.as_ref().map(Billed::shipments).unwrap_or_default();
     match (named.len(), tracked.len()) {
-        (0, 1) => named.extend(tracked),
+        (0, 1) => named.extend(tracked.into_iter().map(Subject::as_str)),
         (0, _) => add_origins(workspace, &mut consignment, &tracked)?,
         _ if orders.is_empty() && sheet.seller == workspace.party().to_string() => {}
         // Another firm's invoice may name any shipment.
-        _ => named.retain(|shipment| tracked.contains(shipment)),
+        _ => named.retain(|shipment| tracked.iter().any(|one| one.as_str() == *shipment)),
     }
     shipment::add_shipments(pending, &mut consignment, &named, issued)?;
     consignment.differs_from_invoices &= !sheet.cancelled;
@@ -146,7 +146,7 @@ fn issue_of(sheet: &InvoiceSheet) -> Result<(Hash, Time)> {
 fn orders_of(pending: &PendingView<'_>, sheet: &InvoiceSheet, at: Option<&Hash>) -> Result<Vec<OrderHistory>> {
     let mut orders = Vec::new();
     for order in sheet.orders() {
-        let order = OrderHistory::read(pending, &parse_subject(order)?)?;
+        let order = OrderHistory::read(pending, order)?;
         orders.push(match at {
             Some(record) => order.at_record(pending, record)?,
             None => order,
@@ -301,7 +301,7 @@ fn invoiced_amount(
     let Some(finance) = invoice.and_then(|invoice| invoice.pledged.as_ref()) else {
         return Ok(None);
     };
-    match timeline::history(pending.workspace, &parse_subject(finance)?)?.first() {
+    match timeline::history(pending.workspace, finance)?.first() {
         Some(request) => read_private_field(pending.workspace, &request.stored.record.id(), AMOUNT_FIELD),
         None => Ok(None),
     }
@@ -314,13 +314,13 @@ fn contract_deductions(
     total: i64,
     issued: Time,
 ) -> Result<Vec<(LocalText, i64)>> {
-    let Some(contract) = order.contract.as_deref().map(parse_subject).transpose()? else {
+    let Some(contract) = &order.contract else {
         return Ok(Vec::new());
     };
-    let Some(View::Contract(view)) = views::confirmed_view(workspace, &contract)? else {
+    let Some(View::Contract(view)) = views::confirmed_view(workspace, contract)? else {
         return Ok(Vec::new());
     };
-    let history = timeline::history(workspace, &contract)?;
+    let history = timeline::history(workspace, contract)?;
     // A deposit paid after the invoice may be the payment of that invoice.
     let came_later = |index: usize| {
         let of_clause = |one: &&DecodedRecord| matches!(&one.payload, Payload::ObligationMet(met) if usize::from(met.clause) == index);
@@ -336,10 +336,10 @@ fn contract_deductions(
 }
 
 /// Gives the lines of an invoice that names none of its order's shipments the origins of the goods in all of them.
-fn add_origins(workspace: &Workspace, consignment: &mut Consignment, shipments: &BTreeSet<&str>) -> Result<()> {
+fn add_origins(workspace: &Workspace, consignment: &mut Consignment, shipments: &BTreeSet<&Subject>) -> Result<()> {
     let mut origins = BTreeMap::<_, BTreeSet<String>>::new();
     for shipment in shipments {
-        for packed in packing_list(workspace, &parse_subject(shipment)?)?.lines {
+        for packed in packing_list(workspace, shipment)?.lines {
             origins.entry(packed.product).or_default().extend(packed.origins);
         }
     }

@@ -6,7 +6,7 @@ use crate::orders::query::{self, prices_and_terms};
 use crate::orders::types::{NamedAddress, OrderSheet};
 use crate::papers::render::consignment::{Consignment, ShownFields};
 use crate::wording::in_each_language;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
 use ledger::{Hash, Subject, Time};
@@ -151,7 +151,7 @@ impl OrderHistory {
 /// The parties and terms of an order, without goods or amounts.
 fn terms_of(pending: &PendingView<'_>, sheet: &OrderSheet, issued: Option<Time>) -> Result<Consignment> {
     let view = &sheet.view;
-    let contract = view.contract.as_deref().map(parse_subject).transpose()?;
+    let contract = view.contract.as_ref();
     Ok(Consignment {
         seller: letterhead(pending.workspace, &view.seller, issued)?,
         buyer: letterhead(pending.workspace, &view.buyer, issued)?,
@@ -164,7 +164,7 @@ fn terms_of(pending: &PendingView<'_>, sheet: &OrderSheet, issued: Option<Time>)
         lacks_fields: view.prices.is_some() && sheet.total.is_none(),
         orders: vec![view.number.clone()],
         references: Vec::from_iter(sheet.terms.reference.clone()),
-        contract: contract.map(|contract| Row::from_subject(&contract).number),
+        contract: contract.map(|contract| Row::from_subject(contract).number),
         delivery: view.delivery.clone(),
         payment_terms: sheet.payment_terms.clone(),
         return_days: view.periods.map_or(0, |periods| periods.withdrawal),
@@ -179,9 +179,7 @@ pub(super) fn terms_of_all(
     issued: Option<Time>,
 ) -> Result<Option<Consignment>> {
     let Some(first) = orders.first() else { return Ok(None) };
-    let contracts = orders
-        .iter()
-        .filter_map(|order| order.view.contract.as_ref()?.parse::<Subject>().ok());
+    let contracts = orders.iter().filter_map(|order| order.view.contract.as_ref());
     let deliveries = differing_deliveries(orders);
     Ok(Some(Consignment {
         delivery: first.view.delivery.clone().filter(|_| deliveries.is_empty()),
@@ -196,7 +194,7 @@ pub(super) fn terms_of_all(
             .iter()
             .filter_map(|order| order.terms.reference.clone())
             .collect(),
-        contract: listed(contracts.map(|contract| Row::from_subject(&contract).number)),
+        contract: listed(contracts.map(|contract| Row::from_subject(contract).number)),
         letter_of_credit: listed(orders.iter().filter_map(|order| order.terms.letter_of_credit.clone())),
         consigned_to: orders.iter().find_map(|order| order.terms.consignee.clone()),
         notify: orders.iter().find_map(|order| order.terms.notify.clone()),

@@ -52,7 +52,7 @@ fn add_up(documents: &[Charged]) -> Option<GoodsValues> {
 fn charged_in(billed: &Billed, shipment: &Subject) -> Result<Charged> {
     let whole = billed.calculation();
     let adjustment = billed.net() - whole.net;
-    let part = billed.calculation_in(shipment.as_str())?;
+    let part = billed.calculation_in(shipment)?;
     let share = adjustment.signum() * pro_rata(adjustment.abs(), part.net, whole.net);
     Ok((part, share))
 }

@@ -5,7 +5,7 @@ use crate::billing::query::invoices_of_shipment;
 use crate::papers::build::Builder;
 use crate::shipments::orders_of;
 use crate::wording::in_each_language;
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
@@ -102,9 +102,8 @@ pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
             continue;
         };
         let shipments = order.shipments.iter().map(|shipment| &shipment.subject);
-        for subject in shipments.chain(order.invoices.iter().map(|invoice| &invoice.subject)) {
-            subjects.insert(parse_subject(subject)?);
-        }
+        let invoices = order.invoices.iter().map(|invoice| &invoice.subject);
+        subjects.extend(shipments.chain(invoices).cloned());
     }
     // An invoice prints the cartons and weights of its shipments.
     let pending = workspace.pending();
