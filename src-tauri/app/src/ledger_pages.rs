@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::timeline::{self, decode};
 use workspace::records::subjects::display_subject;
-use workspace::signing::types::{BlockRow, Blocks, ProofStep, RecordDetail, Records};
+use workspace::signing::types::{BlockRow, Blocks, ProofStep, RecordDetail, RecordStatus, Records};
 use workspace::{attachments, calls};
 
 /// A query for a page of records.
@@ -135,7 +135,7 @@ pub(crate) fn record_detail(workspace: &Workspace, id: &str) -> Result<RecordDet
         subjects.push(names::row(workspace, subject)?);
     }
     let mut rejected = None;
-    if entry.status != "confirmed" {
+    if entry.status != RecordStatus::Confirmed {
         let records = workspace.node.rejected_records()?;
         let found = records.iter().find(|one| one.record.id() == hash);
         rejected = found.map(|one| parse_violation(&one.violation));

@@ -39,7 +39,7 @@ use workspace::query::timeline::{self, Backlinks};
 use workspace::query::{disclosed, disclosures, names, recalls};
 use workspace::records::subjects::parse_payload;
 use workspace::records::{private, profiles, texts};
-use workspace::signing::types::TimelineEntry;
+use workspace::signing::types::{RecordStatus, TimelineEntry};
 
 /// Verifies a file against the given anchor, or else against the locally trusted networks.
 pub(crate) fn verify(
@@ -345,7 +345,7 @@ fn timeline_entry(
         entry.self_dated = (systems::shared::dating::effective_time(&shown.record, time) != time).then_some(true);
     }
     entry.height = Some(saturating_u32(shown.height));
-    entry.status = "confirmed".to_owned();
+    entry.status = RecordStatus::Confirmed;
     let id = shown.record.id();
     let opened = evidence.openings.iter().filter(|opening| opening.record == id);
     let find = |id: &Hash| {

@@ -39,6 +39,7 @@ use workspace::records::submit::{sign_all, submit_with_timeout};
 use workspace::records::texts;
 use workspace::roles::guard::check_with_role;
 use workspace::signing::sanctions::require_no_hit;
+use workspace::signing::types::RecordStatus;
 
 /// Shipments in one action. Lists show the changes of this many unconfirmed records.
 const MAX_SHIPMENTS: usize = 2_000;
@@ -300,8 +301,8 @@ pub(crate) fn sign(
     let mut signed = Vec::with_capacity(receipts.len());
     for (index, receipt) in owners.into_iter().zip(receipts) {
         match receipt.outcome {
-            Outcome::Confirmed { .. } => signed.push((receipt.id.to_string(), "confirmed".to_owned())),
-            Outcome::Signed => signed.push((receipt.id.to_string(), "signed".to_owned())),
+            Outcome::Confirmed { .. } => signed.push((receipt.id.to_string(), RecordStatus::Confirmed)),
+            Outcome::Signed => signed.push((receipt.id.to_string(), RecordStatus::Signed)),
             Outcome::Refused(violation) => pass_over(&mut prepared.lines, index, violation.into()),
         }
     }

@@ -8,6 +8,7 @@ use systems::logistics::view::Stage;
 use systems::shared::goods::{EventTime, LocalText, Mode, Place};
 use systems::shared::money::Money;
 use ts_rs::TS;
+use workspace::signing::types::RecordStatus;
 use workspace::signing::types::SigningEffect;
 
 /// One action for several shipments.
@@ -259,7 +260,8 @@ pub struct BulkResult {
     /// How many shipments changed.
     pub changed: u32,
     /// RecordIds with their status (`signed` or `confirmed`).
-    pub records: Vec<(String, String)>,
+    #[ts(as = "Vec<(String, String)>")]
+    pub records: Vec<(String, RecordStatus)>,
     /// The other shipments.
     pub passed_over: Vec<BulkLine>,
 }

@@ -5,7 +5,7 @@ use crate::open_ledger::Workspace;
 use crate::reads::Lookups;
 use crate::records::compose::PrivateValues;
 use crate::records::{captured, parts, pieces, private, profiles, texts};
-use crate::signing::types::TimelineEntry;
+use crate::signing::types::{RecordStatus, TimelineEntry};
 use crate::{device, keys};
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -218,7 +218,7 @@ pub fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Tim
     entry.witnessed = Some(decoded.stored.witnessed.to_string());
     entry.self_dated = (decoded.stored.time != decoded.stored.witnessed).then_some(true);
     entry.height = Some(saturating_u32(decoded.stored.height));
-    entry.status = "confirmed".to_owned();
+    entry.status = RecordStatus::Confirmed;
     entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
     for who in names::represented_parties(decoded.stored.record.party(), &decoded.payload) {
         entry.on_behalf = Some(names::id_of(&who));
@@ -308,7 +308,7 @@ pub fn base_entry(record: &Record, payload: Payload, party_name: LocalText) -> T
         witnessed: None,
         self_dated: None,
         height: None,
-        status: "signed".to_owned(),
+        status: RecordStatus::Signed,
         on_behalf: None,
         on_behalf_name: None,
         sources: 1,

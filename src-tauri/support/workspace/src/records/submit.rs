@@ -6,7 +6,7 @@ use crate::backup::successor;
 use crate::local::import_history;
 use crate::open_ledger::{Identity, Workspace};
 use crate::roles::guard::require_role;
-use crate::signing::types::SignResult;
+use crate::signing::types::{RecordStatus, SignResult};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
 use node::transport::Presence;
@@ -151,11 +151,11 @@ pub fn signed_from_receipts(receipts: Vec<Receipt>) -> Result<SignResult> {
     let mut records = Vec::with_capacity(receipts.len());
     for receipt in receipts {
         let status = match receipt.outcome {
-            Outcome::Confirmed { .. } => "confirmed",
-            Outcome::Signed => "signed",
+            Outcome::Confirmed { .. } => RecordStatus::Confirmed,
+            Outcome::Signed => RecordStatus::Signed,
             Outcome::Refused(violation) => return Err(violation.into()),
         };
-        records.push((receipt.id.to_string(), status.to_owned()));
+        records.push((receipt.id.to_string(), status));
     }
     Ok(SignResult { records })
 }

@@ -110,11 +110,22 @@ pub struct SigningEffect {
     pub names: BTreeMap<String, LocalText>,
 }
 
+/// How far a record has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RecordStatus {
+    /// It waits in the outbox.
+    Signed,
+    /// A block holds it.
+    Confirmed,
+}
+
 /// The result of signing a review.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct SignResult {
     /// RecordIds in order with their status (`signed` or `confirmed`).
-    pub records: Vec<(String, String)>,
+    #[ts(as = "Vec<(String, String)>")]
+    pub records: Vec<(String, RecordStatus)>,
 }
 
 /// A record in a subject's history.
@@ -143,7 +154,8 @@ pub struct TimelineEntry {
     /// Block.
     pub height: Option<u32>,
     /// `signed`, `confirmed`, `refused`.
-    pub status: String,
+    #[ts(as = "String")]
+    pub status: RecordStatus,
     /// The did:key or partner subject on whose behalf it was entered; null if none.
     pub on_behalf: Option<String>,
     /// Its name.
