@@ -135,10 +135,10 @@ calls!(
         #[ts(optional)]
         found: Option<bool>,
     ) -> Result<Review> {
-        let is_lost = found != Some(true);
-        let day = is_lost
-            .then(|| parse_day(&day.unwrap_or_default(), "day"))
-            .transpose()?;
+        let day = match found {
+            Some(true) => None,
+            _ => Some(parse_day(&day.unwrap_or_default(), "day")?),
+        };
         loss::review(workspace, &shipment, day, &reason.unwrap_or_default())
     }
 
@@ -191,8 +191,8 @@ calls!(
         #[ts(optional)]
         offset: Option<u32>,
     ) -> Result<StockOnHand> {
-        let (search, offset) = (search.unwrap_or_default(), offset.unwrap_or_default());
-        movements::on_hand(workspace, &subject, &search, offset)
+        let search = search.unwrap_or_default();
+        movements::on_hand(workspace, &subject, &search, offset.unwrap_or_default())
     }
 
     /// 20 movements of stock with their balances, newest first.

@@ -1,4 +1,5 @@
-//! Finds the few records of some kinds among the thousands that have packed a lot, looking at each of those only once.
+//! Finds a subject's records of some kinds. A lot may have thousands of packings, so the result of each search is
+//! cached, and the next search reads only the records that were added since.
 
 use base::error::Result;
 use ledger::{Hash, Subject};
@@ -10,9 +11,9 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::{self, DecodedRecord};
 
-/// A history of up to this many records is not worth remembering.
+/// Searches of a history with up to this many records are not cached.
 const SHORT_HISTORY: u64 = 16;
-/// The same for [`LOT_DETAILS`], which one row of a list asks for several times.
+/// The limit for [`LOT_DETAILS`] is lower, since one row of a list asks for them several times.
 const SHORT_LOT_HISTORY: u64 = 2;
 /// The kinds that give a lot its number, expiry, maker, counts and concerns. One search finds them all.
 const LOT_DETAILS: &[KindId] = &[
@@ -31,12 +32,12 @@ const LOT_DETAILS: &[KindId] = &[
 #[derive(Default)]
 struct Search {
     count: u64,
-    /// Shows whether the history is still the same after a restore.
+    /// The last of those records. If it differs after a restore, the search starts again.
     last: Option<Hash>,
     found: Vec<StoredRecord>,
 }
 
-/// By subject and kinds.
+/// The cached searches, by subject and kinds.
 #[derive(Default)]
 struct Searches(Mutex<BTreeMap<(Subject, Vec<KindId>), Search>>);
 
@@ -82,7 +83,7 @@ fn continue_search(
     };
     if search.count != count {
         let mut new = node.history_of_kinds_from(goods, kinds, search.count)?;
-        // A search may have seen records beyond the count of its time.
+        // Records that arrived during the earlier search may have been found although its count excludes them.
         new.retain(|stored| search.found.iter().all(|known| known.record.id() != stored.record.id()));
         search.found.extend(new);
         search.count = count;
@@ -94,16 +95,14 @@ fn continue_search(
 /// The confirmed and pending records of these supply-chain kinds that are not void, oldest first.
 pub(crate) fn standing(pending: &PendingView<'_>, goods: &Subject, kinds: &[KindId]) -> Result<Vec<DecodedRecord>> {
     let waiting = pending.unconfirmed(goods)?;
-    let confirmed = of_kinds(
-        pending.workspace,
-        goods,
-        &[kinds, &[KindId::SupplyChainVoided]].concat(),
-    )?;
+    let with_voids = [kinds, &[KindId::SupplyChainVoided]].concat();
+    let confirmed = of_kinds(pending.workspace, goods, &with_voids)?;
     let mut found = confirmed
         .into_iter()
         .map(|stored| timeline::decode(pending.workspace, stored))
         .collect::<Result<Vec<_>>>()?;
     found.extend(waiting);
+    // Skips void records, and the second copy of a record that was confirmed between the two reads.
     let mut skipped: BTreeSet<Hash> = found
         .iter()
         .filter_map(|decoded| Some(decoded.payload.void()?.record))

@@ -52,7 +52,7 @@ pub fn change<T: Publication>(about: &Subject, key: &str, value: Option<&T>) -> 
     (Payload::Published(record), BTreeMap::new())
 }
 
-/// The records after which our goods have these values by key, and no others of their type.
+/// The records that make `wanted` the only published values of this type on our goods.
 pub(crate) fn replace<T: Publication + PartialEq>(
     workspace: &Workspace,
     about: &Subject,
@@ -66,8 +66,10 @@ pub(crate) fn replace<T: Publication + PartialEq>(
 
 fn parse<T: Publication>(topic: &str, value: &Value) -> Option<(String, T)> {
     let (name, key) = topic.split_once('/').unwrap_or((topic, ""));
-    let value = (name == T::TOPIC).then(|| T::deserialize(value).ok())??;
-    Some((key.to_owned(), value))
+    if name != T::TOPIC {
+        return None;
+    }
+    Some((key.to_owned(), T::deserialize(value).ok()?))
 }
 
 /// The key and value of a publication in a statement, if it is of this type.
@@ -75,8 +77,8 @@ pub fn attested<T: Publication>(publication: &AttestedPublication) -> Option<(St
     parse(&publication.topic, &publication.value)
 }
 
-/// The current values of a product or lot by key, our unconfirmed ones included. Of goods that we know only from their
-/// disclosure, also those of their lot and product; never those that have travelled.
+/// The current values of a product or lot by key, our unconfirmed ones included. For goods that we know only from their
+/// disclosure, the values of their lot and product count too. Values inherited from materials never do.
 pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BTreeMap<String, T>> {
     if let Some(goods) = workspace.node.disclosed_goods(about)? {
         let all = goods.facts.iter().flat_map(|facts| &facts.publications);

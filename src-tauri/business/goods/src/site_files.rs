@@ -52,7 +52,8 @@ pub fn embedded_data(html: &[u8], id: &str) -> Value {
 pub struct SiteFiles {
     target: Target,
     paths: BTreeSet<String>,
-    /// Unpacked files keep this date. Unless it moves on, hosts tell browsers that their cached page is current.
+    /// The date of the archive's files, which they keep when unpacked. It must advance with each archive, or hosts
+    /// would tell browsers that a cached page is current.
     modified: zip::DateTime,
 }
 
@@ -70,7 +71,7 @@ fn archive_time(time: Time) -> Option<zip::DateTime> {
 }
 
 impl SiteFiles {
-    /// Without a folder, an archive.
+    /// Writes into the folder, or without one into a ZIP archive.
     pub fn new(folder: Option<PathBuf>, now: Time) -> Self {
         let archive = || Target::Archive(Box::new(ZipWriter::new(Cursor::new(Vec::new()))));
         Self {
@@ -99,12 +100,13 @@ impl SiteFiles {
 
     /// What the folder holds at a path; `None` if nothing, or if this is no folder.
     pub(super) fn existing(&self, path: &str) -> Result<Option<Vec<u8>>> {
-        let file = self
-            .folder()
-            .map(|folder| folder.join(path))
-            .filter(|file| file.is_file());
-        let read = |file: PathBuf| std::fs::read(&file).map_err(|error| UserError::file(&file, &error).at("out"));
-        file.map(read).transpose()
+        let Some(folder) = self.folder() else { return Ok(None) };
+        let file = folder.join(path);
+        if !file.is_file() {
+            return Ok(None);
+        }
+        let content = std::fs::read(&file).map_err(|error| UserError::file(&file, &error).at("out"))?;
+        Ok(Some(content))
     }
 
     /// Adds a file, unless it was added before. `path` is relative and made of safe names.

@@ -44,7 +44,8 @@ pub(super) fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeRe
     Ok(report)
 }
 
-/// A certificate, or for quality the inspections of a lot. A lot's origin is only its maker's word.
+/// The badges behind a claim's evidence: a certificate, or for a claim of quality the inspections of a lot. A lot cited
+/// for its origin earns no badge, since the origin is only its maker's word.
 fn cited(workspace: &Workspace, evidence: &Subject, topic: ClaimAbout) -> Result<Vec<Badge>> {
     if evidence.is_a(SubjectType::Certificate) {
         return super::of(workspace, evidence);

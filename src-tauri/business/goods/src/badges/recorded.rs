@@ -63,6 +63,7 @@ pub(crate) fn read(workspace: &Workspace, goods: &Goods, item: Option<&Subject>,
     Ok(found)
 }
 
+/// A badge that is in force counts only within its period, and is unknown if our copy of the goods is out of date.
 fn status_on(badge: &Badge, day: Day, is_current: bool) -> BadgeStatus {
     if !badge.is_in_force() {
         badge.status
@@ -89,8 +90,8 @@ fn revoke_copies(badges: &mut [Badge]) {
     }
 }
 
-/// Marks the inspections whose signer later found otherwise, unless under another standard. The time of the inspection
-/// decides, so a result that was entered late does not replace a newer one.
+/// Marks an inspection as superseded if the same firm later reached another outcome, unless under another standard. The
+/// time of the inspection decides, so a result that was entered late does not replace a newer one.
 fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
     inspections.order_by_key(|(time, _)| *time);
     let mut badges: Vec<Badge> = inspections.into_iter().map(|(_, badge)| badge).collect();
@@ -113,7 +114,7 @@ fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
 
 /// The confirmed records of [`KINDS`], then the pending ones.
 fn history(workspace: &Workspace, about: &Subject) -> Result<Vec<DecodedRecord>> {
-    // In this order, or a record that is confirmed in between would be in neither.
+    // The outbox is read first, or a record that is confirmed between the two reads would be in neither.
     let mut pending = workspace.pending().unconfirmed(about)?;
     let mut records = Vec::new();
     for stored in workspace.node.history_of_kinds(about, &KINDS)? {
@@ -268,6 +269,7 @@ impl Reader<'_> {
         Ok(found)
     }
 
+    /// The paper certificates whose terms the owner of the goods has entered.
     fn copies(&mut self, about: &Subject) -> Result<Vec<Badge>> {
         let mut found = Vec::new();
         for (key, terms) in publications::read::<CertificateTerms>(self.workspace, about)? {

@@ -1,4 +1,7 @@
-//! Decides an issuer's standing. A party chooses its own roles, so only an operator's word counts.
+//! Decides whether the issuer of a certificate or inspection can be relied on.
+//!
+//! A party chooses its own roles, so it counts only if an operator of the alliance, other than the owner of the goods,
+//! vouches for it as an inspector.
 
 use super::types::{Badge, Issuer, IssuerStanding};
 use base::error::Result;

@@ -1,4 +1,4 @@
-//! Finds the certificates that goods have lost, or lack for their destination.
+//! Finds the certificates of goods that are revoked or expired, or that their destination requires and they lack.
 
 use super::findings::{Findings, concern};
 use super::scope::current_state;
@@ -21,12 +21,13 @@ use workspace::query::pending::PendingView;
 /// Where goods go, and the day on which they are judged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Use {
-    /// Without one, the firm's markets say which certificates matter, and none is missing.
+    /// Without a country, the firm's markets say which certificates matter, and none is reported as missing.
     pub(super) country: Option<String>,
     pub(super) day: NaiveDate,
 }
 
-/// `rules` is `None` while the firm's own have not reached this computer.
+/// Checks the certificates of a product or lot. `rules` is `None` while the firm's conformity rules have not reached
+/// this computer, and the answer is then unknown.
 pub(super) fn check(
     pending: &PendingView<'_>,
     rules: Option<&(ConformityRules, Choices)>,
@@ -37,7 +38,9 @@ pub(super) fn check(
     let country = usage.country.as_deref().filter(|code| country_name(code).is_some());
     let mut findings = Findings::default();
     findings.checked.extend([RevokedCertificate, ExpiredCertificate]);
-    findings.checked.extend(country.map(|_| MissingCertificate));
+    if country.is_some() {
+        findings.checked.insert(MissingCertificate);
+    }
     let is_current = match workspace.node.disclosed_goods(subject)? {
         Some(disclosure) => disclosure.current,
         None => current_state(pending, subject)?.is_some(),
@@ -59,6 +62,7 @@ pub(super) fn check(
     Ok(findings)
 }
 
+/// Notes the days around which a rule or certificate begins or ends, since the answer may change then.
 fn note_last_days(rules: &ConformityRules, goods: &GoodsConformity, findings: &mut Findings) {
     let covering = rules.pack.rules.iter().filter(|rule| rule.covers(goods.hs.as_deref()));
     let mut limits: Vec<Option<Day>> = covering.flat_map(|rule| [rule.from, rule.until]).collect();
@@ -73,8 +77,8 @@ fn note_last_days(rules: &ConformityRules, goods: &GoodsConformity, findings: &m
     }
 }
 
-/// A required certificate counts until the requirement is met again. Any other counts only if it was revoked, until it
-/// is replaced or would have expired.
+/// Reports revoked and expired certificates. A required certificate is reported until the requirement is met again. A
+/// voluntary one is reported only if it was revoked, until it is replaced or would have expired.
 fn check_lost(
     pending: &PendingView<'_>,
     rules: &ConformityRules,
@@ -105,7 +109,8 @@ fn check_lost(
         let standard = spelling_key(&revoked.terms.standard);
         let mut valid = voluntary.iter().filter(|held| held.validity == Validity::Valid);
         let is_replaced = valid.any(|held| spelling_key(&held.terms.standard) == standard);
-        if revoked.signed_by_issuer && !is_replaced && revoked.terms.valid_until.is_none_or(|until| day <= until) {
+        let has_expired = revoked.terms.valid_until.is_some_and(|until| until < day);
+        if revoked.signed_by_issuer && !is_replaced && !has_expired {
             findings.add(lost(pending, RevokedCertificate, revoked)?);
         }
     }
@@ -136,7 +141,7 @@ fn check_missing(pending: &PendingView<'_>, goods: &GoodsConformity, findings: &
     if standards.is_empty() {
         return Ok(());
     }
-    // A firm alone that has entered none keeps its certificates elsewhere.
+    // A firm outside an alliance that has entered no certificate keeps its certificates elsewhere.
     if goods.certificates.is_empty() && !workspace.is_alliance() && !workspace.is_sample() {
         findings.unknown.insert(MissingCertificate);
         return Ok(());

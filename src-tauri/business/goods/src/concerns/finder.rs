@@ -24,7 +24,7 @@ pub struct Finder<'a> {
     pending: PendingView<'a>,
     derivation: Option<&'a Derivation<'a>>,
     reads: Rc<SharedReads>,
-    /// Of our lots that were checked.
+    /// The revision (see `revision`) of each of our lots that was checked.
     pub(super) revisions: RefCell<BTreeMap<Subject, usize>>,
 }
 
@@ -38,7 +38,8 @@ impl<'a> Finder<'a> {
         }
     }
 
-    /// One for the read model. It leaves out recalls that are not on the ledger, since finding their lots queries that.
+    /// A finder for the read model. It omits recalls that are not on the ledger, since finding their lots would query
+    /// the read model itself.
     pub fn deriving(derivation: &'a Derivation<'a>) -> Self {
         Self {
             pending: derivation.pending.clone(),
@@ -59,6 +60,7 @@ impl<'a> Finder<'a> {
         Scope::new(self.pending.clone(), self.derivation)
     }
 
+    /// Checks each lot and item with its parents, then the products of which the scope holds no lot.
     pub(super) fn check(&self, scope: Scope<'_>) -> Result<Concerns> {
         let mut findings = scope.findings;
         let has_unseen_lots = findings.unknown.contains(&ConcernKind::MissingCertificate);
@@ -67,7 +69,7 @@ impl<'a> Finder<'a> {
             let mut assessed = goods.clone();
             let mut next = Some(goods.clone());
             let needed_on = scope.arrivals.get(goods).map_or(usage.day, |day| usage.day.max(*day));
-            // An item, its lot, and their product.
+            // Climbs from an item to its lot and product. Certificates are assessed for the lot, if there is one.
             while let Some(subject) = next {
                 next = self.check_goods(&subject, needed_on, &mut findings)?;
                 if subject.is_a(SubjectType::Product) {
@@ -81,16 +83,20 @@ impl<'a> Finder<'a> {
         // A reseller orders and declares its own article, and ships its supplier's lots.
         let named: BTreeSet<&Subject> = scope.products.iter().map(|(product, _)| product).collect();
         let has_other_lots = lot_products.iter().any(|product| !named.contains(product));
-        // A certificate may name only lots, so those answer for their product.
+        // A certificate may cover only some lots, so a product whose lots were checked is not checked again.
         for (product, usage) in &scope.products {
             if !lot_products.contains(product) {
                 self.check_goods(product, usage.day, &mut findings)?;
                 let mut usage = usage.clone();
-                usage.country.take_if(|_| has_other_lots || has_unseen_lots);
+                if has_other_lots || has_unseen_lots {
+                    // Those lots may have the certificate, so the product is not said to lack it.
+                    usage.country = None;
+                }
                 self.check_certificates(product, &usage, &mut findings)?;
             }
         }
         if let Some(derivation) = self.derivation {
+            // Asking for a day makes the read model derive the subject again once that day has passed.
             for day in &findings.last_days {
                 derivation.is_day_past(*day);
             }

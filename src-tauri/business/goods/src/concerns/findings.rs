@@ -1,4 +1,4 @@
-//! Adds up what was found, what was checked and what could not be.
+//! Collects the concerns that were found, the kinds that were checked, and the kinds that could not be checked.
 
 use super::types::{Concern, ConcernKind, Concerns};
 use base::error::Result;
@@ -22,7 +22,10 @@ impl Findings {
     /// Adds a fact once, however many lots lead to it.
     pub(super) fn add(&mut self, concern: Concern) {
         let known = self.found.entry((concern.kind, concern.subject.clone())).or_default();
-        if !known.iter().any(|one| one.what == concern.what && one.by == concern.by) {
+        let is_repeated = known
+            .iter()
+            .any(|other| other.what == concern.what && other.by == concern.by);
+        if !is_repeated {
             known.push(concern);
         }
     }
@@ -46,6 +49,7 @@ impl Findings {
         self.unknown.extend(kinds.filter(|kind| !kind.stops_shipment()));
     }
 
+    /// Puts each kind in one list: found goes before unknown, and unknown before clear.
     pub(super) fn into_concerns(self) -> Concerns {
         let found_kinds: BTreeSet<ConcernKind> = self.found.keys().map(|(kind, _)| *kind).collect();
         let not_clear = &found_kinds | &self.unknown;
@@ -57,7 +61,7 @@ impl Findings {
     }
 }
 
-/// A concern without reason and time.
+/// A concern with its subject and author, to which the caller adds the reason and time.
 pub(super) fn concern(
     pending: &PendingView<'_>,
     kind: ConcernKind,

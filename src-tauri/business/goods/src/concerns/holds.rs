@@ -16,6 +16,7 @@ use workspace::records::texts;
 
 const KINDS: [ConcernKind; 3] = [ConcernKind::Seizure, ConcernKind::Refusal, ConcernKind::Hold];
 
+/// Adds the customs decisions in force, the holds that were reported, and those that a filing's receipt states.
 pub(super) fn check_shipment(
     pending: &PendingView<'_>,
     shipment: &ShipmentState,
@@ -61,7 +62,8 @@ fn add_records<'a>(
     Ok(())
 }
 
-/// Decisions propagate to orders and filings, so their readers learn of a hold without the shipment.
+/// Finds the decisions in force from the history of an order or filing, for a reader who cannot see the shipment. Each
+/// filing's last decision counts, unless the filing was withdrawn or an appeal against the decision was upheld.
 pub(super) fn check_history(pending: &PendingView<'_>, subject: &Subject, findings: &mut Findings) -> Result<()> {
     let mut in_force: BTreeMap<Subject, Record> = BTreeMap::new();
     for decoded in pending.history(subject)? {

@@ -16,7 +16,7 @@ use workspace::query::parties;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 
-/// Business whose end nobody has recorded counts as open for this long: 180 days.
+/// A shipment, order or invoice whose end nobody has recorded counts as open for this long.
 const OPEN_MILLIS: i64 = 180 * DAY_MILLIS;
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
@@ -39,11 +39,14 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         _ => return Ok(()),
     }
     let mut found = node::with_revisions(|| (finder.check(scope), finder.revisions.take()))?.found;
-    // A reported hold has the entry of its exception or receipt.
+    // Home already has an entry for a hold that an exception or the receipt of our filing reports.
     let us = Some(derivation.workspace.party());
-    let is_receipt = |one: &Concern| one.kind == ConcernKind::Hold && one.by.is_none() && one.subject.owner() == us;
-    let is_reported = |one: &Concern| one.subject == *subject && one.kind.stops_shipment();
-    found.retain(|concern| !is_reported(concern) && !is_receipt(concern));
+    found.retain(|concern| {
+        let is_from_exception = concern.subject == *subject && concern.kind.stops_shipment();
+        let is_from_receipt =
+            concern.kind == ConcernKind::Hold && concern.by.is_none() && concern.subject.owner() == us;
+        !is_from_exception && !is_from_receipt
+    });
     for same_kind in found.chunk_by(|one, next| one.kind == next.kind) {
         add_entry(derivation, same_kind);
     }
@@ -62,7 +65,7 @@ pub fn add_entry(derivation: &Derivation<'_>, same_kind: &[Concern]) {
     if matches!(first.kind, ConcernKind::Recall | ConcernKind::MaterialRecall) {
         values.push(("recalled", first.subject.to_string()));
     }
-    // It is no news, and an HS code is too coarse to be sure of it.
+    // A missing certificate is not urgent: nothing has happened, and an HS code is too coarse to be sure of it.
     let column = if first.kind == ConcernKind::MissingCertificate {
         HomeColumn::Watch
     } else {
@@ -85,6 +88,7 @@ fn has_lapsed(derivation: &Derivation<'_>, since: Time) -> bool {
     derivation.is_past(since.plus_millis(OPEN_MILLIS))
 }
 
+/// Whether a shipment is still open. One that customs hold stays open however old its last event is.
 fn is_under_way(derivation: &Derivation<'_>, shipment: &ShipmentState) -> bool {
     if matches!(shipment.stage, Stage::Delivered | Stage::Cancelled) || is_shop(&shipment.consignee) {
         return false;
@@ -92,7 +96,7 @@ fn is_under_way(derivation: &Derivation<'_>, shipment: &ShipmentState) -> bool {
     shipment.held.iter().any(Option::is_some) || shipment.last.is_none_or(|last| !has_lapsed(derivation, last))
 }
 
-/// A full node also holds the shipments of others.
+/// Whether we take part in a shipment. A full node also holds the shipments of other firms.
 fn handles(derivation: &Derivation<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
     let named = [&shipment.consignor, &shipment.consignee, &shipment.holder];
     let mut firms = named
@@ -102,6 +106,7 @@ fn handles(derivation: &Derivation<'_>, subject: &Subject, shipment: &ShipmentSt
     subject.owner() == Some(derivation.workspace.party()) || firms.any(|who| is_us(derivation, who))
 }
 
+/// Whether we are the payer and have yet to accept or dispute the invoice.
 fn awaits_us(derivation: &Derivation<'_>, invoice: &InvoiceState) -> bool {
     let is_open = invoice.owed.is_none() && !invoice.settled && !invoice.void;
     is_open && is_us(derivation, &invoice.payer) && !has_lapsed(derivation, invoice.due)
@@ -125,8 +130,9 @@ fn add_order(derivation: &Derivation<'_>, order: &OrderState, scope: &mut Scope<
     for tracked in view.shipments.iter().filter(|tracked| !tracked.counted) {
         let subject = &tracked.subject;
         if let Some(State::Shipment(shipment)) = current_state(derivation.pending, subject)?.as_deref() {
-            let is_to_count = is_buyer && shipment.stage == Stage::Delivered;
-            if is_to_count || (is_under_way(derivation, shipment) && !handles(derivation, subject, shipment)) {
+            let awaits_our_count = is_buyer && shipment.stage == Stage::Delivered;
+            // A shipment that we handle has its own entry while it is under way.
+            if awaits_our_count || (is_under_way(derivation, shipment) && !handles(derivation, subject, shipment)) {
                 scope.add(subject, None)?;
             }
         }

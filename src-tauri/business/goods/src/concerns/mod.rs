@@ -1,4 +1,7 @@
-//! Answers what stands against goods, for pages, reviews and Home.
+//! Answers "What stands against these goods?": a recall, a customs hold, a failed inspection, a lost certificate, etc.
+//!
+//! `scope` follows a subject to its goods, and `finder` checks each of them. A concern warns and never refuses, because
+//! held or recalled goods must still be received and returned. What the reader cannot see is unknown, never clear.
 
 pub mod calls;
 mod certificates;
@@ -33,7 +36,7 @@ pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
     Finder::new(workspace).of(subject)
 }
 
-/// Like [`of`], and asks for news of the shipments: a busy light node looks for a hold only once a minute.
+/// Like [`of`], and refreshes the shipments under way, since a busy light node looks for a hold only once a minute.
 fn for_page(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
     let finder = Finder::new(workspace);
     let mut scope = finder.scope();

@@ -1,4 +1,4 @@
-//! Reads what stands against a product, lot or item wherever it goes.
+//! Reads the concerns that do not depend on where goods go: recalls, failed inspections, counterfeits and expiry.
 
 use super::findings::{Findings, concern};
 use super::recalls::{Origins, status_of};
@@ -23,6 +23,7 @@ use workspace::query::pending::PendingView;
 /// Serial numbers that a counterfeit warning names; the lot's page has all.
 const MAX_NAMED_SERIALS: usize = 5;
 
+/// What is recorded of one product, lot or item.
 pub(super) struct GoodsFacts {
     pub(super) findings: Findings,
     pub(super) origins: Origins,
@@ -41,6 +42,7 @@ struct Inspection {
 }
 
 impl Inspection {
+    /// A firm's result replaces its own earlier result, unless the two name different standards.
     fn replaces(&self, earlier: &Self) -> bool {
         let standards = self.standard.as_ref().zip(earlier.standard.as_ref());
         self.author == earlier.author && standards.is_none_or(|(one, other)| spelling_key(one) == spelling_key(other))
@@ -49,7 +51,7 @@ impl Inspection {
 
 impl GoodsFacts {
     pub(super) fn read(pending: &PendingView<'_>, goods: &Subject) -> Result<Self> {
-        // First, so that the facts are not older.
+        // The revision is read first, so that the facts are at least as new as it.
         let revision = revision::of(pending, goods)?;
         let kinds: &[ConcernKind] = if goods.is_a(SubjectType::Product) {
             &[Recall, FailedInspection]
@@ -100,7 +102,8 @@ impl GoodsFacts {
         day: NaiveDate,
         findings: &mut Findings,
     ) -> Result<()> {
-        if let Some(last_day) = self.expires.filter(|last_day| *last_day < day)
+        if let Some(last_day) = self.expires
+            && last_day < day
             && !findings.has(Expiry, goods)
         {
             findings.add(Concern {
@@ -131,7 +134,7 @@ fn attested_inspection(inspection: &AttestedInspection) -> Inspection {
     }
 }
 
-/// After voids and corrections, in the order of their entry.
+/// The inspections of goods after voids and corrections, in the order in which they were entered.
 fn recorded_inspections(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<Inspection>> {
     let records = history::standing(pending, goods, &[KindId::GoodsCorrected, KindId::Inspected])?;
     let corrections = Corrections::among(records.iter().map(|decoded| &decoded.payload));
@@ -170,12 +173,9 @@ fn check_inspections(
         if is_by_outsider(pending, goods, failed)? {
             continue;
         }
+        let note = failed.note.as_deref().map(LocalText::in_all_languages);
         findings.add(Concern {
-            what: failed
-                .note
-                .as_deref()
-                .map(LocalText::in_all_languages)
-                .unwrap_or_default(),
+            what: note.unwrap_or_default(),
             since: Some(failed.at.to_string()),
             ..concern(pending, FailedInspection, goods, failed.author)?
         });
@@ -183,7 +183,8 @@ fn check_inspections(
     Ok(())
 }
 
-/// Any member can inspect a listed product, and a competitor's word must not warn all its buyers.
+/// Whether a product was inspected by a firm that is not its owner, us, an inspector or an authority. Such a result is
+/// ignored: any member can inspect a listed product, and a competitor's word must not warn all its buyers.
 fn is_by_outsider(pending: &PendingView<'_>, goods: &Subject, inspection: &Inspection) -> Result<bool> {
     let Some(author) = inspection.author else {
         return Ok(false);

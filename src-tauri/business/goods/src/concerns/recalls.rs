@@ -24,11 +24,13 @@ pub(crate) fn status_of(state: &State) -> Option<&GoodsStatus> {
     }
 }
 
-/// Goods and their origins, each with what its recall is to the goods.
+/// Goods and everything that they come from. The value is the concern that a recall of that origin raises: `Recall` for
+/// the goods and their product, `MaterialRecall` for their inputs.
 pub(super) struct Origins(BTreeMap<Subject, ConcernKind>);
 
 impl Origins {
-    /// Adds the recalls on the ledger. An item's origins are left to its lot, which thousands may share.
+    /// Walks upstream and adds the recalls on the ledger. An item's inputs are checked with its lot, which thousands of
+    /// items may share.
     pub(super) fn check(pending: &PendingView<'_>, goods: &Subject, findings: &mut Findings) -> Result<Self> {
         let mut origins = BTreeMap::new();
         let mut queue = VecDeque::from([(goods.clone(), Recall)]);
@@ -59,6 +61,7 @@ impl Origins {
                 findings.unknown.insert(MaterialRecall);
             }
             for link in expanded.links {
+                // A lot's product, and the lot with which a surplus was found, are the same goods and not materials.
                 if link.is_a(SubjectType::Product) || lot.found_with.as_ref() == Some(&link) {
                     queue.push_front((link, kind));
                 } else if link.is_a(SubjectType::Lot) {
@@ -69,7 +72,7 @@ impl Origins {
         Ok(Self(origins))
     }
 
-    /// Adds the recalls that only a notice or a case of ours states.
+    /// Adds the recalls that are not on the ledger, which we know only from a notice or from a recall case of ours.
     pub(super) fn check_notices(
         &self,
         pending: &PendingView<'_>,
@@ -94,6 +97,7 @@ impl Origins {
     }
 }
 
+/// Completes a recall with its hazard and, if the reader holds the record, with its reason and time.
 fn with_record(pending: &PendingView<'_>, mut recall: Concern, open: &OpenRecall) -> Result<Concern> {
     recall.hazard = Some(open.hazard);
     if let Some(record) = find_record(pending.workspace, &open.record)?
@@ -106,7 +110,8 @@ fn with_record(pending: &PendingView<'_>, mut recall: Concern, open: &OpenRecall
     Ok(recall)
 }
 
-/// `disclosure` is of the goods or of an origin, whose own recall would be of this `kind`.
+/// Adds the recalls in the disclosure of `goods` or of one of their origins. `kind` is the concern that a recall of the
+/// disclosed goods themselves raises.
 fn check_disclosure(
     pending: &PendingView<'_>,
     goods: &Subject,
@@ -122,6 +127,7 @@ fn check_disclosure(
     let product = facts.and_then(|facts| facts.product.as_ref());
     for notice in disclosure.recalls() {
         let named = notice.names.first();
+        // Whether the disclosed goods are recalled themselves, as opposed to one of their materials.
         let is_own = match named {
             Some(subject) => *subject == disclosure.subject || named == lot || named == product,
             None => notice.material.as_ref().is_some_and(|material| material.tier == 0),

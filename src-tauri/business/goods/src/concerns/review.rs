@@ -1,4 +1,4 @@
-//! Warns of concerns before a decision is signed. A warning refuses nothing.
+//! Warns of concerns before a decision about goods is signed. A warning never prevents signing.
 
 use super::scope::{Scope, country_of, stated_arrival};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
@@ -35,6 +35,7 @@ enum Target<'a> {
     Taken(Option<&'a Subject>, &'a EventTime),
 }
 
+/// The decision that a record makes and the goods that it is about; `None` if it decides nothing about goods.
 fn decision_of(payload: &Payload) -> Option<(Decision, Target<'_>)> {
     use Decision::{
         AcceptingInvoice, Declaring, Delivering, Financing, Listing, Ordering, Packing, Receiving, Releasing,
@@ -53,7 +54,7 @@ fn decision_of(payload: &Payload) -> Option<(Decision, Target<'_>)> {
         Payload::ChangeAnswered(body) => (Ordering, NewLines(changed_lines(body.agreed.as_ref()?)?, &body.order)),
         Payload::Packed(body) => (Packing, Taken(Some(&body.shipment), &body.at)),
         Payload::Processed(body) => (Packing, Taken(None, &body.at)),
-        // What a carrier reports has happened already.
+        // A departure that a carrier reports has already happened, so nothing is left to decide.
         Payload::Departed(body) if !payload.is_reported() => (Delivering, Event(&body.shipment, &body.at)),
         Payload::HandoverOffered(body) => (Delivering, Event(&body.shipment, &body.at)),
         Payload::CustodyStated(body) => (Delivering, Event(&body.shipment, &body.at)),
@@ -105,6 +106,7 @@ impl<'a> Reviewed<'a> {
         }
     }
 
+    /// Remembers the lots and shipments that a record creates, since later records of the review may name them.
     fn note_creation(&mut self, payload: &Payload) {
         let us = self.pending.workspace.party();
         let planned = match payload {
@@ -131,6 +133,7 @@ impl<'a> Reviewed<'a> {
         Ok(subject.owner() == Some(self.pending.workspace.party()) && self.pending.state(subject)?.is_none())
     }
 
+    /// Adds goods to the scope. A lot that the review makes has no history, so its product is checked instead.
     fn add_goods(&mut self, goods: &Subject, country: Option<&str>, day: Option<NaiveDate>) -> Result<()> {
         if !self.is_new(goods)? {
             self.scope.add_goods(goods, country, day);
@@ -143,9 +146,10 @@ impl<'a> Reviewed<'a> {
     }
 
     fn add_lines(&mut self, lines: &[Line], country: Option<&str>) -> Result<()> {
-        lines
-            .iter()
-            .try_for_each(|line| self.add_goods(&line.product, country, None))
+        for line in lines {
+            self.add_goods(&line.product, country, None)?;
+        }
+        Ok(())
     }
 
     /// The buyer of a quotation or an order.
@@ -180,28 +184,31 @@ impl<'a> Reviewed<'a> {
                 let country = self.scope.destination(order)?;
                 self.add_lines(lines, country.as_deref())
             }
-            Target::Taken(shipment, at) => {
-                let mut country = None;
-                let mut arrival = None;
-                if let Some(shipment) = shipment {
-                    arrival = self.arrivals.get(shipment).copied().or(self.scope.arrival(shipment)?);
-                    self.scope.add_holds(shipment)?;
-                    country = match self.new_shipments.get(shipment) {
-                        Some(planned) => planned.clone(),
-                        None => self.scope.destination(shipment)?,
-                    };
-                }
-                for taken in uses(payload) {
-                    self.add_goods(taken.goods, country.as_deref(), Some(booking_day(at)))?;
-                    self.scope.add_arrival(taken.goods, arrival);
-                    // A receipt does not end a hold.
-                    if let Some(source) = taken.received_in {
-                        self.scope.add_holds(source)?;
-                    }
-                }
-                Ok(())
+            Target::Taken(shipment, at) => self.add_taken(payload, shipment, booking_day(at)),
+        }
+    }
+
+    /// Adds the goods that a packing or processing takes from stock, judged for the shipment's destination and arrival.
+    fn add_taken(&mut self, payload: &Payload, shipment: Option<&Subject>, day: NaiveDate) -> Result<()> {
+        let mut country = None;
+        let mut arrival = None;
+        if let Some(shipment) = shipment {
+            arrival = self.arrivals.get(shipment).copied().or(self.scope.arrival(shipment)?);
+            self.scope.add_holds(shipment)?;
+            country = match self.new_shipments.get(shipment) {
+                Some(planned) => planned.clone(),
+                None => self.scope.destination(shipment)?,
+            };
+        }
+        for taken in uses(payload) {
+            self.add_goods(taken.goods, country.as_deref(), Some(day))?;
+            self.scope.add_arrival(taken.goods, arrival);
+            // Receiving goods does not end a hold on the shipment that brought them.
+            if let Some(source) = taken.received_in {
+                self.scope.add_holds(source)?;
             }
         }
+        Ok(())
     }
 }
 
@@ -230,6 +237,7 @@ fn find(workspace: &Workspace, payloads: &[&Payload], received_lots: &[Subject])
         }
     }
     let mut concerns = finder.check(reviewed.scope)?;
+    // The review of a release does not warn of the hold that it ends.
     concerns.found.retain(|concern| !released.contains(&concern.subject));
     Ok(concerns)
 }
@@ -240,9 +248,9 @@ fn warning(concern: Concern) -> SigningEffect {
         .with_value("subject", concern.subject)
         .with_value("number", concern.number);
     effect.names.extend(concern.by.map(|name| ("party".to_owned(), name)));
-    effect
-        .values
-        .extend(concern.since.map(|since| ("since".to_owned(), since)));
+    if let Some(since) = concern.since {
+        effect = effect.with_value("since", since);
+    }
     if concern.hazard == Some(Hazard::Serious) {
         effect = effect.with_value("hazard", "serious");
     }
@@ -264,7 +272,7 @@ fn warnings(workspace: &Workspace, read: Result<Concerns>) -> Vec<SigningEffect>
         }
     };
     let mut effects: Vec<SigningEffect> = concerns.found.into_iter().map(warning).collect();
-    // Nothing is withheld from a firm alone: it knows what it has not entered.
+    // Outside an alliance nothing is withheld, and the firm knows what it has not entered.
     if workspace.is_alliance() && !concerns.unknown.is_empty() {
         effects.push(unknown_line(&concerns.unknown));
     }

@@ -1,4 +1,7 @@
-//! Counts the records that bear on the concerns of our lots, so that a packing outdates no other shipment's entries.
+//! Keeps the revision of each of our lots: the number of its records that can change its concerns.
+//!
+//! Derived rows depend on the revision instead of the whole lot. Otherwise each packing of a lot would make the Home
+//! entries of all its other shipments stale.
 
 use crate::history;
 use base::error::Result;
@@ -31,7 +34,8 @@ fn count_unconfirmed(pending: &PendingView<'_>, lot: &Subject) -> Result<usize> 
         .count())
 }
 
-/// None for other goods, and while a rejection could lower it.
+/// The revision of a confirmed lot of ours. `None` for other goods, and while a record that counts is in the outbox,
+/// since its rejection would lower the revision.
 pub(super) fn of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<usize>> {
     let workspace = pending.workspace;
     if !is_our_lot(pending, goods) || count_unconfirmed(pending, goods)? > 0 || workspace.node.entry(goods)?.is_none() {
@@ -40,7 +44,8 @@ pub(super) fn of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<us
     Ok(Some(history::of_kinds(workspace, goods, &KINDS)?.len()))
 }
 
-/// Reads what no packing changes of a lot, such as its place. Query what is derived from it together with the lots.
+/// Runs `read` so that it depends only on the lot's revision. Use it for details that no packing changes, such as the
+/// place. The result is current only once the lot has been derived, so query it together with the lots.
 pub fn read_lot_details<T>(pending: &PendingView<'_>, lot: &Subject, read: impl FnOnce() -> Result<T>) -> Result<T> {
     node::with_revisions(|| match of(pending, lot) {
         Ok(Some(revision)) => (read(), BTreeMap::from([(lot.clone(), revision)])),

@@ -1,4 +1,6 @@
-//! Follows a subject to its shipments and goods, as far as the reader holds them.
+//! Finds the goods that a subject is about, such as invoice → order → shipment → lots.
+//!
+//! Where the reader cannot see the next subject, the concerns that could lie behind it are marked as unknown.
 
 use super::certificates::Use;
 use super::findings::Findings;
@@ -60,13 +62,13 @@ pub(super) struct Scope<'a> {
     pub(super) products: BTreeSet<(Subject, Use)>,
     /// When lots are expected to arrive. They must keep until then.
     pub(super) arrivals: BTreeMap<Subject, NaiveDate>,
-    /// Its shipments that are yet to be delivered.
+    /// The shipments that are yet to be delivered.
     pub(super) under_way: Vec<Subject>,
-    /// The holds of its shipments, and what could not be followed.
+    /// The holds of the shipments, and the kinds that are unknown because a subject could not be read.
     pub(super) findings: Findings,
 }
 
-fn is_only_forwarder(subject: &Subject, shipment: &ShipmentState, us: ledger::Party) -> bool {
+fn is_only_forwarder(subject: &Subject, shipment: &ShipmentState, us: Party) -> bool {
     let is_side = [&shipment.consignor, &shipment.consignee].contains(&&PartyRef::Party(us));
     shipment.is_forwarded_by(&us) && !is_side && subject.owner() != Some(us)
 }
@@ -162,20 +164,21 @@ impl<'a> Scope<'a> {
     }
 
     fn market_of(&self, order: &OrderView) -> Result<Option<String>> {
-        let delivery = order.delivery.as_ref();
-        delivery.map_or(Ok(None), |delivery| self.market(delivery, Some(&order.buyer)))
+        match &order.delivery {
+            Some(delivery) => self.market(delivery, Some(&order.buyer)),
+            None => Ok(None),
+        }
     }
 
-    /// Under the E and F terms an order names the place where the journey begins, so its market is the buyer's country.
+    /// The country in which ordered goods are sold. Under Incoterms such as EXW and FOB the named place is where the
+    /// journey begins, so the buyer's country is taken instead.
     pub(super) fn market(&self, delivery: &Delivery, buyer: Option<&PartyRef>) -> Result<Option<String>> {
         if !formats::incoterms::names_origin(delivery.incoterm) {
             return Ok(country_of(&delivery.place));
         }
-        let row = buyer.map(|buyer| names::row(self.pending.workspace, &names::subject_of(buyer)));
-        Ok(row
-            .transpose()?
-            .and_then(|row| row.country)
-            .filter(|country| !country.is_empty()))
+        let Some(buyer) = buyer else { return Ok(None) };
+        let row = names::row(self.pending.workspace, &names::subject_of(buyer))?;
+        Ok(row.country.filter(|country| !country.is_empty()))
     }
 
     /// Adds an order, or the part of it that an invoice bills.
@@ -190,11 +193,10 @@ impl<'a> Scope<'a> {
             Some(invoice) => (questions.shipments_outside_invoice)(&self.pending, invoice, &order)?,
             None => Vec::new(),
         };
-        for tracked in order
-            .shipments
-            .iter()
-            .filter(|one| unbilled.iter().all(|other| other.as_str() != one.subject.as_str()))
-        {
+        for tracked in &order.shipments {
+            if unbilled.iter().any(|other| other.as_str() == tracked.subject.as_str()) {
+                continue;
+            }
             lacks_shipment |= current_state(&self.pending, &tracked.subject)?.is_none();
             self.add(&tracked.subject, None)?;
         }
@@ -258,14 +260,8 @@ impl<'a> Scope<'a> {
         let expanded = expand(state, |part| self.pending.state(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.subject_type(), SubjectType::Lot | SubjectType::Item));
-        // A supplier on another ledger has packed nothing here. The goods receipt names its lots, and until then its file.
-        let workspace = self.pending.workspace;
-        if contents.is_empty() && subject.owner() == Some(workspace.party()) {
-            let receipts = if_here(receipts::read(&self.pending, subject))?.into_iter().flatten();
-            contents.extend(receipts.flat_map(|receipt| receipt.lines).map(|line| line.lot));
-            if contents.is_empty() {
-                contents = if_here((workspace.systems.questions.advised_lots)(workspace, subject))?.unwrap_or_default();
-            }
+        if contents.is_empty() && subject.owner() == Some(self.pending.workspace.party()) {
+            contents = self.inbound_lots(subject)?;
         }
         let lacks_lots = shipment.cargo.is_some() || (contents.is_empty() && shipment.stage != Stage::Planned);
         if expanded.is_incomplete || lacks_lots {
@@ -275,7 +271,7 @@ impl<'a> Scope<'a> {
             self.add_stated_recall(subject)?;
             return self.add_products_of_orders(shipment);
         }
-        // What expires after its delivery was delivered in order.
+        // Delivered goods are judged on the day of delivery: a later expiry does not count against the shipment.
         let delivered = shipment.last.filter(|_| shipment.stage == Stage::Delivered);
         let day = day.or(delivered.map(days::day_of));
         let country = self.destination(subject)?;
@@ -289,6 +285,21 @@ impl<'a> Scope<'a> {
             self.add_goods(goods, country.as_deref(), day);
         }
         Ok(())
+    }
+
+    /// The lots from a supplier on another ledger, which has packed nothing on ours. The goods receipt names them, and
+    /// until then the supplier's despatch advice.
+    fn inbound_lots(&self, shipment: &Subject) -> Result<Vec<Subject>> {
+        let receipts = if_here(receipts::read(&self.pending, shipment))?.into_iter().flatten();
+        let received: Vec<Subject> = receipts
+            .flat_map(|receipt| receipt.lines)
+            .map(|line| line.lot)
+            .collect();
+        if !received.is_empty() {
+            return Ok(received);
+        }
+        let workspace = self.pending.workspace;
+        Ok(if_here((workspace.systems.questions.advised_lots)(workspace, shipment))?.unwrap_or_default())
     }
 
     /// A forwarder knows no lots, so its customer tells it of a recall of the cargo.
@@ -308,10 +319,14 @@ impl<'a> Scope<'a> {
         let mut planned = None;
         let mut announced = None;
         for decoded in records.iter().flatten() {
-            // An amendment of something else repeats the plan's day, and does not end a delay.
-            if let Some(day) = stated_arrival(&decoded.payload)
-                && (matches!(decoded.payload, Payload::ExceptionRaised(_)) || planned.replace(day) != Some(day))
-            {
+            let Some(day) = stated_arrival(&decoded.payload) else {
+                continue;
+            };
+            if matches!(decoded.payload, Payload::ExceptionRaised(_)) {
+                announced = Some(day);
+            } else if planned != Some(day) {
+                // An amendment that only repeats the planned day does not end a reported delay.
+                planned = Some(day);
                 announced = Some(day);
             }
         }
@@ -324,12 +339,14 @@ impl<'a> Scope<'a> {
         Ok(announced)
     }
 
+    /// Notes when goods arrive. Of several days the latest counts.
     pub(super) fn add_arrival(&mut self, goods: &Subject, day: Option<NaiveDate>) {
         let latest = day.max(self.arrivals.get(goods).copied());
         self.arrivals.extend(latest.map(|day| (goods.clone(), day)));
     }
 
-    /// Validators stop serving a shipment when its grant expires, which a light node learns only later.
+    /// Whether we read a shipment only through grants that have expired. Validators then stop serving it, which a light
+    /// node learns only later, so our copy may be out of date.
     fn has_expired_grant(&self, subject: &Subject, shipment: &ShipmentState) -> Result<bool> {
         let workspace = self.pending.workspace;
         let us = workspace.party();

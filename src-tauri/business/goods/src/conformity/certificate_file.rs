@@ -11,7 +11,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::details::Merge;
 use workspace::records::documents;
 
-/// A phone loads it on a tap.
+/// Small enough for a phone to load from a passport.
 const MAX_BYTES: usize = 5 << 20;
 
 /// Published under the key of its certificate.
@@ -28,7 +28,7 @@ impl Publication for CertificateFile {
 }
 
 impl CertificateFile {
-    /// That of the only file of a form.
+    /// Describes the attachment of a form. There must be exactly one, a PDF or a picture.
     pub(crate) fn of(workspace: &Workspace, attached: &[String]) -> Result<Self> {
         let refused = || {
             ErrorCode::PassportCertificateFile
@@ -48,7 +48,7 @@ impl CertificateFile {
         })
     }
 
-    /// What a site serves: the content as a JSON string in base64, since no host then takes it for a page.
+    /// The file as a passport site serves it: a JSON string in base64, so that no web host treats it as a page.
     pub(crate) fn served(&self, workspace: &Workspace) -> Result<Value> {
         for attachment in attachments::all(workspace) {
             let document = &attachment.document;

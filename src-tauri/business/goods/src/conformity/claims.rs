@@ -1,4 +1,5 @@
-//! Signs suppliers' claims about our goods, and sends their sealed parts to direct customers.
+//! Signs suppliers' claims about our goods (plots of land, emissions and packaging), and mails their sealed parts to
+//! direct customers.
 
 use super::claim_types::{
     ClaimRecipient, ClaimedGoods, EmissionsClaim, PackagingClaim, PlotsClaim, SupplierClaimInput, SupplierClaimKind,
@@ -33,6 +34,7 @@ const MAX_PARTS: usize = 20;
 /// Characters in one mail: 60,000 bytes at most.
 const MAIL_CHARS: usize = 15_000;
 const MAX_MAILS: usize = 400;
+const MAX_PART_GRAMS: u32 = 10_000_000;
 
 /// The claims of goods for their page, without the coordinates of plots.
 pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaims> {
@@ -40,6 +42,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaim
     let mut all = claims::collect(workspace, &subject)?;
     let customers = customers(workspace, &subject)?;
     if !customers.is_empty() && all.lines.iter().any(|line| line.details.is_some()) {
+        // A customer is up to date if our newest mail about the lot has the hash of the current text.
         let sha256 = json!(Hash::of(mail_text(&all).as_bytes()));
         let mail = node::read_mail(&workspace.local_store, MAIL_TOPIC)?;
         let us = workspace.party();
@@ -53,9 +56,11 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaim
             });
         }
     }
-    let sets = all.lines.iter_mut().filter_map(|line| line.details.as_mut());
-    sets.filter_map(|set| set.plots.as_mut())
-        .for_each(|claim| claim.plots.clear());
+    for set in all.lines.iter_mut().filter_map(|line| line.details.as_mut()) {
+        if let Some(claim) = &mut set.plots {
+            claim.plots.clear();
+        }
+    }
     Ok(all)
 }
 
@@ -151,6 +156,7 @@ fn check_figure(figure: Decimal, most: u32, field: &str) -> Result<()> {
     }
 }
 
+/// Validates a claim about plots. If no `locations` are entered, it keeps the plots that it had `before`.
 fn checked_plots(claim: &PlotsClaim, locations: &str, before: Option<PlotsClaim>) -> Result<PlotsClaim> {
     if country_name(&claim.country).is_none() {
         return Err(ErrorCode::ClaimCountry.at("country").with("value", &claim.country));
@@ -161,16 +167,16 @@ fn checked_plots(claim: &PlotsClaim, locations: &str, before: Option<PlotsClaim>
     Ok(PlotsClaim {
         declared_by: optional(claim.declared_by.as_deref(), 200, "declared_by")?,
         country: claim.country.clone(),
-        plots: match before.filter(|_| locations.trim().is_empty()) {
-            Some(before) => before.plots,
-            None => plots::parse(locations, &claim.country)?,
+        plots: match before {
+            Some(before) if locations.trim().is_empty() => before.plots,
+            _ => plots::parse(locations, &claim.country)?,
         },
         ..*claim
     })
 }
 
 fn checked_emissions(claim: &EmissionsClaim) -> Result<EmissionsClaim> {
-    // No good under the regulation comes near this; a larger figure is in kilograms.
+    // Tonnes of CO₂ per tonne of goods. No real product comes near this, so a larger figure is in kilograms.
     const MAX_TONNES: u32 = 100;
     check_figure(claim.direct, MAX_TONNES, "direct")?;
     check_figure(claim.indirect.unwrap_or_default(), MAX_TONNES, "indirect")?;
@@ -193,7 +199,7 @@ fn checked_packaging(claim: PackagingClaim) -> Result<PackagingClaim> {
         return Err(ErrorCode::ClaimParts.at("parts").with("most", MAX_PARTS));
     }
     for (row, part) in claim.parts.iter().enumerate() {
-        check_figure(part.grams, 10_000_000, &format!("parts.{row}.grams"))?;
+        check_figure(part.grams, MAX_PART_GRAMS, &format!("parts.{row}.grams"))?;
         let recycled = part.recycled_percent.unwrap_or_default();
         check_figure(recycled, 100, &format!("parts.{row}.recycled_percent"))?;
     }

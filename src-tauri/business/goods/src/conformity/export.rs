@@ -36,11 +36,8 @@ pub(crate) fn export_claims(
 
 fn geojson(all: &SupplierClaims) -> Result<String> {
     let mut features = Vec::new();
-    for claim in all
-        .lines
-        .iter()
-        .filter_map(|line| line.details.as_ref()?.plots.as_ref())
-    {
+    let sealed = all.lines.iter().filter_map(|line| line.details.as_ref());
+    for claim in sealed.filter_map(|set| set.plots.as_ref()) {
         let feature = |plot| plots::feature(plot, claim.declared_by.as_deref(), &claim.country);
         features.extend(claim.plots.iter().map(feature));
     }
@@ -71,10 +68,11 @@ fn fields(line: &SupplierClaimLine, figures: &SupplierFigures, language: Languag
         } => {
             found.extend([("country", country.clone()), ("count", count.to_string())]);
             found.push(("deforestation_free", yes(deforestation_free)));
-            set.and_then(|set| set.plots.as_ref()).and_then(|claim| {
+            let claim = set.and_then(|set| set.plots.as_ref());
+            if let Some(claim) = claim {
                 found.extend([("from", claim.from.to_string()), ("until", claim.until.to_string())]);
-                claim.declared_by.clone()
-            })
+            }
+            claim.and_then(|claim| claim.declared_by.clone())
         }
         SupplierFigures::Emissions {
             direct,
@@ -83,13 +81,12 @@ fn fields(line: &SupplierClaimLine, figures: &SupplierFigures, language: Languag
         } => {
             found.extend([("direct", direct.to_string()), ("indirect", number(indirect))]);
             found.push(("default_values", yes(default_values)));
-            set.and_then(|set| set.emissions.as_ref()).and_then(|claim| {
-                found.extend([
-                    ("installation", claim.installation.clone()),
-                    ("year", claim.year.to_string()),
-                ]);
-                claim.declared_by.clone()
-            })
+            let claim = set.and_then(|set| set.emissions.as_ref());
+            if let Some(claim) = claim {
+                found.push(("installation", claim.installation.clone()));
+                found.push(("year", claim.year.to_string()));
+            }
+            claim.and_then(|claim| claim.declared_by.clone())
         }
         SupplierFigures::Packaging { parts, within_limits } => {
             for part in parts {
@@ -98,10 +95,11 @@ fn fields(line: &SupplierClaimLine, figures: &SupplierFigures, language: Languag
                 found.push(("recycled_percent", number(&part.recycled_percent)));
             }
             found.push(("within_limits", yes(within_limits)));
-            set.and_then(|set| set.packaging.as_ref()).and_then(|claim| {
+            let claim = set.and_then(|set| set.packaging.as_ref());
+            if let Some(claim) = claim {
                 found.push(("declaration", claim.declaration.clone().unwrap_or_default()));
-                claim.declared_by.clone()
-            })
+            }
+            claim.and_then(|claim| claim.declared_by.clone())
         }
     };
     found.push(("declared_by", declared_by.unwrap_or_default()));

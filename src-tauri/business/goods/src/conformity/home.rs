@@ -3,6 +3,7 @@
 use super::query::{self, WARNING_DAYS};
 use super::tickets;
 use super::types::RequirementState::{self, Expired, Expiring, Revoked, Upcoming};
+use super::types::{ConformityRules, GoodsConformity};
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, Days, NaiveDate};
 use formats::day::Day;
@@ -14,9 +15,10 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
 
-/// Our products by the code of their warning, the earliest first. The data is the day.
+/// Indexes our products under the code of their warning, the earliest first. An entry's data is the day concerned.
 const WARNED: Role = Role::new("conformity-warning", &[SubjectType::Product]);
 
+/// The code of each warning, the states of a requirement that raise it, and its column on Home.
 const WARNINGS: [(&str, [RequirementState; 2], HomeColumn); 2] = [
     ("conformity-lost", [Expired, Revoked], HomeColumn::Now),
     ("conformity-ending", [Expiring, Upcoming], HomeColumn::Watch),
@@ -35,7 +37,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         ..
     } = *derivation;
     let is_active = derivation.is_ours() && !row.is_out_of_use();
-    // A product with one record has no certificate.
+    // A product whose only record is its definition has no certificate.
     if !is_active || workspace.node.entry(subject)?.is_none_or(|entry| entry.count == 1) {
         return Ok(());
     }
@@ -54,24 +56,25 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
             derivation.relate_ranked(WARNED, code, rank.into(), day.map(String::from));
         }
     }
-    let covering = rules
-        .0
-        .pack
-        .rules
-        .iter()
-        .filter(|rule| rule.covers(goods.hs.as_deref()));
-    let periods = goods
-        .certificates
-        .iter()
-        .map(|held| [held.terms.valid_from, held.terms.valid_until]);
-    let periods = periods.chain(covering.map(|rule| [rule.from, rule.until]));
-    for date in periods.flatten().flatten().filter_map(date_of) {
-        // The result may change when the warning of a day begins, when the day does, and when it ends.
+    watch_days(derivation, &rules.0, &goods);
+    Ok(())
+}
+
+/// Has the product derived again whenever the start or end of a certificate or rule may change its warnings: when the
+/// time of warning begins, when the day itself begins, and when it ends.
+fn watch_days(derivation: &Derivation<'_>, rules: &ConformityRules, goods: &GoodsConformity) {
+    let mut limits = Vec::new();
+    for held in &goods.certificates {
+        limits.extend([held.terms.valid_from, held.terms.valid_until]);
+    }
+    for rule in rules.pack.rules.iter().filter(|rule| rule.covers(goods.hs.as_deref())) {
+        limits.extend([rule.from, rule.until]);
+    }
+    for date in limits.into_iter().flatten().filter_map(date_of) {
         for days_before in [WARNING_DAYS + 1, 1, 0] {
             derivation.is_day_past(date.checked_sub_days(Days::new(days_before)).unwrap_or(date));
         }
     }
-    Ok(())
 }
 
 /// Adds the products whose certificates have lapsed or soon will, and the open tickets.
@@ -80,13 +83,16 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for (code, _, column) in WARNINGS {
         let mut page = WARNED.page(workspace, code, 0, 1)?;
         let Some(first) = page.rows.pop() else { continue };
-        let row = (page.total == 1).then(|| names::row(workspace, &first.subject));
+        let only_product = if page.total == 1 {
+            Some(names::row(workspace, &first.subject)?)
+        } else {
+            None
+        };
         let values = [
             ("count", page.total.to_string()),
             ("day", first.data.unwrap_or_default()),
         ];
-        home.column(column)
-            .push(home_entry(code, row.transpose()?, None, &values));
+        home.column(column).push(home_entry(code, only_product, None, &values));
     }
     Ok(())
 }

@@ -1,4 +1,6 @@
-//! Enters paper certificates, changes the firm's rules, and warns on Home of certificates that lapse.
+//! Checks goods against a market's rules, and keeps suppliers' claims and service tickets.
+//!
+//! This file signs the changes: paper certificates, exemptions, the firm's markets and its own rule pack.
 
 pub mod calls;
 pub mod certificate_file;
@@ -45,7 +47,7 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<ticket_types::ServiceTicket>(),
 ];
 
-/// Goods that one entry of a certificate names.
+/// The most products and lots for which a certificate is entered at once.
 const MAX_COVERED: usize = 400;
 
 /// A typed text as one line that can be signed.
@@ -134,13 +136,8 @@ pub(crate) fn change(workspace: &Workspace, change: ConformityChange) -> Result<
         }
         ConformityChange::Pack { file } => {
             let pack = file.map(|file| query::rules::parse_pack(&decode_base64(&file, "file")?));
-            details::change(
-                workspace,
-                &us,
-                &CustomPack {
-                    pack: pack.transpose()?,
-                },
-            )?
+            let pack = pack.transpose()?;
+            details::change(workspace, &us, &CustomPack { pack })?
         }
     };
     review::sign_changes(workspace, vec![signed])
@@ -162,21 +159,24 @@ struct Scans<'a> {
 }
 
 impl Scans<'_> {
-    /// The record that gives a certificate its public file, or takes that away. `former` was its key until now.
-    fn publish(&self, workspace: &Workspace, goods: &Subject, [key, former]: [&str; 2]) -> Result<Option<Change>> {
+    /// The record that publishes or withdraws the scan of the certificate `key`. Without a new attachment, the scan
+    /// that is published under the certificate's `former` key is kept.
+    fn publish(&self, workspace: &Workspace, goods: &Subject, key: &str, former: &str) -> Result<Option<Change>> {
         let mut published = publications::read::<CertificateFile>(workspace, goods)?;
         if !self.is_public {
             return Ok(published
                 .contains_key(key)
                 .then(|| publications::change::<CertificateFile>(goods, key, None)));
         }
-        let kept = published.remove(former).filter(|_| self.attached.is_empty());
-        let file = kept.map_or_else(|| CertificateFile::of(workspace, self.attached), Ok)?;
+        let file = match published.remove(former) {
+            Some(kept) if self.attached.is_empty() => kept,
+            _ => CertificateFile::of(workspace, self.attached)?,
+        };
         Ok(Some(publications::change(goods, key, Some(&file))))
     }
 }
 
-/// The records that publish a certificate. Its number is its key, so that entering it twice corrects it.
+/// The records that publish a certificate. Its key derives from its terms, so entering it again corrects it.
 fn certificate(
     workspace: &Workspace,
     goods: &[String],
@@ -190,17 +190,14 @@ fn certificate(
         issuer: required(&typed.issuer, 100, "issuer")?,
         ..*typed
     };
-    if terms
-        .valid_from
-        .zip(terms.valid_until)
-        .is_some_and(|(from, until)| until < from)
-    {
+    let period = terms.valid_from.zip(terms.valid_until);
+    if period.is_some_and(|(from, until)| until < from) {
         return Err(ErrorCode::ConformityDays.at("valid_until"));
     }
     if goods.len() > MAX_COVERED {
         return Err(ErrorCode::ConformityTooMany.at("goods").with("most", MAX_COVERED));
     }
-    // One report often has the same number for several standards, and a renewal for several periods.
+    // The number alone is no key: one report often covers several standards, and a renewal keeps the number.
     let identity = [&terms.number, &terms.issuer, &terms.standard].map(|text| spelling_key(text));
     let identity = format!("{} {:?}", identity.join(" "), terms.valid_from.map(String::from));
     let key = hex::encode(&Hash::of(identity.as_bytes()).as_bytes()[..8]);
@@ -217,7 +214,7 @@ fn certificate(
             changes.extend(withdrawal(workspace, about, old)?);
         }
         changes.push(publications::change(about, &key, Some(&terms)));
-        changes.extend(scans.publish(workspace, about, [&key, replaces.unwrap_or(&key)])?);
+        changes.extend(scans.publish(workspace, about, &key, replaces.unwrap_or(&key))?);
     }
     if !scans.attached.is_empty() {
         let title = format!("{} {}", terms.standard, terms.number);

@@ -17,16 +17,18 @@ fn orientation([from, to]: Side, point: Point) -> i64 {
 fn meet(first: Side, second: Side, are_neighbours: bool) -> bool {
     let ends = |side: Side, other: Side| other.map(|point| orientation(side, point));
     match (ends(first, second), ends(second, first)) {
+        // Both sides lie on one line, so they meet if their extents overlap.
         ([0, 0], _) => {
             let start = first[0].max(second[0]);
             let end = first[1].min(second[1]);
             start < end || start == end && !are_neighbours
         }
+        // Otherwise they meet if the ends of each lie on different sides of the other.
         ([a, b], [c, d]) => a != b && c != d && !are_neighbours,
     }
 }
 
-/// Whether the sides of a closed ring meet only at its corners. No corner follows itself.
+/// Whether the sides of a closed ring meet only at its corners. The ring must not repeat a point consecutively.
 pub(super) fn is_simple(ring: &[Point]) -> bool {
     let sides = ring.windows(2).map(|ends| [ends[0].min(ends[1]), ends[0].max(ends[1])]);
     let mut sides: Vec<(Side, usize)> = sides.zip(0..).collect();

@@ -17,12 +17,13 @@ const MAX_NAME_CHARS: usize = 60;
 const MAX_PRODUCER_CHARS: usize = 200;
 /// A larger plot needs its outline (Regulation (EU) 2023/1115, Article 2).
 const MAX_POINT_HECTARES: u32 = 4;
-/// What the same article asks for. Programs drop trailing zeros, so one coordinate of an input must have them.
+/// The precision that the same article requires. Programs drop trailing zeros, so it suffices that one coordinate in
+/// the whole input has this many decimals.
 const DECIMALS: usize = 6;
-/// Fewer than this in a whole plot are not explained by dropped zeros.
+/// Each plot needs a coordinate with this many decimals, since dropped zeros cannot explain fewer.
 const MIN_DECIMALS: usize = 4;
 
-/// A plot with the most decimals that one of its coordinates is written with.
+/// A plot, and the largest number of decimals among its coordinates as they were written.
 type WrittenPlot = (LandPlot, usize);
 /// Longitude, latitude and perhaps a height, as they are written.
 type Position<'a> = Vec<&'a RawValue>;
@@ -70,20 +71,19 @@ pub fn parse(text: &str, country: &str) -> Result<Vec<LandPlot>> {
     if plots.len() > MAX_PLOTS || plots.iter().map(|plot| plot.points.len()).sum::<usize>() > MAX_POINTS {
         return Err(too_many());
     }
-    let is_precise = *decimals
+    let most_decimals = *decimals
         .iter()
         .max()
-        .ok_or_else(|| ErrorCode::ClaimNoPlots.at("locations"))?
-        >= DECIMALS;
+        .ok_or_else(|| ErrorCode::ClaimNoPlots.at("locations"))?;
     for (number, (plot, decimals)) in (1..).zip(plots.iter().zip(decimals)) {
-        let is_large = plot.points.len() == 1 && plot.hectares > Some(MAX_POINT_HECTARES.into());
-        let faults = [
-            (ErrorCode::ClaimPlotLarge, is_large),
-            (ErrorCode::ClaimPlotDecimals, !is_precise || decimals < MIN_DECIMALS),
-            (ErrorCode::ClaimPlotCrossing, !is_simple(&plot.points)),
-        ];
-        if let Some((code, _)) = faults.into_iter().find(|(_, is_found)| *is_found) {
-            return Err(bad(code, number));
+        if plot.points.len() == 1 && plot.hectares > Some(MAX_POINT_HECTARES.into()) {
+            return Err(bad(ErrorCode::ClaimPlotLarge, number));
+        }
+        if most_decimals < DECIMALS || decimals < MIN_DECIMALS {
+            return Err(bad(ErrorCode::ClaimPlotDecimals, number));
+        }
+        if !is_simple(&plot.points) {
+            return Err(bad(ErrorCode::ClaimPlotCrossing, number));
         }
     }
     Ok(plots)
@@ -100,6 +100,7 @@ fn point(longitude: f64, latitude: f64) -> Option<(i32, i32)> {
     (longitude.abs() <= 180.0 && latitude.abs() <= 90.0).then(|| (millionths(longitude), millionths(latitude)))
 }
 
+/// Reads a line such as `5.123456, -3.654321, 2.5`: latitude, longitude and optionally hectares.
 fn typed_plot(line: &str) -> Option<WrittenPlot> {
     let line: String = line.nfkc().collect();
     // Between tabs or semicolons, a comma is a decimal comma.
@@ -143,7 +144,7 @@ fn shapes_of(geometry: &GeoObject) -> Option<Vec<Vec<Vec<Position<'_>>>>> {
     })
 }
 
-/// A point, or a closed ring of at least three corners. A polygon with holes is none: it is not one plot's outline.
+/// A point, or a closed ring of at least three corners. A polygon with holes is refused: it is not one plot's outline.
 fn points_of(rings: &[Vec<Position<'_>>], is_point: bool) -> Option<Vec<(i32, i32)>> {
     let [ring] = rings else {
         return None;
@@ -228,7 +229,9 @@ pub fn feature(plot: &LandPlot, producer: Option<&str>, country: &str) -> String
     let mut properties = vec![format!(r#""ProducerCountry":{}"#, json!(country))];
     let producer = plot.producer.as_deref().or(producer);
     properties.extend(producer.map(|name| format!(r#""ProducerName":{}"#, json!(name))));
-    properties.extend((!plot.name.is_empty()).then(|| format!(r#""ProductionPlace":{}"#, json!(plot.name))));
+    if !plot.name.is_empty() {
+        properties.push(format!(r#""ProductionPlace":{}"#, json!(plot.name)));
+    }
     properties.extend(plot.hectares.map(|area| format!(r#""Area":{area}"#)));
     let properties = properties.join(",");
     format!(r#"{{"type":"Feature","properties":{{{properties}}},"geometry":{geometry}}}"#)

@@ -37,7 +37,7 @@ use workspace::signing::types::SignResult;
 
 const MAX_TEXT_CHARS: usize = 4_000;
 const MAX_MONTHS: u16 = 600;
-/// Our party under the empty target, with the number of open tickets.
+/// Holds one entry while any ticket is open: our party, with the number of open tickets as its data.
 const OPEN_TICKETS: Role = Role::new("open-tickets", &[SubjectType::Party]);
 
 impl Details for ServiceTicket {
@@ -54,6 +54,7 @@ fn higher_revision([_, ours, theirs]: Sides<'_>) -> Value {
     json!(ours.as_u64().max(theirs.as_u64()))
 }
 
+/// What a ticket is called when two versions of it are merged.
 fn serial_or_goods(ticket: &Value) -> Value {
     let member = if ticket["serial"].is_null() { "goods" } else { "serial" };
     ticket[member].clone()
@@ -102,7 +103,7 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
             Some(day) => vec![Some(day)],
             None => possible_days(&known[&unit], ticket.serial.as_deref()),
         };
-        let (covered, term_ends) = term(&ticket, &delivered);
+        let (covered, term_ends) = warranty_term(&ticket, &delivered);
         lines.push(ServiceTicketLine {
             number: goods.number.clone(),
             name: goods.name,
@@ -126,11 +127,12 @@ struct Delivery {
     day: Option<Day>,
     /// The serial numbers that we have entered for it.
     runs: Vec<(String, u32)>,
-    /// Whether they are those of all its units.
+    /// Whether `runs` covers every unit of the lot in the shipment.
     is_complete: bool,
 }
 
-/// The days of the deliveries for which a serial number was entered, or else of all that may have held it.
+/// The days on which a unit may have been delivered. If its serial number was entered for some shipments, only those
+/// count. Otherwise all do, except those whose serial numbers are completely known.
 fn possible_days(all: &[Delivery], serial: Option<&str>) -> Vec<Option<Day>> {
     let holds = |one: &Delivery| serial.is_some_and(|serial| one.runs.iter().any(|run| run_contains(run, serial)));
     let is_entered = all.iter().any(holds);
@@ -172,25 +174,27 @@ fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
     Ok(found)
 }
 
-/// Whether a claim is within its term, and when that ends. A lot's unit may be of any of its deliveries, so there is an
-/// answer only if all of them give the same.
-fn term(ticket: &ServiceTicket, delivered: &[Option<Day>]) -> (Option<bool>, Option<Day>) {
+/// Whether a ticket was reported within the warranty, and the day on which that ends. A unit of a lot may come from any
+/// of its deliveries, so each answer is given only if all deliveries agree on it.
+fn warranty_term(ticket: &ServiceTicket, delivered: &[Option<Day>]) -> (Option<bool>, Option<Day>) {
     let end = |day: &Option<Day>| {
         let date: NaiveDate = (*day)?.to_string().parse().ok()?;
         let end = date.checked_add_months(Months::new(ticket.warranty_months?.into()))?;
         Day::parse(&end.to_string()).ok()
     };
     let ends: Option<Vec<Day>> = delivered.iter().map(end).collect();
-    match ends.as_ref().and_then(|ends| ends.iter().min().zip(ends.iter().max())) {
-        Some((first, last)) => {
-            let is_decided = ticket.reported <= *first || *last < ticket.reported;
-            (
-                is_decided.then_some(ticket.reported <= *first),
-                (first == last).then_some(*first),
-            )
-        }
-        None => (None, None),
-    }
+    let ends = ends.unwrap_or_default();
+    let Some((earliest, latest)) = ends.iter().min().zip(ends.iter().max()) else {
+        return (None, None);
+    };
+    let covered = if ticket.reported <= *earliest {
+        Some(true)
+    } else if *latest < ticket.reported {
+        Some(false)
+    } else {
+        None
+    };
+    (covered, (earliest == latest).then_some(*earliest))
 }
 
 fn lines(typed: &[String], field: &str) -> Result<Vec<String>> {
@@ -203,13 +207,11 @@ fn lines(typed: &[String], field: &str) -> Result<Vec<String>> {
     }
 }
 
-/// The lot or item of a ticket, and its serial number, which must not be one that was never made.
+/// The lot or item of a ticket, and its serial number. A serial number that the lot never had is refused.
 fn unit(workspace: &Workspace, ticket: &ServiceTicket) -> Result<(Subject, Option<String>)> {
     let subject = crate::supply_chain::goods::resolve(workspace, &ticket.goods).map_err(|error| error.at("goods"))?;
-    match (
-        subject.subject_type(),
-        optional(ticket.serial.as_deref(), 60, "serial")?,
-    ) {
+    let serial = optional(ticket.serial.as_deref(), 60, "serial")?;
+    match (subject.subject_type(), serial) {
         (SubjectType::Item, _) => {
             let serial = links::unit_of(workspace, &subject)?.map(|(_, serial)| serial);
             Ok((subject, serial))
@@ -255,10 +257,8 @@ pub(crate) fn save(workspace: &Workspace, typed: &ServiceTicket) -> Result<SignR
     } else if all(workspace)?.get(&ticket.id).map(|known| known.revision) != Some(typed.revision) {
         return Err(ErrorCode::TicketChanged.into());
     }
-    review::sign_changes(
-        workspace,
-        vec![details::change(workspace, &register(workspace)?, &ticket)?],
-    )
+    let change = details::change(workspace, &register(workspace)?, &ticket)?;
+    review::sign_changes(workspace, vec![change])
 }
 
 /// Counts the open tickets when our own party is derived, as their register is no subject with a row.
@@ -275,12 +275,8 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    if let Some(count) = OPEN_TICKETS
-        .page(workspace, "", 0, 1)?
-        .rows
-        .pop()
-        .and_then(|related| related.data)
-    {
+    let entry = OPEN_TICKETS.page(workspace, "", 0, 1)?.rows.pop();
+    if let Some(count) = entry.and_then(|related| related.data) {
         home.now
             .push(home_entry("tickets-open", None, None, &[("count", count)]));
     }

@@ -1,4 +1,6 @@
-//! Corrects what a lot's making states, and takes such corrections back.
+//! Corrects the details of a lot, such as its quantity, origin and day, and takes such corrections back.
+//!
+//! A lot's *making* is the record that created it: `LotMade` or `Processed`.
 
 use super::{add, later_counts};
 use crate::history;
@@ -75,11 +77,8 @@ pub(super) fn current_making(workspace: &Workspace, lot: &Subject) -> Result<Pay
     match &mut making {
         Payload::LotMade(made) => {
             let state = lot_state(workspace, lot)?;
-            set_quantity(
-                &mut made.quantity,
-                &mut made.net_grams,
-                Quantity::from_millionths(state.made, state.unit),
-            );
+            let quantity = Quantity::from_millionths(state.made, state.unit);
+            set_quantity(&mut made.quantity, &mut made.net_grams, quantity);
             made.at = records.recorded.at();
             made.counted = records.recorded.counted();
             made.place = records.recorded.place;
@@ -89,11 +88,8 @@ pub(super) fn current_making(workspace: &Workspace, lot: &Subject) -> Result<Pay
         Payload::Processed(step) => {
             for (output, lot) in step.outputs.iter_mut().zip(lots) {
                 let state = lot_state(workspace, &lot)?;
-                set_quantity(
-                    &mut output.quantity,
-                    &mut output.net_grams,
-                    Quantity::from_millionths(state.made, state.unit),
-                );
+                let quantity = Quantity::from_millionths(state.made, state.unit);
+                set_quantity(&mut output.quantity, &mut output.net_grams, quantity);
             }
             step.outputs.retain(|output| output.quantity.value > 0);
             step.at = records.recorded.booked;
@@ -104,7 +100,8 @@ pub(super) fn current_making(workspace: &Workspace, lot: &Subject) -> Result<Pay
     Ok(making)
 }
 
-/// The making of a lot with these details, but for the origin of a processed one.
+/// The making of a lot with these details applied. The origin of a processed lot is left out, since only a correction
+/// can state it.
 fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -> Result<Payload> {
     let mut making = current_making(workspace, lot)?;
     let (number, product, quantity, grams) = match &mut making {
@@ -115,11 +112,8 @@ fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -
                 made.at.clone_from(&details.at);
                 made.counted = None;
             }
-            made.maker = details
-                .maker
-                .clone()
-                .or(made.maker.take())
-                .filter(|maker| *maker != PartyRef::Party(workspace.party()));
+            let maker = details.maker.clone().or(made.maker.take());
+            made.maker = maker.filter(|maker| *maker != PartyRef::Party(workspace.party()));
             (
                 &mut made.number,
                 &mut made.product,
@@ -189,7 +183,8 @@ fn add_correction(correction: &mut Plan, corrected: Corrected) -> Result<()> {
     let Some(quantity) = &corrected.quantity else {
         return add(correction, Payload::GoodsCorrected(corrected));
     };
-    // What adds to the stock comes first, so that no step finds too little.
+    // Later counts are voided here and entered again at the end. An increase goes before the voids and a decrease after
+    // them, so that no step finds too little stock.
     if quantity.millionths() > Some(lot_state(correction.after(), &stock.lot)?.made) {
         add(correction, Payload::GoodsCorrected(corrected))?;
         return later_counts::set_aside(correction, &stock, None);
@@ -235,11 +230,8 @@ fn replace(
     let state = lot_state(workspace, lot)?;
     let carton = carton_number(&workspace.pending(), lot)?;
     let number = details.number.take().unwrap_or_else(|| carton.clone());
-    let product = details
-        .product
-        .as_ref()
-        .or(product_of(&state))
-        .ok_or(ErrorCode::BadRecord)?;
+    let product = details.product.as_ref().or(product_of(&state));
+    let product = product.ok_or(ErrorCode::BadRecord)?;
     // In an alliance, a subject keeps its product.
     let needs_subject = number != carton || (workspace.is_alliance() && Some(product) != product_of(&state));
     let successor = if needs_subject {
@@ -286,11 +278,8 @@ fn renumber(correction: &mut Plan, lot: &Subject, number: &str) -> Result<()> {
         ("consequence.lot-parted", !before.is_subset(&after)),
     ] {
         if applies {
-            correction.explain(
-                effect_message(code, [])
-                    .with_value("old", &old)
-                    .with_value("new", number.trim()),
-            );
+            let effect = effect_message(code, []).with_value("old", &old);
+            correction.explain(effect.with_value("new", number.trim()));
         }
     }
     Ok(())
@@ -318,12 +307,17 @@ pub(crate) fn review(
     reason: Option<String>,
 ) -> Result<Review> {
     let state = lot_state(workspace, lot)?;
-    let is_other = |new: &Quantity| new.unit != state.unit || (state.processed && new.millionths() > Some(state.made));
-    let is_replaced = details
+    let is_other_product = details
         .product
         .as_ref()
-        .is_some_and(|product| Some(product) != product_of(&state))
-        || details.quantity.as_ref().is_some_and(is_other);
+        .is_some_and(|product| Some(product) != product_of(&state));
+    // The rules allow no correction in place to another unit, or to a larger output of a processing.
+    let quantity_needs_new_lot = details
+        .quantity
+        .as_ref()
+        .is_some_and(|new| new.unit != state.unit || (state.processed && new.millionths() > Some(state.made)));
+    let is_replaced = is_other_product || quantity_needs_new_lot;
+    // The day and place count as those of a stocktaking only until the true ones are given.
     let mut mark = Stocktaking::of(&workspace.pending(), lot)?;
     mark.day = details.at.is_none() && (mark.day || details.counted_at.is_some());
     mark.place &= details.place.is_none();
@@ -350,25 +344,36 @@ pub(crate) fn review(
 
 /// All values that a record states, in the form of a correction.
 fn stated_values(workspace: &Workspace, mut values: Corrected, payload: Payload) -> Corrected {
-    (values.place, values.at) = match payload {
+    match payload {
         Payload::LotMade(made) => {
-            (values.quantity, values.origin) = (Some(made.quantity), Some(made.origin));
+            values.quantity = Some(made.quantity);
+            values.origin = Some(made.origin);
             values.maker = made.maker.or(Some(PartyRef::Party(workspace.party())));
             values.counted = made.counted;
-            (made.place, made.at)
+            values.place = made.place;
+            values.at = made.at;
         }
         Payload::Processed(step) => {
-            let output = step
-                .outputs
-                .into_iter()
-                .find(|output| output.number == number_of(&values.about));
-            (values.quantity, values.origin) = (output.map(|output| output.quantity), country_of(&step.place));
-            (Some(step.place), Some(step.at))
+            let number = number_of(&values.about);
+            let output = step.outputs.into_iter().find(|output| output.number == number);
+            values.quantity = output.map(|output| output.quantity);
+            values.origin = country_of(&step.place);
+            values.place = Some(step.place);
+            values.at = Some(step.at);
         }
-        Payload::SerialMade(made) => (Some(made.place), Some(made.at)),
-        Payload::Inspected(inspection) => (inspection.place, Some(inspection.at)),
-        _ => (None, None),
-    };
+        Payload::SerialMade(made) => {
+            values.place = Some(made.place);
+            values.at = Some(made.at);
+        }
+        Payload::Inspected(inspection) => {
+            values.place = inspection.place;
+            values.at = Some(inspection.at);
+        }
+        _ => {
+            values.place = None;
+            values.at = None;
+        }
+    }
     values
 }
 
@@ -385,11 +390,8 @@ pub(super) fn take_back(correction: &mut Plan, original: &Step, wrong: &Correcte
     let empty = blank(&wrong.about, wrong.record, correction.reason());
     let mut values = stated_values(correction.after(), empty, corrected.payload);
     let is_dated = values.at.is_some();
-    let mut time = values
-        .at
-        .take()
-        .or(values.counted.take())
-        .map(|booked| (booked, is_dated));
+    let booked = values.at.take().or(values.counted.take());
+    let mut time = booked.map(|booked| (booked, is_dated));
     let mut is_later = false;
     for decoded in history::standing(&correction.after().pending(), &wrong.about, &[KindId::GoodsCorrected])? {
         let is_wrong = decoded.stored.record.id() == original.record.id();
@@ -398,11 +400,8 @@ pub(super) fn take_back(correction: &mut Plan, original: &Step, wrong: &Correcte
         {
             restore(&mut values.quantity, next.quantity, is_wrong, is_later);
             restore(&mut values.place, next.place, is_wrong, is_later);
-            let stated = next
-                .at
-                .clone()
-                .or(next.counted)
-                .map(|booked| (booked, next.at.is_some()));
+            let is_dated = next.at.is_some();
+            let stated = next.at.or(next.counted).map(|booked| (booked, is_dated));
             restore(&mut time, stated, is_wrong, is_later);
             restore(&mut values.origin, next.origin, is_wrong, is_later);
             restore(&mut values.maker, next.maker, is_wrong, is_later);
@@ -419,7 +418,8 @@ pub(super) fn take_back(correction: &mut Plan, original: &Step, wrong: &Correcte
     }
 }
 
-/// Follows a value up to the wrong correction, and keeps it only if that changed it and no later one did.
+/// Updates the value to restore with what one correction has `stated`. Corrections before the wrong one supply the
+/// value. Nothing is restored if the wrong correction left the value alone, or if a later one has changed it.
 fn restore<T>(value: &mut Option<T>, stated: Option<T>, is_wrong: bool, is_later: bool) {
     match stated {
         None if is_wrong => *value = None,

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, Quantity, Unit};
 use systems::shared::places::country_name;
 use systems::shared::stock::uses;
-use systems::supply_chain::records::Corrected;
+use systems::supply_chain::records::{Corrected, StockAdjusted};
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -23,13 +23,14 @@ use workspace::query::names::{display_name, number_of};
 use workspace::query::recalls::direct_recalls;
 use workspace::read_model;
 use workspace::reads::if_here;
-use workspace::signing::plan::Plan;
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
-/// Stocks that a review names.
+/// The most stocks that a review names.
 const MAX_STOCKS: usize = 20;
 
-/// What is usable of some stocks. A correction may make a lot, or take back the shipment that brought it.
+/// The usable quantity of some stocks. A stock that does not exist counts as zero, since a correction may make a lot or
+/// take back the shipment that brought it.
 fn total(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<i64> {
     let mut sum = 0_i64;
     for stock in stocks {
@@ -41,7 +42,7 @@ fn total(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<i64> {
     Ok(sum)
 }
 
-/// Those of some stocks that a supplier has advised and that have not arrived.
+/// The stocks that a supplier has advised and that have not arrived.
 fn in_transit(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<BTreeSet<Stock>> {
     let pending = workspace.pending();
     let mut awaited = BTreeSet::new();
@@ -173,16 +174,12 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
         }
     }
     if let Some(maker) = &corrected.maker {
-        effects.push(effect_message(
-            "consequence.stock-maker",
-            [("party", display_name(workspace, maker)?)],
-        ));
+        let name = display_name(workspace, maker)?;
+        effects.push(effect_message("consequence.stock-maker", [("party", name)]));
     }
     if let Some(quantity) = &corrected.quantity {
-        effects.push(effect_message(
-            "consequence.stock-made",
-            [("after", quantity_text(quantity))],
-        ));
+        let made = quantity_text(quantity);
+        effects.push(effect_message("consequence.stock-made", [("after", made)]));
     }
     if let Some(place) = &corrected.place {
         effects.push(effect_message("consequence.stock-place", []).with_value("place", &place.name));
@@ -197,7 +194,8 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
         .collect())
 }
 
-/// Whether a count has seen the goods that are given back, only the user knows, unless the correction upholds it.
+/// Warns if a stock was counted after a packing or processing whose quantity is corrected. Only the user knows whether
+/// that count included the goods. A count that the correction enters again needs no warning.
 fn count_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let is_use = |payload: &Payload| matches!(payload, Payload::Packed(_) | Payload::Processed(_));
     let voided = correction.voided.iter().map(|step| (step, 1));
@@ -228,30 +226,24 @@ fn count_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
         }
     }
     let pending = correction.after().pending();
-    for (stock, (_, signed)) in changes.into_iter().filter(|(_, (sum, _))| *sum != 0) {
-        if stock
-            .entries(&pending)?
-            .iter()
-            .any(|(_, entry)| entry.counted.is_some() && entry.at.time > signed)
-        {
-            warnings.push(
-                effect_message("consequence.stock-counted-since", [])
-                    .with_value("lot", carton_number(&pending, &stock.lot)?),
-            );
+    for (stock, (_, since)) in changes.into_iter().filter(|(_, (sum, _))| *sum != 0) {
+        let entries = stock.entries(&pending)?;
+        let is_later_count = |entry: &StockAdjusted| entry.counted.is_some() && entry.at.time > since;
+        if entries.iter().any(|(_, entry)| is_later_count(entry)) {
+            let number = carton_number(&pending, &stock.lot)?;
+            warnings.push(effect_message("consequence.stock-counted-since", []).with_value("lot", number));
         }
     }
     Ok(warnings)
 }
 
-/// Only a replacement carries a recall to another number.
+/// Warns when recalled goods are voided without a replacement, since only a replacement carries the recall on.
 fn recall_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
+    if correction.is_replaced {
+        return Ok(Vec::new());
+    }
     let mut warnings = Vec::new();
-    for goods in correction
-        .voided
-        .iter()
-        .filter(|_| !correction.is_replaced)
-        .flat_map(goods_of)
-    {
+    for goods in correction.voided.iter().flat_map(goods_of) {
         if !direct_recalls(correction.after(), &goods)?.is_empty() {
             let number = carton_number(&correction.after().pending(), &goods)?;
             warnings.push(effect_message("consequence.stock-recall-left", []).with_value("lot", number));
@@ -260,51 +252,51 @@ fn recall_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
     Ok(warnings)
 }
 
+/// The stocks that the voided and added supply-chain records take from or make.
+fn touched_stocks(correction: &Plan) -> BTreeSet<Stock> {
+    let is_about_goods = |step: &Step| step.payload.kind().system() == "supply-chain" && step.payload.void().is_none();
+    let mut stocks = BTreeSet::new();
+    // A packing has its own sentences for the lots that it makes.
+    let adds_packing = correction
+        .added
+        .iter()
+        .any(|step| matches!(step.payload, Payload::Packed(_)));
+    if adds_packing && !correction.voided.iter().any(is_about_goods) {
+        return stocks;
+    }
+    let steps = correction.voided.iter().chain(&correction.added);
+    for step in steps.filter(|step| is_about_goods(step)) {
+        for taken in uses(&step.payload) {
+            stocks.insert(Stock::new(taken.goods, taken.received_in));
+        }
+        match &step.payload {
+            Payload::SerialMade(item) => stocks.extend([Stock::new(&item.lot, None)]),
+            _ => stocks.extend(goods_of(step).iter().map(|lot| Stock::new(lot, None))),
+        }
+    }
+    stocks
+}
+
 pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let mut effects = recall_warnings(correction)?;
     let mut stocks = unreceived_stocks(correction)?;
     for step in &correction.added {
         if let Payload::GoodsCorrected(corrected) = &step.payload {
             effects.extend(detail_changes(correction.after(), corrected)?);
-            stocks.extend(corrected.quantity.is_some().then(|| Stock::new(&corrected.about, None)));
+            if corrected.quantity.is_some() {
+                stocks.insert(Stock::new(&corrected.about, None));
+            }
         }
     }
-    let is_ours = |payload: &Payload| payload.kind().system() == "supply-chain" && payload.void().is_none();
-    // A packing explains the lots that it makes.
-    let is_packing = correction
-        .added
-        .iter()
-        .any(|step| matches!(step.payload, Payload::Packed(_)))
-        && !correction.voided.iter().any(|step| is_ours(&step.payload));
-    for step in correction
-        .voided
-        .iter()
-        .chain(&correction.added)
-        .filter(|step| is_ours(&step.payload) && !is_packing)
-    {
-        stocks.extend(
-            uses(&step.payload)
-                .iter()
-                .map(|taken| Stock::new(taken.goods, taken.received_in)),
-        );
-        match &step.payload {
-            Payload::SerialMade(item) => stocks.extend([Stock::new(&item.lot, None)]),
-            _ => stocks.extend(goods_of(step).iter().map(|lot| Stock::new(lot, None))),
-        }
-    }
-    for step in correction
-        .voided
-        .iter()
-        .filter(|step| correction.target == Some(step.record.id()))
-    {
+    stocks.extend(touched_stocks(correction));
+    let is_target = |step: &&Step| correction.target == Some(step.record.id());
+    for step in correction.voided.iter().filter(is_target) {
         if matches!(step.payload, Payload::SeriesMade(_)) {
             effects.push(effect_message("consequence.stock-series", []));
         }
         if let Payload::ProductDefined(product) = &step.payload {
-            effects.push(effect_message(
-                "consequence.stock-archived",
-                [("product", product.name.clone())],
-            ));
+            let name = product.name.clone();
+            effects.push(effect_message("consequence.stock-archived", [("product", name)]));
         }
     }
     effects.extend(stock_changes(correction.after(), &stocks)?);

@@ -1,5 +1,7 @@
-//! Keeps a count true when an earlier entry of its stock is corrected: the count says what was there, so its difference
-//! changes and the stock stays. It is voided first and entered again last.
+//! Keeps a stock count true when an earlier entry is corrected.
+//!
+//! A count says what was on the shelf. If 100 were booked and 95 counted, and the 100 are corrected to 98, the stock
+//! stays 95 and the difference becomes 3. So the count is voided first (*set aside*) and entered again last (*upheld*).
 
 use super::goods_of;
 use super::replacement::Successors;
@@ -18,7 +20,7 @@ use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
 use workspace::open_ledger::Workspace;
 use workspace::signing::plan::{Plan, Step};
 
-/// Whether it is what the count of another lot took off this surplus lot.
+/// Whether an entry is a *share*: a part of a count's shortage that was deducted from a lot other than the counted one.
 pub(super) fn is_share(entry: &StockAdjusted) -> bool {
     entry.reason == AdjustmentReason::Count && entry.counted.is_none() && entry.taken() > 0
 }
@@ -27,14 +29,15 @@ pub(super) fn is_share(entry: &StockAdjusted) -> bool {
 pub(super) fn set_aside(correction: &mut Plan, stock: &Stock, after: Option<Time>) -> Result<()> {
     let mut later = stock.entries(&correction.after().pending())?;
     later.retain(|(_, entry)| entry.counted.is_some() && Some(entry.at.time) > after);
-    // Only where a surplus becomes a lot do the records of a count depend on those before it.
+    // The first later count absorbs the change. All are entered again only where a surplus becomes a lot of its own,
+    // since there the records of a count depend on those before it.
     if stock.received_in.is_none() && !lot_state(correction.after(), &stock.lot)?.has_inputs() {
         later.truncate(1);
     }
     later.iter().rev().try_for_each(|(id, _)| correction.take_back(id))
 }
 
-/// The shares of a count's difference that deliveries of its lot bear. None while the lot has another count of that day.
+/// The shares of a count on the deliveries of its lot. Empty if the lot has another count of the same day.
 fn shares_of(workspace: &Workspace, count: &StockAdjusted) -> Result<Vec<(Hash, StockAdjusted)>> {
     let mut entries = Vec::new();
     for delivery in shelves::deliveries(workspace, &Stock::of(count))? {
@@ -49,7 +52,7 @@ fn shares_of(workspace: &Workspace, count: &StockAdjusted) -> Result<Vec<(Hash, 
     Ok(entries)
 }
 
-/// Voids what a void count has booked on deliveries that stood in for the counted one.
+/// Voids the shares that a voided count had booked on other deliveries of its lot.
 pub(super) fn void_shares(correction: &mut Plan, count: &StockAdjusted) -> Result<()> {
     for (record, share) in shares_of(correction.before(), count)?.iter().rev() {
         if Stock::of(share) != Stock::of(count) {
@@ -60,7 +63,7 @@ pub(super) fn void_shares(correction: &mut Plan, count: &StockAdjusted) -> Resul
     Ok(())
 }
 
-/// Voids the counts that followed a corrected processing, of each stock from which it now takes more or less.
+/// When a processing is corrected, sets aside the later counts of each input whose quantity changes.
 fn set_aside_for_inputs(correction: &mut Plan) -> Result<()> {
     let is_target = |step: &&Step| correction.target == Some(step.record.id());
     let Some(target) = correction.voided.iter().find(is_target) else {
@@ -69,12 +72,8 @@ fn set_aside_for_inputs(correction: &mut Plan) -> Result<()> {
     let (Payload::Processed(wrong), Some(output)) = (&target.payload, goods_of(target).into_iter().next()) else {
         return Ok(());
     };
-    let booked = first_booked(
-        &correction.after().pending(),
-        &output,
-        target.record.claimed(),
-        wrong.at.time,
-    )?;
+    let claimed = target.record.claimed();
+    let booked = first_booked(&correction.after().pending(), &output, claimed, wrong.at.time)?;
     let mut changes = BTreeMap::<Stock, i64>::new();
     for (steps, sign) in [(&correction.voided, 1_i64), (&correction.added, -1)] {
         let processings = steps
@@ -107,25 +106,18 @@ pub(super) fn uphold(correction: &mut Plan, successors: &Successors) -> Result<(
     }
     set_aside_for_inputs(correction)?;
     let mut by_stock: BTreeMap<Stock, Vec<(Count, Step)>> = BTreeMap::new();
-    for step in correction
-        .voided
-        .iter()
-        .filter(|step| correction.target != Some(step.record.id()))
-    {
-        if let Payload::StockAdjusted(entry) = &step.payload
+    for step in &correction.voided {
+        if correction.target != Some(step.record.id())
+            && let Payload::StockAdjusted(entry) = &step.payload
             && let Some(count) = Count::of(entry)
         {
-            by_stock
-                .entry(Stock::of(entry))
-                .or_default()
-                .push((count, step.clone()));
+            let counts = by_stock.entry(Stock::of(entry)).or_default();
+            counts.push((count, step.clone()));
         }
     }
     for (former, mut counts) in by_stock {
-        let stock = Stock::new(
-            successors.get(&former.lot).unwrap_or(&former.lot),
-            former.received_in.as_ref(),
-        );
+        let lot = successors.get(&former.lot).unwrap_or(&former.lot);
+        let stock = Stock::new(lot, former.received_in.as_ref());
         let before = lot_state(correction.before(), &former.lot)?;
         let state = lot_state(correction.after(), &stock.lot)?;
         if state.void || state.unit != before.unit {
@@ -133,9 +125,11 @@ pub(super) fn uphold(correction: &mut Plan, successors: &Successors) -> Result<(
         }
         counts.order_by_key(|(count, _)| count.at.time);
         let differences: i64 = counts.iter().map(|(count, _)| count.counted - count.booked).sum();
+        // By how much the correction has changed the stock that was booked before the first count.
         let mut shift = stock.total(correction.after())? + differences - former.total(correction.before())?;
         for (mut count, step) in counts {
-            count.booked += std::mem::take(&mut shift);
+            count.booked += shift;
+            shift = 0;
             if let Err(error) = stock.count(correction, &count, &step.private) {
                 return Err(step.in_the_way(correction.after(), error)?);
             }

@@ -1,8 +1,7 @@
-//! Takes back records about goods.
+//! Corrects and takes back records about goods.
 //!
-//! What describes a lot is corrected in place (`details`), since other firms hold its goods and labels. Its
-//! product and inputs are what other records rest on: changing them replaces the lot, and enters those records again
-//! (`replacement`).
+//! A lot's description is corrected in place (`details`), since other firms hold its goods and labels. Other records
+//! depend on its product and inputs, so changing those replaces the lot and enters the records again (`replacement`).
 
 pub(super) mod details;
 mod effects;
@@ -33,7 +32,7 @@ pub struct GoodsCorrections;
 
 impl CorrectionHooks for GoodsCorrections {
     fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
-        // Its labels would be answered as unknown.
+        // The series of a recalled lot that was shipped must stay, or a scan of its labels would not show the recall.
         if let Payload::SeriesMade(series) = &original.payload
             && lot_state(correction.after(), &series.lot)?.packed > 0
             && !collect_recalls(correction.after(), std::slice::from_ref(&series.lot))?.is_empty()
@@ -77,25 +76,29 @@ fn add(correction: &mut Plan, payload: Payload) -> Result<()> {
     correction.add(vec![(payload, PrivateValues::new())]).map(drop)
 }
 
+/// The longest reason that an amendment takes from its correction.
+const MAX_REASON_CHARS: usize = 500;
+
+/// A product is taken back by archiving it.
 fn archive(correction: &mut Plan, product: &Subject) -> Result<()> {
     let kinds = [KindId::ProductDefined, KindId::ProductAmended];
     let newest = history::standing(&correction.after().pending(), product, &kinds)?.pop();
     let details = newest.and_then(|decoded| decoded.payload.product().cloned());
-    let version = correction
-        .after()
-        .pending()
-        .state(product)?
-        .and_then(|state| state.version());
+    let state = correction.after().pending().state(product)?;
+    let version = state.and_then(|state| state.version());
     let mut amendment = Amendment::following(version, details.ok_or(ErrorCode::BadRecord)?);
     if amendment.lifecycle == Lifecycle::Archived {
         return Ok(());
     }
-    (amendment.lifecycle, amendment.details.brought) = (Lifecycle::Archived, None);
-    amendment.reason = correction.reason().map(|reason| reason.chars().take(500).collect());
+    amendment.lifecycle = Lifecycle::Archived;
+    amendment.details.brought = None;
+    amendment.reason = correction
+        .reason()
+        .map(|reason| reason.chars().take(MAX_REASON_CHARS).collect());
     add(correction, Payload::ProductAmended(amendment))
 }
 
-/// Publishes the value that a topic had before.
+/// Publishes the value that a topic had before, or withdraws it if it had none. Only the newest can be taken back.
 fn restore_topic(correction: &mut Plan, original: &Step, wrong: &Published) -> Result<()> {
     let mut versions = history::standing(&correction.after().pending(), &wrong.about, &[KindId::Published])?;
     versions.retain(|decoded| matches!(&decoded.payload, Payload::Published(known) if known.topic == wrong.topic));
@@ -105,37 +108,32 @@ fn restore_topic(correction: &mut Plan, original: &Step, wrong: &Published) -> R
     {
         return Err(ErrorCode::StockSuperseded.into());
     }
-    let withdrawal = || {
-        Payload::Published(Published {
+    let restored = match versions.pop() {
+        Some(former) => former.payload,
+        None => Payload::Published(Published {
             value: serde_json::Value::Null,
             ..wrong.clone()
-        })
+        }),
     };
-    add(
-        correction,
-        versions.pop().map_or_else(withdrawal, |former| former.payload),
-    )
+    add(correction, restored)
 }
 
-/// The void of a large processing opens its reservations, and their releases give the inputs back.
+/// Voids a processing. A large one took its inputs through reservations, which are released to give the inputs back.
 fn void_processing(correction: &mut Plan, original: &Step) -> Result<()> {
     let void = Void::of(&original.record)?;
     let reservations = bound_by(&void.original).to_vec();
     correction.add_void(void)?;
     for reservation in reservations {
-        let payload = creating_record(correction.after(), &reservation)?
-            .as_ref()
-            .and_then(parse_payload);
-        let part = payload
-            .as_ref()
-            .and_then(Payload::reservation)
-            .ok_or(ErrorCode::BadRecord)?;
+        let record = creating_record(correction.after(), &reservation)?;
+        let payload = record.as_ref().and_then(parse_payload).ok_or(ErrorCode::BadRecord)?;
+        let part = payload.reservation().ok_or(ErrorCode::BadRecord)?;
         add(correction, Payload::InputsReleased(Release(part.clone())))?;
     }
     Ok(())
 }
 
-/// Voids a count with its surplus lot, and with what it took off earlier ones.
+/// Voids a stock adjustment. A count takes with it the surplus lot that it made and its deductions from earlier surplus
+/// lots.
 fn void_entry(correction: &mut Plan, original: &Step, entry: &StockAdjusted) -> Result<()> {
     if correction.target == Some(original.record.id()) {
         later_counts::set_aside(correction, &Stock::of(entry), Some(entry.at.time))?;
@@ -151,13 +149,11 @@ fn void_entry(correction: &mut Plan, original: &Step, entry: &StockAdjusted) -> 
         }
     }
     correction.add_void(Void::of(&original.record)?)?;
-    let surplus = entry
-        .surplus
-        .as_ref()
-        .map(|lot| lot_state(correction.after(), lot))
-        .transpose()?;
-    match surplus.filter(|lot| lot.found_with.is_some()) {
-        Some(lot) => correction.take_back(&lot.founded),
-        None => Ok(()),
+    if let Some(surplus) = &entry.surplus {
+        let lot = lot_state(correction.after(), surplus)?;
+        if lot.found_with.is_some() {
+            correction.take_back(&lot.founded)?;
+        }
     }
+    Ok(())
 }

@@ -20,11 +20,12 @@ use workspace::signing::plan::Plan;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
-/// Our lots by their product and origin, with a line break between. No lot thus depends on its product's details.
+/// Indexes our lots under `product\norigin`. Conflicts are found by comparing the two indexes, so a change to a product
+/// makes none of its lots stale.
 const LOT_ORIGIN: Role = Role::new("lot-origin", &[SubjectType::Lot]);
-/// The products that have an origin, by themselves, it and the confirmed others, with line breaks between.
+/// Indexes our products under `product\nusual origin`, with a further line for each other confirmed origin.
 const PRODUCT_ORIGINS: Role = Role::new("product-origins", &[SubjectType::Product]);
-/// The records of one review. Home then lists the rest.
+/// The most records in one review. Home then lists the remaining lots.
 const MAX_RECORDS: usize = 500;
 
 /// The lots of one product with one origin.
@@ -82,7 +83,7 @@ fn conflicts(workspace: &Workspace) -> Result<Vec<Conflict>> {
     Ok(found)
 }
 
-/// Adds one entry for all such lots.
+/// Adds one entry for all lots whose origin contradicts their product.
 pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let conflicts = conflicts(workspace)?;
     if !conflicts.is_empty() {

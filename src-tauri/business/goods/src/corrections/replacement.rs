@@ -1,4 +1,5 @@
-//! Replaces lots and items that are in use: voids what took from them, and enters that again for their successors.
+//! Replaces a lot or item that is in use. The packings, processings and scraps that took from it are voided, and then
+//! entered again for its *successor*, the lot or item that takes its place.
 
 use super::details::current_making;
 use super::{add, goods_of};
@@ -30,20 +31,27 @@ use workspace::query::{recalls, voided};
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
-/// Records that one replacement enters again.
+/// The most records that one replacement enters again.
 const MAX_DEPENDENTS: usize = 50;
 
 /// The new subject of each lot or item that has changed its number.
 pub(super) type Successors = BTreeMap<Subject, Subject>;
 
-/// The making that the user replaces.
+/// The record that made the goods which the user replaces; `None` if the correction replaces no goods.
 fn replaced(correction: &Plan) -> Result<Option<Step>> {
-    let target = correction.target.filter(|_| correction.is_replaced);
-    let target = target.map(|id| Step::read(correction.after(), &id)).transpose()?;
-    Ok(target.filter(|step| !goods_of(step).is_empty()))
+    let Some(id) = correction.target else { return Ok(None) };
+    if !correction.is_replaced {
+        return Ok(None);
+    }
+    let target = Step::read(correction.after(), &id)?;
+    if goods_of(&target).is_empty() {
+        return Ok(None);
+    }
+    Ok(Some(target))
 }
 
-/// Takes back what has taken from goods. Without a successor only counts go along: a packing has other goods too.
+/// Voids the records that took from goods, so that their making can be voided. Without a successor only stock
+/// adjustments are voided, and any other use refuses the correction, since a packing holds other goods too.
 pub(super) fn clear_the_way(correction: &mut Plan, goods: &Subject) -> Result<()> {
     let replaced = replaced(correction)?;
     let number = carton_number(&correction.after().pending(), goods)?;
@@ -79,6 +87,7 @@ pub(super) fn clear_the_way(correction: &mut Plan, goods: &Subject) -> Result<()
     correction.add(Vec::from_iter(withdrawal)).map(drop)
 }
 
+/// Replaces each former subject by its successor, at any depth.
 fn swap(value: &mut Value, successors: &Successors) {
     match value {
         Value::String(text) => {
@@ -154,13 +163,8 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
         return Ok(Successors::new());
     };
     let old = goods_of(&target);
-    let new = correction
-        .added
-        .iter()
-        .rev()
-        .map(goods_of)
-        .find(|goods| !goods.is_empty())
-        .unwrap_or_default();
+    let mut made_newest_first = correction.added.iter().rev().map(goods_of);
+    let new = made_newest_first.find(|goods| !goods.is_empty()).unwrap_or_default();
     let gone = old.iter().filter(|goods| !new.contains(goods));
     let come = new.iter().filter(|goods| !old.contains(goods));
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
@@ -202,11 +206,8 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
     for successor in &new {
         // Goods whose number is gone may be in any of the new lots.
         let is_source = |goods: &&Subject| *goods == successor || !new.contains(goods) || !old.contains(successor);
-        keep_recalls(
-            correction,
-            &Vec::from_iter(old.iter().filter(is_source).cloned()),
-            successor,
-        )?;
+        let sources = Vec::from_iter(old.iter().filter(is_source).cloned());
+        keep_recalls(correction, &sources, successor)?;
     }
     Ok(successors)
 }
@@ -233,7 +234,7 @@ fn keep_numbers(correction: &mut Plan, former: &Subject, lot: &Subject) -> Resul
     correction.add(Vec::from_iter(publication)).map(drop)
 }
 
-/// The origin of a processed lot is stated only by a correction.
+/// Gives the successor of a processed lot the former origin, which only a correction can state.
 fn keep_origin(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result<()> {
     let origin = lot_state(correction.before(), former)?.origin;
     let state = lot_state(correction.after(), lot)?;
@@ -249,7 +250,7 @@ fn keep_origin(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result
     )
 }
 
-/// Moves our inspections, series, publications and data sheet to a new number.
+/// Moves our inspections, series, publications and data sheet to the successor.
 fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Successors) -> Result<()> {
     let kinds = [
         KindId::Inspected,
@@ -279,22 +280,18 @@ fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Succe
                 if published.topic.starts_with(Witnesses::TOPIC) || published.topic == UnitFiles::TOPIC => {}
             // The root of a list is bound to the lot's number.
             Payload::SeriesMade(made) if made.series.root.is_some() => {
-                return Err(step.in_the_way(
-                    correction.after(),
-                    ErrorCode::StockInUse.with("value", number_of(former)),
-                )?);
+                let error = ErrorCode::StockInUse.with("value", number_of(former));
+                return Err(step.in_the_way(correction.after(), error)?);
             }
             _ => enter_again(correction, &step, successors)?,
         }
     }
-    if let Some(successor) = successors
-        .get(former)
-        .filter(|successor| successor.is_a(SubjectType::Lot))
+    if let Some(successor) = successors.get(former)
+        && successor.is_a(SubjectType::Lot)
     {
-        correction.add(travel::copy(
-            (correction.after(), former),
-            (correction.after(), successor),
-        )?)?;
+        let workspace = correction.after();
+        let sheet = travel::copy((workspace, former), (workspace, successor))?;
+        correction.add(sheet)?;
         correction.add(publication::changes(correction.after(), successor)?)?;
     }
     Ok(())
@@ -316,12 +313,9 @@ fn keep_recalls(correction: &mut Plan, former: &[Subject], successor: &Subject) 
         .into_iter()
         .filter(|recall| !kept.contains(&recalls::identity(recall)))
     {
-        // The case of that recall would lose the customers who have the goods.
-        if correction
-            .voided
-            .iter()
-            .any(|step| matches!(step.payload, Payload::Packed(_)))
-        {
+        // The recall's case would lose track of the customers to whom the former goods were shipped.
+        let is_packing = |step: &Step| matches!(step.payload, Payload::Packed(_));
+        if correction.voided.iter().any(is_packing) {
             return Err(ErrorCode::StockRecalled.into());
         }
         let again = Recalled {

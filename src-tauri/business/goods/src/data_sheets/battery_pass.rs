@@ -1,7 +1,8 @@
-//! Exports a unit in the Battery Pass data model 1.2, by filling in the outlines of its template.
+//! Exports a unit in the Battery Pass data model 1.2, by filling in the JSON *outlines* of its template.
 //!
-//! In an outline, `"$key"` is the value of an attribute. `{each, as}` repeats `as` for the entries of a list, whose
-//! columns it can name. `{number, from, to}` is a number that the schema limits.
+//! - `"$key"` becomes the value of the attribute `key`.
+//! - `{each, as}` repeats the outline `as` for each entry of the list `each`, whose columns it can name.
+//! - `{number, from, to}` becomes the value of the attribute `number`, if that is in the range that the schema allows.
 
 use super::editing::{known_serials, resolve};
 use super::sheet::{Sheet, Values};
@@ -67,6 +68,7 @@ impl Scope<'_> {
         entries(text).map(fill).collect()
     }
 
+    /// A number outside the schema's range is reported as missing.
     fn limited(&self, key: &str, limits: &Value, missing: &mut Vec<LocalText>) -> Value {
         let number = self.value(key, missing);
         let is_within = (limits["from"].as_f64()..=limits["to"].as_f64()).contains(&number.as_f64());
@@ -120,8 +122,12 @@ fn derived(
     let made_on = making::stated_day(&workspace.pending(), lot)?;
     let row = |key: &str, of: AttributeType| {
         let text = |language| Some(translate(language, &format!("data-sheet.derived.{key}"), &[]));
-        let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(text);
-        Attribute::new(key.to_owned(), LocalText { en, zh, de }, of)
+        let label = LocalText {
+            en: text(Language::En),
+            zh: text(Language::Zh),
+            de: text(Language::De),
+        };
+        Attribute::new(key.to_owned(), label, of)
     };
     Ok(vec![
         (
@@ -149,7 +155,8 @@ pub(super) fn export(workspace: &Workspace, subject: &str, serial: Option<&str>)
     if !known_serials(workspace, &lot, &group)?.contains(&serial) {
         return Err(ErrorCode::DataSheetSerial.at("serial").with("value", serial));
     }
-    let (mut attributes, mut values) = (sheet.attributes()?, sheet.values(group.get(&serial)));
+    let mut attributes = sheet.attributes()?;
+    let mut values = sheet.values(group.get(&serial));
     for (attribute, value) in derived(workspace, &lot, &serial, &values)? {
         values.extend(value.map(|value| (attribute.key.clone(), value)));
         attributes.push(attribute);

@@ -34,14 +34,9 @@ calls!(
         /// It decides how `1,500` is read.
         language: String,
     ) -> Result<Done> {
-        editing::save(
-            workspace,
-            &subject,
-            serial.as_deref(),
-            change,
-            parse_language(&language)?,
-        )
-        .map(|()| Done {})
+        let language = parse_language(&language)?;
+        editing::save(workspace, &subject, serial.as_deref(), change, language)?;
+        Ok(Done {})
     }
 
     /// Sign all values of a spreadsheet, or none.
@@ -54,12 +49,8 @@ calls!(
         /// That of the errors.
         language: String,
     ) -> Result<DataSheetImport> {
-        spreadsheet::import(
-            workspace,
-            &subject,
-            &decode_base64(&file, "file")?,
-            parse_language(&language)?,
-        )
+        let bytes = decode_base64(&file, "file")?;
+        spreadsheet::import(workspace, &subject, &bytes, parse_language(&language)?)
     }
 
     /// A data sheet as XLSX, restricted values included.

@@ -24,11 +24,11 @@ use workspace::open_ledger::Workspace;
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
-/// Rows that a firm can add to a product.
+/// The most rows that a firm can add to a product's sheet.
 const MAX_ROWS: usize = 100;
-/// Characters of their labels and units.
+/// The most characters in the label or unit of an added row.
 const MAX_LABEL: usize = 80;
-/// Begins the key of such a row, so that none can stand for a row of a template.
+/// Begins the key of an added row, so that it cannot collide with a row of a template.
 const OWN_PREFIX: &str = "own-";
 
 /// Our product or lot, and the serial number if a unit of the lot is meant.
@@ -54,7 +54,8 @@ pub(super) fn known_serials(workspace: &Workspace, lot: &Subject, units: &Units)
     Ok(known)
 }
 
-/// Rows that a firm has added, with no more than a firm can state. A new one gets its key.
+/// Validates the rows that a firm has added, and drops the properties that only a template may set. A new row gets a
+/// random key.
 pub(super) fn clean_rows(rows: &[Attribute]) -> Result<Vec<Attribute>> {
     let invalid = || {
         ErrorCode::DataSheetRow
@@ -106,8 +107,14 @@ pub(super) fn clean_rows(rows: &[Attribute]) -> Result<Vec<Attribute>> {
 pub(super) struct Edit {
     goods: Subject,
     pub sheet: Sheet,
-    /// The serial number, key and new value of each edit of a unit.
-    units: Vec<(String, String, Option<String>)>,
+    units: Vec<UnitEdit>,
+}
+
+struct UnitEdit {
+    serial: String,
+    key: String,
+    /// `None` removes the value.
+    value: Option<String>,
 }
 
 fn set(values: &mut Values, key: String, value: Option<String>) {
@@ -126,7 +133,7 @@ impl Edit {
         })
     }
 
-    /// What counts for the goods, or for a unit of the lot, unless they get a value of their own.
+    /// The value that the lot, or one of its units, has unless it is given its own. A product inherits nothing.
     pub fn inherited(&self, is_unit: bool, key: &str) -> Option<&str> {
         let lot = self.sheet.of_lot.as_ref()?;
         let layers = [
@@ -141,20 +148,20 @@ impl Edit {
             .map(String::as_str)
     }
 
-    /// Fails if a number is above one that bounds it.
+    /// Fails if a number exceeds the attribute that its `not_above` names, such as a minimum above its maximum.
     fn check_order(&self, language: Language) -> Result<()> {
-        let (attributes, values) = (self.sheet.attributes()?, self.sheet.values(None));
+        let attributes = self.sheet.attributes()?;
+        let values = self.sheet.values(None);
         let number = |attribute: &Attribute| values.get(&attribute.key)?.parse::<f64>().ok();
         for lower in &attributes {
             let upper = attributes
                 .iter()
                 .find(|upper| lower.not_above.as_ref() == Some(&upper.key));
             if let Some(upper) = upper.filter(|upper| number(upper).is_some() && number(lower) > number(upper)) {
-                let [name, other] = [lower, upper].map(|attribute| in_language(&attribute.label, language));
                 return Err(ErrorCode::DataSheetOrder
                     .at(&lower.key)
-                    .with("name", name)
-                    .with("other", other));
+                    .with("name", in_language(&lower.label, language))
+                    .with("other", in_language(&upper.label, language)));
             }
         }
         Ok(())
@@ -163,7 +170,11 @@ impl Edit {
     /// Sets or removes a value of the goods, or of the unit with this serial number.
     pub fn set(&mut self, serial: Option<&str>, key: &str, value: Option<String>) {
         match serial {
-            Some(serial) => self.units.push((serial.to_owned(), key.to_owned(), value)),
+            Some(serial) => self.units.push(UnitEdit {
+                serial: serial.to_owned(),
+                key: key.to_owned(),
+                value,
+            }),
             None => set(&mut self.sheet.nearest_mut().own.values, key.to_owned(), value),
         }
     }
@@ -176,13 +187,13 @@ impl Edit {
         let before = units::read_all(workspace, &self.goods, self.sheet.nearest())?;
         let known = known_serials(workspace, &self.goods, &before)?;
         let mut after = before.clone();
-        for (serial, key, value) in std::mem::take(&mut self.units) {
+        for UnitEdit { serial, key, value } in std::mem::take(&mut self.units) {
             if !known.contains(&serial) {
                 return Err(ErrorCode::DataSheetSerial.at("serial").with("value", serial));
             }
             set(&mut after.entry(serial).or_default().own, key, value);
         }
-        units::changes(workspace, &self.goods, self.sheet.nearest_mut(), [&before, &after])
+        units::changes(workspace, &self.goods, self.sheet.nearest_mut(), &before, &after)
     }
 
     /// The records that store it, and the goods whose publications may change with them.
@@ -196,7 +207,7 @@ impl Edit {
         } = self.sheet;
         let mut affected = vec![self.goods.clone()];
         if let Some(of_lot) = of_lot
-            // A shipment of the lot watches this record for its units too.
+            // Signed for a change of units too, since the lot's shipments watch only this record.
             && (has_unit_changes || of_lot != StoredSheet::read(workspace, &self.goods)?)
         {
             changes.push(details::change(workspace, &self.goods, &of_lot)?);
@@ -215,7 +226,7 @@ impl Edit {
 pub(super) fn sign(workspace: &Workspace, mut edits: Vec<Edit>, language: Language) -> Result<()> {
     let mut changes = Vec::from_iter(travel::note_use(workspace)?);
     let mut affected = BTreeSet::new();
-    // Products last, since the edit of a lot has its product as it was before.
+    // Products come last, since the edit of a lot holds an older copy of its product's sheet.
     edits.order_by_key(|edit| edit.sheet.of_lot.is_none());
     for edit in edits {
         edit.check_order(language)?;
@@ -256,7 +267,7 @@ pub fn save(
     }
     if let Some(rows) = change.rows {
         let rows = clean_rows(&rows)?;
-        // The values that goods have already would get another meaning.
+        // A row keeps its type and unit, or the values that are already stored would change their meaning.
         let is_retyped = |row: &Attribute| {
             let mut before = own.rows.iter().filter(|known| known.key == row.key);
             before.any(|known| known.r#type != row.r#type || known.unit != row.unit)

@@ -34,10 +34,11 @@ pub(super) fn read(
         .map(|serial| units::read_one(workspace, &goods, &serial))
         .transpose()?;
     let values = sheet.values(unit.as_ref());
-    let own = std::mem::take(
-        unit.as_mut()
-            .map_or(&mut sheet.nearest_mut().own.values, |unit| &mut unit.own),
-    );
+    // Once the goods' own values are taken out of the sheet, the inherited values remain.
+    let own = match &mut unit {
+        Some(unit) => std::mem::take(&mut unit.own),
+        None => std::mem::take(&mut sheet.nearest_mut().own.values),
+    };
     let inherited = sheet.values(unit.as_ref());
     let template = sheet.template()?;
     let line = |attribute: &Attribute| DataSheetLine {
@@ -94,7 +95,7 @@ fn of_member(workspace: &Workspace, goods: &Subject, language: Language) -> Resu
     let goods = Goods::read(workspace, goods)?;
     let mut parts = publications::read::<PublicRows>(workspace, &goods.product)?;
     parts.extend(publications::read::<PublicRows>(workspace, &goods.subject)?);
-    // `lot` sorts before `product`, and its rows must come last to count.
+    // A lot's rows override its product's. The key `lot` sorts before `product`, so the parts are read in reverse.
     let mut rows = Vec::from_iter(BTreeMap::from_iter(parts.into_values().rev().flat_map(|part| part.0)));
     rows.order_by_key(|(_, row)| row.position);
     let lines = Vec::from_iter(rows.into_iter().map(|(key, row)| {
@@ -114,8 +115,9 @@ fn of_member(workspace: &Workspace, goods: &Subject, language: Language) -> Resu
             is_missing: false,
         }
     }));
-    Ok(DataSheet {
-        sections: Vec::from_iter((!lines.is_empty()).then_some(DataSheetSection { title: None, lines })),
-        ..DataSheet::default()
-    })
+    let mut sheet = DataSheet::default();
+    if !lines.is_empty() {
+        sheet.sections.push(DataSheetSection { title: None, lines });
+    }
+    Ok(sheet)
 }

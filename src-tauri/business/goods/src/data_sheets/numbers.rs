@@ -5,7 +5,7 @@ use base::error::ErrorCode;
 use formats::table::{Cell, Symbol};
 use formats::values::{Decimal, DecimalMark, parse_decimal, stored_decimal, to_half_width};
 
-/// A unit, that of an attribute, and the power of ten that turns the first into the second.
+/// A typed unit, the attribute's unit, and the power of ten that converts the first into the second.
 const CONVERSIONS: &[(&str, &str, i8)] = &[
     ("g", "kg", -3),
     ("kg", "g", 3),
@@ -17,7 +17,7 @@ const CONVERSIONS: &[(&str, &str, i8)] = &[
     ("Ohm", "Ω", 0),
     ("℃", "°C", 0),
 ];
-/// Lots and units of one product differ by less than this factor. Grams taken for kilograms differ by more.
+/// A value that differs from the inherited one by this factor is probably in the wrong unit, such as g for kg.
 const MAX_SPREAD: f64 = 100.0;
 
 /// What is known of a number besides its cell.
@@ -29,7 +29,8 @@ pub(super) struct Surroundings<'a> {
     pub inherited: Option<&'a str>,
 }
 
-/// The power of ten that turns a stated unit into the attribute's. An attribute without one counts things.
+/// The power of ten that converts a stated unit into the attribute's. An attribute without a unit is a count, which
+/// Chinese writes with 次 ("times").
 fn exponent(attribute: &Attribute, stated: &str) -> Option<i8> {
     let unit = attribute.unit.as_deref().unwrap_or_default();
     let conversion = CONVERSIONS.iter().find(|(from, to, _)| *from == stated && *to == unit);
@@ -37,7 +38,7 @@ fn exponent(attribute: &Attribute, stated: &str) -> Option<i8> {
     conversion.map(|(.., exponent)| *exponent).or(is_same.then_some(0))
 }
 
-/// `None` if digits would be lost.
+/// Multiplies a number by a power of ten; `None` if digits would be lost.
 fn shifted(number: Decimal, exponent: i8) -> Option<Decimal> {
     let scale = i16::from(number.scale) - i16::from(exponent);
     let zeros = "0".repeat(usize::try_from(-scale).unwrap_or(0));
@@ -45,7 +46,8 @@ fn shifted(number: Decimal, exponent: i8) -> Option<Decimal> {
     parse_decimal(&(Decimal { scale, ..number }.to_text() + &zeros), DecimalMark::Dot)
 }
 
-/// Restricted values are left out, since those include counters, which grow in use.
+/// Whether a number is within [`MAX_SPREAD`] of the inherited value; `None` if they cannot be compared. Restricted
+/// attributes are not compared, since they include counters that grow in use.
 fn is_in_scale(attribute: &Attribute, number: Decimal, inherited: Option<&str>) -> Option<bool> {
     let known: f64 = inherited.filter(|_| attribute.is_public)?.parse().ok()?;
     let ratio = (number.to_text().parse::<f64>().ok()? / known).abs();
@@ -62,19 +64,20 @@ pub(super) fn read(
     around: Surroundings<'_>,
 ) -> Result<String, ErrorCode> {
     let text = to_half_width(&cell.text).replace('−', "-");
-    let (is_negative, text) = text
-        .strip_prefix('-')
-        .map_or((false, text.as_str()), |rest| (true, rest));
+    let is_negative = text.starts_with('-');
+    let text = text.strip_prefix('-').unwrap_or(&text);
     let is_figure = |c: char| cell.is_numeric || c.is_ascii_digit() || ".,' ".contains(c);
     let (digits, unit) = text.split_at(text.find(|c| !is_figure(c)).unwrap_or(text.len()));
     let unit = Some(unit).filter(|unit| !unit.is_empty()).or(around.unit);
     let exponent = exponent(attribute, unit.unwrap_or_default()).ok_or(ErrorCode::DataSheetNumber)?;
     let convert = |number: Option<Decimal>| shifted(number?, exponent);
-    let [dot, comma] = [DecimalMark::Dot, DecimalMark::Comma].map(|mark| convert(parse_decimal(digits, mark)));
+    let dot = convert(parse_decimal(digits, DecimalMark::Dot));
+    let comma = convert(parse_decimal(digits, DecimalMark::Comma));
     let fits = |number| is_in_scale(attribute, number, around.inherited);
     let number = match (dot, comma, mark) {
         _ if cell.symbol == Some(Symbol::Percent) => stored_decimal(&format!("{digits}e2")),
         _ if cell.is_numeric => convert(stored_decimal(digits)),
+        // Both readings are possible, so exactly one must be in scale.
         (Some(dot), Some(comma), None) if dot != comma => {
             let fitting = [dot, comma].into_iter().find(|number| fits(*number) == Some(true));
             let is_clear = fits(dot) != fits(comma);

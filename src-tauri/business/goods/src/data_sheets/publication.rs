@@ -18,7 +18,7 @@ use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change, Merge};
 
-/// Below the 16 KB of a publication.
+/// A sheet is published in parts of this size, since a publication holds at most 16 KB.
 const MAX_PART_BYTES: usize = 15_000;
 
 /// A row with all that a reader needs to show it.
@@ -57,7 +57,7 @@ impl Publication for UnitFiles {
     const MERGE: Merge = Merge::Latest;
 }
 
-/// A list gets its units and labels, since its columns are not published.
+/// A value as it is published. A list's cells get their units and labels, since its columns are not published.
 fn public_value(attribute: &Attribute, value: &str) -> String {
     if attribute.r#type != AttributeType::List || value == NOT_APPLICABLE {
         return value.to_owned();
@@ -102,14 +102,15 @@ impl PublicSheet {
         let mut sheet = Sheet::read(workspace, goods)?;
         let attributes = sheet.attributes()?.into_iter().enumerate();
         let attributes = attributes.filter(|(_, attribute)| attribute.is_public).collect();
-        // The last delivery says nothing of the product's other lots.
+        // A supplier's values may name it, so they stay private until we adopt the sheet. A product never shows them:
+        // they are those of its last delivery, and say nothing of its other lots.
         if !sheet.of_product.is_adopted || sheet.of_lot.is_none() {
             sheet.nearest_mut().supplied = Stated::default();
         }
         Ok(Self { sheet, attributes })
     }
 
-    /// The public values among `values` that a reader does not have from `known`.
+    /// The public values that differ from those in `known`, each with its position and attribute.
     fn beyond<'a>(
         &'a self,
         values: &'a Values,
@@ -124,26 +125,24 @@ impl PublicSheet {
 
     /// The publications by key. A lot has only what differs from its product.
     fn parts(&self, level: SubjectType) -> BTreeMap<String, PublicRows> {
-        let known = self
-            .sheet
-            .of_lot
-            .as_ref()
-            .map(|_| self.sheet.of_product.own.values.clone());
-        let (values, known) = (self.sheet.values(None), known.unwrap_or_default());
+        let known = match self.sheet.of_lot {
+            Some(_) => self.sheet.of_product.own.values.clone(),
+            None => Values::new(),
+        };
+        let values = self.sheet.values(None);
         let mut parts = BTreeMap::<String, PublicRows>::new();
-        let (mut number, mut size) = (0, 0);
+        let mut number = 0;
+        let mut size = 0;
         for (position, attribute, value) in self.beyond(&values, &known) {
             let row = public_row(position, attribute, Some(value));
             let row_size = json!([attribute.key, row]).to_string().len();
             size += row_size;
             if size > MAX_PART_BYTES {
-                (number, size) = (number + 1, row_size);
+                number += 1;
+                size = row_size;
             }
-            parts
-                .entry(format!("{}-{number}", level.name()))
-                .or_default()
-                .0
-                .insert(attribute.key.clone(), row);
+            let part = parts.entry(format!("{}-{number}", level.name())).or_default();
+            part.0.insert(attribute.key.clone(), row);
         }
         parts
     }
@@ -194,7 +193,7 @@ pub(crate) fn unit_files(workspace: &Workspace, lot: &Subject) -> Result<BTreeMa
     Ok(if_here(read())?.unwrap_or_default())
 }
 
-/// That one of the [`unit_files`] which would hold a unit.
+/// The file among [`unit_files`] that would hold the unit with this serial number.
 pub(crate) fn unit_file(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Option<String>> {
     let group = units::group_of(serial);
     let read = || {

@@ -1,7 +1,8 @@
-//! Answers which value of an attribute counts for a product, lot or unit.
+//! Answers "Which value of an attribute counts for a product, lot or unit?"
 //!
-//! What we have stated comes before what the supplier has, and within each the unit before its lot and its product. A
-//! lot has the supplier's values as they were delivered, since the next delivery may come from another factory.
+//! - Our own value overrides the supplier's.
+//! - Among one firm's values, a unit's overrides its lot's, and a lot's overrides its product's.
+//! - A lot keeps the supplier's values as they were delivered, since the next delivery may come from another factory.
 
 use super::template::Template;
 use super::types::Attribute;
@@ -41,14 +42,14 @@ pub struct Stated {
 pub(super) struct StoredSheet {
     /// Only a product has a template and rows of ours.
     pub own: Stated,
-    /// A product has that of the last delivery.
+    /// What the supplier has stated. For a product, this is what came with the last delivery.
     pub supplied: Stated,
     /// Whether we have saved the sheet of this product. Until then the supplier's values, which may name it, stay out
     /// of our passports.
     pub is_adopted: bool,
     /// How many units of this lot have values of their own.
     pub units: u32,
-    /// The attributes for which each of those has one.
+    /// The attributes for which every one of those units has a value.
     pub unit_keys: BTreeSet<String>,
     pub omitted_units: u32,
 }
@@ -95,7 +96,7 @@ impl Sheet {
         })
     }
 
-    /// That of the goods themselves.
+    /// The sheet of the lot, or of the product if no lot was asked for.
     pub fn nearest(&self) -> &StoredSheet {
         self.of_lot.as_ref().unwrap_or(&self.of_product)
     }
@@ -144,8 +145,8 @@ impl Sheet {
         values
     }
 
-    /// Whether an attribute is required and has none of these values. Without a category, that holds only for those
-    /// which every category requires.
+    /// Whether a required attribute has no value, neither in `values` nor on the units. Until a category is chosen,
+    /// only the attributes that every category requires count as required.
     pub fn lacks(&self, template: &Template, attribute: &Attribute, values: &Values) -> bool {
         let is_required_for = |category: &String| attribute.required_for.contains(category);
         let categories = template
@@ -166,11 +167,16 @@ pub(crate) fn missing_attributes(
     goods: &Subject,
     template: &str,
 ) -> Result<Option<Vec<LocalText>>> {
-    let template = Template::find(template)?.filter(|_| goods.owner() == Some(workspace.party()));
-    let Some(template) = template else { return Ok(None) };
-    Ok(if_here(Sheet::read(workspace, goods))?.map(|sheet| {
-        let values = sheet.values(None);
-        let missing = template.rows().filter(|row| sheet.lacks(template, row, &values));
-        missing.map(|row| row.label.clone()).collect()
-    }))
+    let Some(template) = Template::find(template)? else {
+        return Ok(None);
+    };
+    if goods.owner() != Some(workspace.party()) {
+        return Ok(None);
+    }
+    let Some(sheet) = if_here(Sheet::read(workspace, goods))? else {
+        return Ok(None);
+    };
+    let values = sheet.values(None);
+    let missing = template.rows().filter(|row| sheet.lacks(template, row, &values));
+    Ok(Some(missing.map(|row| row.label.clone()).collect()))
 }

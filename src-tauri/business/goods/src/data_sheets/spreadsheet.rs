@@ -1,7 +1,7 @@
 //! Writes a data sheet as a spreadsheet, and reads such files.
 //!
-//! A file has either an attribute in each row with its value beside it, or an attribute in each column. Then columns
-//! for article, lot and serial number can say which goods a row describes.
+//! A *tall* file has one attribute in each row, with its value beside it. A *wide* file has one attribute in each
+//! column, and its columns for article, lot and serial number say which goods a row describes.
 
 use super::editing::{self, Edit, known_serials, resolve};
 use super::numbers::Surroundings;
@@ -56,11 +56,12 @@ fn by_name(attributes: Vec<Attribute>) -> BTreeMap<String, Attribute> {
 
 /// A value in a file.
 struct FiledValue {
-    /// Among the rows that are not empty, from 1.
+    /// The number of its row, counted from 1 without the empty rows.
     row: usize,
     article: Option<String>,
     lot: Option<String>,
     serial: Option<String>,
+    /// The name of the attribute, as the file writes it.
     name: String,
     /// From a column of units.
     unit: Option<String>,
@@ -72,7 +73,7 @@ fn parse(bytes: &[u8]) -> Result<Vec<FiledValue>> {
     let rows = raw::read_all_sheets(bytes)?.into_iter().find(|rows| !rows.is_empty());
     let is_title = |cells: &Vec<Cell>| cells.iter().filter(|cell| !cell.text.is_empty()).count() == 1;
     let rows = rows.unwrap_or_default();
-    // A file with a single column has no title.
+    // Leading rows with one cell are titles, unless the whole file has only one column.
     let titles = rows.iter().position(|cells| !is_title(cells)).unwrap_or(0);
     let mut rows = rows.into_iter().zip(1..).skip(titles);
     let (header, _) = rows.next().unwrap_or_default();
@@ -109,7 +110,8 @@ fn parse(bytes: &[u8]) -> Result<Vec<FiledValue>> {
 }
 
 impl FiledValue {
-    /// The attribute that it names, and the unit that stands beside its name.
+    /// The attribute that the value is for, and its unit: from a name such as `Weight (g)`, or else from the unit
+    /// column.
     fn attribute<'a>(&self, by_name: &'a BTreeMap<String, Attribute>) -> Option<(&'a Attribute, Option<String>)> {
         let name = to_half_width(&self.name);
         let parts = name
@@ -137,7 +139,7 @@ pub fn read_twice(bytes: &[u8]) -> Result<Vec<[String; 2]>> {
 fn mark_of(values: &[FiledValue]) -> Option<DecimalMark> {
     let typed = values.iter().filter(|value| !value.cell.is_numeric);
     let mut marks = BTreeSet::from_iter(typed.filter_map(|value| decimal_mark_of(&value.cell.text)));
-    marks.pop_first().filter(|_| marks.is_empty())
+    if marks.len() == 1 { marks.pop_first() } else { None }
 }
 
 /// The goods that a row names, or else those whose sheet is open.
@@ -164,7 +166,10 @@ fn goods_of(workspace: &Workspace, value: &FiledValue, open: &Subject) -> Result
     if lots.contains(open) {
         return Ok(open.clone());
     }
-    lots.pop().filter(|_| lots.is_empty()).ok_or_else(|| unknown(number))
+    match lots.pop() {
+        Some(only) if lots.is_empty() => Ok(only),
+        _ => Err(unknown(number)),
+    }
 }
 
 /// Signs all values of a file, or none. Empty cells change nothing.
@@ -237,19 +242,14 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    fn heading(&mut self, (row, column): (u32, u16), text: &str) -> std::result::Result<(), XlsxError> {
+    fn heading(&mut self, (row, column): (u32, u16), text: &str) -> Result<(), XlsxError> {
         self.page.set_column_width(column, 40)?;
         self.page
             .write_string_with_format(row, column, text, &Format::new().set_bold())
             .map(drop)
     }
 
-    fn value(
-        &mut self,
-        (row, column): (u32, u16),
-        attribute: &Attribute,
-        values: &Values,
-    ) -> std::result::Result<(), XlsxError> {
+    fn value(&mut self, (row, column): (u32, u16), attribute: &Attribute, values: &Values) -> Result<(), XlsxError> {
         let Some(value) = values.get(&attribute.key) else {
             return Ok(());
         };
@@ -262,7 +262,7 @@ impl Writer<'_> {
         .map(drop)
     }
 
-    fn tall(&mut self, attributes: &[Attribute], values: &Values) -> std::result::Result<(), XlsxError> {
+    fn tall(&mut self, attributes: &[Attribute], values: &Values) -> Result<(), XlsxError> {
         for (key, column) in ["data-sheet.attribute", "data-sheet.value"].into_iter().zip(0..) {
             self.heading((0, column), &translate(self.language, key, &[]))?;
         }
@@ -274,8 +274,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// The lot has the row without a serial number.
-    fn wide(&mut self, attributes: &[Attribute], rows: &[(String, Values)]) -> std::result::Result<(), XlsxError> {
+    /// Writes a row for each unit. The row without a serial number holds the lot's values.
+    fn wide(&mut self, attributes: &[Attribute], rows: &[(String, Values)]) -> Result<(), XlsxError> {
         self.heading((0, 0), &translate(self.language, "data-sheet.serial-column", &[]))?;
         for (attribute, column) in attributes.iter().zip(1..) {
             self.heading(
@@ -297,7 +297,8 @@ impl Writer<'_> {
 pub(super) fn export(workspace: &Workspace, subject: &str, language: Language) -> Result<GeneratedFile> {
     let (goods, _) = resolve(workspace, subject, None)?;
     let sheet = Sheet::read(workspace, &goods)?;
-    let (attributes, of_goods) = (sheet.attributes()?, sheet.values(None));
+    let attributes = sheet.attributes()?;
+    let of_goods = sheet.values(None);
     let units = units::read_all(workspace, &goods, sheet.nearest())?;
     let serials = sheet.of_lot.as_ref().map(|_| known_serials(workspace, &goods, &units));
     let mut rows = vec![(String::new(), of_goods.clone())];

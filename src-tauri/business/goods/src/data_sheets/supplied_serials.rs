@@ -1,4 +1,4 @@
-//! Keeps the serial numbers that a supplier has named as a series of our lot, so that each unit has a page.
+//! Turns the serial numbers that a supplier has named into a series of our lot, so that each unit has a passport page.
 
 use super::sheet::StoredSheet;
 use super::units;
@@ -20,7 +20,7 @@ use workspace::signing::review::sign_changes;
 /// Details about our lot: the series that we have made of its supplier's serial numbers.
 #[derive(Serialize, Deserialize)]
 pub(super) struct ListedSerials {
-    /// Of those numbers.
+    /// The hash of the supplier's numbers when the series was made, which shows later corrections.
     digest: Hash,
     series: Option<String>,
 }
@@ -31,7 +31,7 @@ impl Details for ListedSerials {
     const MERGE: Merge = Merge::Latest;
 }
 
-/// Those of its shipment, and those for which it has sent values.
+/// The serial numbers that the supplier has named in its shipment, or for which it has sent values.
 fn supplied(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<String>> {
     let filed = filed_serials(&workspace.pending(), lot)?;
     let units = units::read_all(workspace, lot, &StoredSheet::read(workspace, lot)?)?;
@@ -76,11 +76,11 @@ pub(crate) fn list(workspace: &Workspace, lot: &Subject) -> Result<()> {
     for item in serial_numbers::item_numbers(workspace, lot)? {
         serials.remove(&item);
     }
-    let issued = (!serials.is_empty()).then(|| series::issue_list(workspace, lot, Vec::from_iter(serials)));
-    let series = issued.transpose()?.and_then(|line| line.record);
-    sign_changes(
-        workspace,
-        vec![details::change(workspace, lot, &ListedSerials { digest, series })?],
-    )
-    .map(drop)
+    let series = if serials.is_empty() {
+        None
+    } else {
+        series::issue_list(workspace, lot, Vec::from_iter(serials))?.record
+    };
+    let change = details::change(workspace, lot, &ListedSerials { digest, series })?;
+    sign_changes(workspace, vec![change]).map(drop)
 }

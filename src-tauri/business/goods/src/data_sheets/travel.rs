@@ -22,7 +22,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::signing::plan::Plan;
 
-/// Marks a firm that has any data sheet, so that the shipments of the others need not look for one.
+/// Marks that the firm has a data sheet, so that a firm without any need not look for one with each shipment.
 #[derive(Serialize, Deserialize)]
 pub(super) struct SheetsUsed(bool);
 
@@ -36,9 +36,12 @@ pub fn is_used(workspace: &Workspace) -> Result<bool> {
     Ok(details::read::<SheetsUsed>(workspace, &foreign_key(workspace, SheetsUsed::NAME)?)?.is_some())
 }
 
+/// The record that sets [`SheetsUsed`], unless it is set.
 pub(super) fn note_use(workspace: &Workspace) -> Result<Option<Change>> {
-    let note = || details::change(workspace, &foreign_key(workspace, SheetsUsed::NAME)?, &SheetsUsed(true));
-    (!is_used(workspace)?).then(note).transpose()
+    if is_used(workspace)? {
+        return Ok(None);
+    }
+    details::change(workspace, &foreign_key(workspace, SheetsUsed::NAME)?, &SheetsUsed(true)).map(Some)
 }
 
 /// Reads what [`for_customer`] depends on, so that a derivation is repeated when that changes.
@@ -70,7 +73,8 @@ pub struct Delivery<'a> {
     pub has_unit: &'a dyn Fn(&str) -> bool,
 }
 
-/// `None` if the lot never had a sheet. Its units are left out if they take more than `room` bytes, which they reduce.
+/// The sheet that a customer gets with a lot; `None` if we have never saved the product's sheet. `room` is the number
+/// of bytes left for units' values: they are deducted from it if they all fit, and otherwise omitted.
 pub fn for_customer(
     workspace: &Workspace,
     delivery: &Delivery<'_>,
@@ -114,7 +118,8 @@ pub fn for_customer(
     }))
 }
 
-/// The values that our own form would have taken. One that it would not must not hold up the goods.
+/// Keeps the supplier's values that our own form would accept. An invalid one is dropped, so as not to hold up the
+/// goods.
 fn checked(attributes: &[&Attribute], values: &Values) -> Values {
     let check = |attribute: &&Attribute| {
         let text = values.get(&attribute.key).filter(|text| !text.is_empty())?;
@@ -153,7 +158,7 @@ pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Resul
         omitted_units: delivered.omitted_units,
         ..known.clone()
     };
-    let mut changes = units::changes(workspace, lot, &mut stored, [&before, &after])?;
+    let mut changes = units::changes(workspace, lot, &mut stored, &before, &after)?;
     if changes.is_empty() && stored == known {
         return Ok(());
     }
@@ -161,11 +166,8 @@ pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Resul
     if let Some(product) = product_of(workspace, lot)? {
         let of_product = StoredSheet::read(workspace, &product)?;
         if of_product.supplied != supplied {
-            changes.push(details::change(
-                workspace,
-                &product,
-                &StoredSheet { supplied, ..of_product },
-            )?);
+            let updated = StoredSheet { supplied, ..of_product };
+            changes.push(details::change(workspace, &product, &updated)?);
         }
     }
     plan.add(changes)?;
@@ -173,15 +175,18 @@ pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Resul
 }
 
 /// The records that give our goods the sheet that they had under another subject, unless they have one.
-pub fn copy(from: (&Workspace, &Subject), (workspace, goods): (&Workspace, &Subject)) -> Result<Vec<Change>> {
-    let Some(mut stored) = details::read::<StoredSheet>(from.0, from.1)? else {
+pub fn copy(
+    (source, former): (&Workspace, &Subject),
+    (workspace, goods): (&Workspace, &Subject),
+) -> Result<Vec<Change>> {
+    let Some(mut stored) = details::read::<StoredSheet>(source, former)? else {
         return Ok(Vec::new());
     };
     if details::read::<StoredSheet>(workspace, goods)?.is_some() {
         return Ok(Vec::new());
     }
-    let units = units::read_all(from.0, from.1, &stored)?;
-    let mut changes = units::changes(workspace, goods, &mut stored, [&Units::new(), &units])?;
+    let units = units::read_all(source, former, &stored)?;
+    let mut changes = units::changes(workspace, goods, &mut stored, &Units::new(), &units)?;
     changes.push(details::change(workspace, goods, &stored)?);
     changes.extend(note_use(workspace)?);
     Ok(changes)

@@ -14,7 +14,7 @@ use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::shape::Shape;
 
 const GROUPS: u8 = 64;
-/// Units of a lot that can have values of their own.
+/// The most units of a lot that can have values of their own.
 const MAX_UNITS: usize = 50_000;
 
 /// The group of a serial number, which is also the file that holds its public values.
@@ -63,8 +63,10 @@ pub(super) fn read_one(workspace: &Workspace, lot: &Subject, serial: &str) -> Re
 /// All units of a lot with this stored sheet.
 pub(super) fn read_all(workspace: &Workspace, lot: &Subject, stored: &StoredSheet) -> Result<Units> {
     let mut all = Units::new();
-    for group in (0..GROUPS).filter(|_| stored.units > 0) {
-        all.extend(read_group(workspace, lot, group)?);
+    if stored.units > 0 {
+        for group in 0..GROUPS {
+            all.extend(read_group(workspace, lot, group)?);
+        }
     }
     Ok(all)
 }
@@ -72,23 +74,23 @@ pub(super) fn read_all(workspace: &Workspace, lot: &Subject, stored: &StoredShee
 fn grouped(units: &Units) -> BTreeMap<u8, UnitGroup> {
     let mut groups = BTreeMap::<u8, UnitGroup>::new();
     for (serial, values) in units.iter().filter(|(_, values)| **values != UnitValues::default()) {
-        groups
-            .entry(group_of(serial))
-            .or_default()
-            .0
-            .insert(serial.clone(), values.clone());
+        let group = groups.entry(group_of(serial)).or_default();
+        group.0.insert(serial.clone(), values.clone());
     }
     groups
 }
 
-/// The records that turn a lot's units from `before` into `after`. Sums them up in its stored sheet.
+/// The records that turn a lot's units from `before` into `after`. Also updates their number and common keys in
+/// `stored`.
 pub(super) fn changes(
     workspace: &Workspace,
     lot: &Subject,
     stored: &mut StoredSheet,
-    [before, after]: [&Units; 2],
+    before: &Units,
+    after: &Units,
 ) -> Result<Vec<Change>> {
-    let (before, mut after) = (grouped(before), grouped(after));
+    let before = grouped(before);
+    let mut after = grouped(after);
     let units = Vec::from_iter(after.values().flat_map(|group| group.0.values()));
     if units.len() > MAX_UNITS {
         return Err(ErrorCode::DataSheetUnits.with("most", MAX_UNITS));

@@ -16,7 +16,7 @@ use formats::values::DecimalMark;
 pub(super) const NOT_APPLICABLE: &str = "-";
 pub(super) const ENTRY_SEPARATOR: &str = " | ";
 pub(super) const CELL_SEPARATOR: &str = "; ";
-/// Characters of a value; the longest still fits into one publication.
+/// The most characters in a value, so that any value fits into one publication.
 const MAX_LENGTH: usize = 3_000;
 
 pub(super) fn decimal_mark(language: Language) -> DecimalMark {
@@ -36,7 +36,7 @@ pub(super) fn entries(list: &str) -> impl Iterator<Item = std::str::Split<'_, &'
 #[derive(Clone, Copy)]
 pub(super) struct Reader {
     pub mark: Option<DecimalMark>,
-    /// That of the errors.
+    /// The language of the labels in error messages.
     pub language: Language,
 }
 
@@ -52,6 +52,7 @@ impl Reader {
         self.read_among(attribute, cell, Surroundings::default())
     }
 
+    /// Like [`Self::read`], with the unit and inherited value that help to read a number.
     pub fn read_among(self, attribute: &Attribute, cell: &Cell, around: Surroundings<'_>) -> Result<String> {
         let text = single_line(&cell.text);
         let refuse = |code: ErrorCode| self.error(code, attribute, &text);
@@ -155,7 +156,8 @@ fn is_mail_address(text: &str) -> bool {
     is_name(user) && is_name(domain) && ending.len() >= 2 && ending.chars().all(|c| c.is_ascii_alphabetic())
 }
 
-/// The last digit is the sum of the others, each times its position from the right, modulo 10.
+/// Checks a chemical's CAS number, such as `7732-18-5`. The last digit is the sum of the others, each times its
+/// position from the right, modulo 10.
 fn is_cas_number(text: &str) -> bool {
     let lengths = Vec::from_iter(text.split('-').map(str::len));
     let digits: Option<Vec<u32>> = text
@@ -166,13 +168,8 @@ fn is_cas_number(text: &str) -> bool {
         .collect();
     match (lengths.as_slice(), digits.as_deref()) {
         ([2..=7, 2, 1], Some([check, others @ ..])) => {
-            others
-                .iter()
-                .zip(1..)
-                .map(|(digit, position)| digit * position)
-                .sum::<u32>()
-                % 10
-                == *check
+            let sum: u32 = others.iter().zip(1..).map(|(digit, position)| digit * position).sum();
+            sum % 10 == *check
         }
         _ => false,
     }

@@ -4,7 +4,7 @@ use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::hooks::system::{AvailableAction, Viewer};
 use workspace::query::view_types::View;
 
-/// The actions available to the viewer.
+/// The kinds of record that a page offers, each with the reason why this viewer may not sign it, if there is one.
 pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
     let owner_only = viewer.non_owner_refusal();
     match view {

@@ -14,7 +14,7 @@ use workspace::query::days::day_of_event;
 use workspace::query::list_types::TradeFacts;
 use workspace::read_model::Derivation;
 
-/// Without items, of which there may be a million. Their lot answers for them.
+/// Items are not derived, since there may be a million of them. Their lot stands for them.
 pub(super) const TYPES: &[SubjectType] = &[
     SubjectType::Product,
     SubjectType::Lot,
@@ -63,7 +63,9 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         Some(State::Lot(lot)) => Some(lot),
         _ => None,
     };
-    if let Some(lot) = lot.filter(|_| derivation.is_ours()) {
+    if let Some(lot) = lot
+        && derivation.is_ours()
+    {
         stock::derive_lot(derivation, lot, records)?;
         origin_conflicts::derive_lot(derivation, lot);
     }

@@ -44,8 +44,8 @@ impl PageHooks for SupplyChain {
         Ok(Some(TradeFacts {
             under_way: inbound::awaited_in(pending, lot)?.map(|_| true),
             expires: expiry::of(pending, lot)?.map(|day| day.to_string()),
-            stocktaking: lots::stocktaking::Stocktaking::of(pending, &lot)?.day.then_some(true),
-            ..derive::lot_facts(LotRecords::read(pending, &lot)?.as_ref())
+            stocktaking: lots::stocktaking::Stocktaking::of(pending, lot)?.day.then_some(true),
+            ..derive::lot_facts(LotRecords::read(pending, lot)?.as_ref())
         }))
     }
 
@@ -55,7 +55,7 @@ impl PageHooks for SupplyChain {
 }
 
 impl SigningHooks for SupplyChain {
-    /// A lot without a day of making is counted now.
+    /// A lot that states no time is booked as counted at the time of signing.
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         if let Payload::LotMade(lot) = payload
             && lot.booked().is_none()

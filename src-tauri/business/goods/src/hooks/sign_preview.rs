@@ -10,30 +10,31 @@ use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SigningEffect;
 
-/// Lot numbers that a warning names.
+/// The most lot numbers that a warning names.
 const MAX_NAMED_LOTS: usize = 20;
 
-/// The effects of signing one of our kinds.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    Ok(vec![match signing.payload {
-        Payload::Recalled(recall) => {
-            let mut effects =
-                vec![effect_message("consequence.recall-visible", []).with_value("count", recall.about.len())];
-            match passport_warnings(signing.workspace, &recall.about) {
-                // A recall must not wait for them.
-                Err(error) if error.code == ErrorCode::DetailsNotHere => {
-                    effects.push(effect_message("consequence.recall-not-from-here", []));
-                }
-                warnings => effects.extend(warnings?),
-            }
-            return Ok(effects);
-        }
-        Payload::Processed(_) => effect_message("consequence.inputs-used", []),
-        _ => return Ok(Vec::new()),
-    }])
+    match signing.payload {
+        Payload::Recalled(recall) => recall_effects(signing.workspace, &recall.about),
+        Payload::Processed(_) => Ok(vec![effect_message("consequence.inputs-used", [])]),
+        _ => Ok(Vec::new()),
+    }
 }
 
-/// What it takes for the pages behind printed labels to show a recall of these goods.
+fn recall_effects(workspace: &Workspace, about: &[Subject]) -> Result<Vec<SigningEffect>> {
+    let mut effects = vec![effect_message("consequence.recall-visible", []).with_value("count", about.len())];
+    match passport_warnings(workspace, about) {
+        // A recall must not wait until the sealed details have reached this computer.
+        Err(error) if error.code == ErrorCode::DetailsNotHere => {
+            effects.push(effect_message("consequence.recall-not-from-here", []));
+        }
+        warnings => effects.extend(warnings?),
+    }
+    Ok(effects)
+}
+
+/// Warns where a printed label will not show the recall by itself: its passport must be published again, or its lot was
+/// left on a former ledger.
 fn passport_warnings(workspace: &Workspace, about: &[Subject]) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
     let mut left = Vec::new();

@@ -1,4 +1,4 @@
-//! Makes the labels of our products, lots and units.
+//! Makes the labels of our products, lots and units: a preview, a PDF or ZPL file, or a table for a print shop.
 
 pub mod calls;
 mod render;
@@ -21,7 +21,7 @@ use formats::csv;
 use ledger::{Hash, Subject, ids};
 use render::layout::ProductLabel;
 use render::stock::Stock;
-use render::symbol::{Code, Elements, element_string};
+use render::symbol::{AI_GTIN, AI_LOT, AI_SERIAL, Code, Elements, element_string};
 use systems::supply_chain::records::MAX_SERIALS;
 use systems::{HasSubjectType, State, SubjectType};
 use types::{LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
@@ -30,24 +30,28 @@ use workspace::query::names;
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
-/// Labels in one PDF or ZPL file.
+/// The most labels in one PDF or ZPL file.
 const MAX_LABELS: u32 = 5_000;
 
-/// Large labels at a high resolution reach this with fewer.
+/// Large labels at a high resolution reach this size before [`MAX_LABELS`].
 const MAX_ZPL_BYTES: usize = 96 << 20;
 
 /// The most characters of a GS1-128 symbol (General Specifications, 5.4).
 const MAX_GS1_128_LENGTH: usize = 48;
 
+const DEFAULT_ROLL: &str = "60x40";
+const DEFAULT_SHEET: &str = "a4-24";
+const DEFAULT_DPI: u32 = 203;
+
 const CSV_HEADER: &str = "\u{feff}article,gtin,lot,serial,url,hidden_code\r\n";
 
 /// What all labels of one subject have in common.
 struct Template {
-    /// Of the product, or of the lot, also for an item.
+    /// The address of the product or lot. An item uses that of its lot.
     address: Address,
     /// An item's serial number.
     item: Option<String>,
-    /// None if there is none yet; only barcodes that hold an address need one.
+    /// `None` until the firm has given one. Only barcodes that hold a web address need it.
     base_url: Option<String>,
     symbol: LabelSymbol,
     stock: Stock,
@@ -55,8 +59,15 @@ struct Template {
     name: String,
     maker: String,
     article: Option<String>,
-    /// Of the article, lot and serial number, and of the hidden code.
-    captions: [String; 4],
+    captions: Captions,
+}
+
+/// The translated words before the numbers on a label.
+struct Captions {
+    article: String,
+    lot: String,
+    serial: String,
+    hidden_code: String,
 }
 
 impl Template {
@@ -74,13 +85,11 @@ impl Template {
         let address = Address::of(workspace, unit.as_ref().map_or(&goods, |(lot, _)| lot))?;
         let product = links::product_of(workspace, &goods)?;
         let product = product.or_else(|| Some(goods.clone()).filter(|goods| goods.is_a(SubjectType::Product)));
-        let name = match product
-            .as_ref()
-            .map(|one| workspace.pending().state(one))
-            .transpose()?
-            .flatten()
-            .as_deref()
-        {
+        let product_state = match &product {
+            Some(product) => workspace.pending().state(product)?,
+            None => None,
+        };
+        let name = match product_state.as_deref() {
             Some(State::Product(product)) => product.name.clone(),
             _ => names::row(workspace, &goods)?.name,
         };
@@ -89,8 +98,8 @@ impl Template {
         let stock = request
             .stock
             .as_deref()
-            .unwrap_or(if is_zpl { "60x40" } else { "a4-24" });
-        let stock = Stock::parse(&excerpt(stock), request.dpi.unwrap_or(203))?;
+            .unwrap_or(if is_zpl { DEFAULT_ROLL } else { DEFAULT_SHEET });
+        let stock = Stock::parse(&excerpt(stock), request.dpi.unwrap_or(DEFAULT_DPI))?;
         if is_zpl && stock.positions() > 1 {
             return Err(ErrorCode::LabelsZplNeedsRoll.at("stock"));
         }
@@ -108,15 +117,18 @@ impl Template {
             name: in_language(&name, language).to_owned(),
             maker: in_language(&names::party_name(workspace, &workspace.party())?, language).to_owned(),
             article: product.map(|product| ids::decode(links::local_part(&product))),
-            captions: ["article", "lot", "serial", "code"].map(caption),
+            captions: Captions {
+                article: caption("article"),
+                lot: caption("lot"),
+                serial: caption("serial"),
+                hidden_code: caption("code"),
+            },
         })
     }
 
     fn lot(&self) -> Option<&str> {
-        self.address
-            .goods
-            .is_a(SubjectType::Lot)
-            .then_some(self.address.printed.as_str())
+        let is_lot = self.address.goods.is_a(SubjectType::Lot);
+        is_lot.then_some(self.address.printed.as_str())
     }
 
     fn url(&self, serial: Option<&str>) -> Result<String> {
@@ -125,16 +137,23 @@ impl Template {
         Ok(self.address.url(base_url, serial))
     }
 
-    /// The element strings that identify a label, the fullest first. A GTIN and a serial number need no lot.
+    /// The GS1 element strings that can identify a label, the fullest first. Empty if the goods have no GTIN. With a
+    /// serial number, the lot may be left out to save room.
     fn elements(&self, serial: Option<&str>) -> Vec<Elements> {
-        let all = [("01", self.address.gtin.as_deref()), ("10", self.lot()), ("21", serial)];
+        let all = [
+            (AI_GTIN, self.address.gtin.as_deref()),
+            (AI_LOT, self.lot()),
+            (AI_SERIAL, serial),
+        ];
         let all: Elements = all
             .into_iter()
             .filter_map(|(ai, value)| Some((ai, value?.to_owned())))
             .collect();
-        let without_lot: Elements = all.iter().filter(|(ai, _)| *ai != "10").cloned().collect();
+        let without_lot: Elements = all.iter().filter(|(ai, _)| *ai != AI_LOT).cloned().collect();
         let mut choices = vec![all];
-        choices.extend(serial.map(|_| without_lot));
+        if serial.is_some() {
+            choices.push(without_lot);
+        }
         choices.retain(|one| self.address.gtin.is_some() && one.iter().all(|(_, value)| is_gs1_value(value)));
         choices
     }
@@ -156,12 +175,12 @@ impl Template {
     }
 
     fn draw(&self, serial: Option<&str>, hidden: Option<String>) -> Result<LabelDrawing> {
-        let [article, lot, serial_caption, code] = self.captions.each_ref().map(String::as_str);
+        let captions = &self.captions;
         let numbers = [
-            (article, self.article.as_deref()),
+            (captions.article.as_str(), self.article.as_deref()),
             ("GTIN", self.address.gtin.as_deref()),
-            (lot, self.lot()),
-            (serial_caption, serial),
+            (captions.lot.as_str(), self.lot()),
+            (captions.serial.as_str(), serial),
         ];
         let label = ProductLabel {
             codes: self.codes(serial)?,
@@ -171,12 +190,13 @@ impl Template {
                 .into_iter()
                 .filter_map(|(caption, number)| Some((caption, number?)))
                 .collect(),
-            hidden: hidden.map(|hidden| (code, hidden)),
+            hidden: hidden.map(|hidden| (captions.hidden_code.as_str(), hidden)),
         };
         render::draw(&self.stock, &label)
     }
 
-    /// The serial numbers to print, at most `most`, and the one after them. None for labels without one.
+    /// The serial numbers to print: at most `most`, and one more that shows where the next file begins. `None` if the
+    /// labels have no serial numbers.
     fn select(&self, workspace: &Workspace, request: &LabelRequest, most: usize) -> Result<Option<Vec<String>>> {
         let lot = &self.address.goods;
         if self.item.is_some() || self.lot().is_none() || request.without_serials == Some(true) {
@@ -213,8 +233,8 @@ impl Template {
         }
     }
 
-    /// One row for each label. No cell is altered, as a print shop prints it; one that a spreadsheet would run as a
-    /// formula is refused.
+    /// A CSV row for each label. A print shop prints the cells as they are, so one that a spreadsheet would run as a
+    /// formula is refused rather than escaped.
     fn table(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
         let mut rows = Vec::new();
         for serial in units.iter().map(Option::as_deref) {
@@ -249,11 +269,10 @@ pub(crate) fn preview(workspace: &Workspace, request: &LabelRequest, sample: Opt
 /// Signs what must outlast the labels: the base URL, that the goods are labelled, and a new secret.
 fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&CodeSecret>) -> Result<()> {
     let goods: &Subject = &template.address.goods;
-    let mut changes = Vec::from_iter(
-        new_secret
-            .map(|one| details::change(workspace, goods, one))
-            .transpose()?,
-    );
+    let mut changes = Vec::new();
+    if let Some(secret) = new_secret {
+        changes.push(details::change(workspace, goods, secret)?);
+    }
     if let Some(url) = &template.base_url {
         changes.extend(address::base_url_change(workspace, url)?);
     }
@@ -328,16 +347,14 @@ impl Run {
     }
 
     fn draw(&self, serial: Option<&str>) -> Result<LabelDrawing> {
-        let code = self
-            .secret
-            .as_ref()
-            .zip(serial)
-            .map(|(secret, serial)| secret.code(serial));
+        let secret = self.secret.as_ref();
+        let code = secret.zip(serial).map(|(secret, serial)| secret.code(serial));
         self.template.draw(serial, code)
     }
 }
 
-/// At most `most` labels with serial numbers, and the number after them. A lot number covers all its deliveries.
+/// At most `most` labels with serial numbers, in one run for each delivery of the lot, and the next serial number if
+/// any are left.
 fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -> Result<(Vec<Run>, Option<String>)> {
     let lot = lots_numbered(workspace, &request.subject)?.into_iter().next();
     let subjects = lot.map_or_else(
@@ -413,12 +430,8 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
             return Err(ErrorCode::LabelsNeedSerials.at("hidden_code"));
         }
         let copies = vec![None; request.count.unwrap_or(1) as usize];
-        runs.push(Run::new(
-            workspace,
-            request,
-            Template::new(workspace, request)?,
-            copies,
-        )?);
+        let template = Template::new(workspace, request)?;
+        runs.push(Run::new(workspace, request, template, copies)?);
     }
     let mut units: Vec<(&Run, Option<&str>)> = Vec::new();
     for run in &runs {

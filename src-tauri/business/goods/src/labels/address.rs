@@ -1,7 +1,7 @@
 //! Makes and parses the web addresses on labels (protocol section 35).
 //!
-//! Goods whose GTIN and lot number allow it have a GS1 Digital Link; all others a path of our own. Every directory of an
-//! address is a safe file name, so a static site can hold it.
+//! Goods whose GTIN and lot number allow it have a GS1 Digital Link, `01/GTIN/10/LOT/21/SERIAL`. All others have a path
+//! of our own form: `p/MARK-ARTICLE` or `l/MARK-LOT`. Each directory is a safe file name for a static site.
 
 use super::deliveries::LotLabel;
 use crate::supply_chain::lot_identity::{
@@ -125,7 +125,7 @@ pub fn is_plain_segment(text: &str) -> bool {
         && !text.eq_ignore_ascii_case("index.html")
 }
 
-/// Tells apart the goods of different firms, and numbers that differ only in case.
+/// Six hex digits that tell apart the goods of different firms, and numbers that differ only in case.
 fn mark(goods: &Subject) -> String {
     hex::encode(&goods.index_key().as_bytes()[..3])
 }
@@ -173,7 +173,7 @@ impl Address {
         self.gs1_directory().is_some()
     }
 
-    /// The directory of our own form, which labels have that were printed before the product had a GTIN.
+    /// The directory of our own form. Labels that were printed before the product had a GTIN keep naming it.
     fn own_directory(&self) -> String {
         let number = escape(&self.number).replace('_', "%5F").replace('.', "%2E");
         let number = number.replace('~', "%7E").replace('%', "_");
@@ -194,14 +194,12 @@ impl Address {
         for stored in void_predecessors(&pending, &self.goods)?.iter().chain([&self.goods]) {
             for goods in former_subjects(workspace, stored)?.into_iter().chain([stored.clone()]) {
                 let number = ids::decode(links::local_part(&goods));
-                all.insert(
-                    Self {
-                        goods,
-                        number,
-                        ..self.clone()
-                    }
-                    .own_directory(),
-                );
+                let former = Self {
+                    goods,
+                    number,
+                    ..self.clone()
+                };
+                all.insert(former.own_directory());
             }
         }
         for gtin in all_gtins(workspace, &self.goods)? {
@@ -246,7 +244,8 @@ impl Address {
     }
 }
 
-/// A page shows one lot of the ledger, so of those with one GTIN and number only the first has the Digital Link.
+/// Whether a lot gets the Digital Link of a GTIN and number. Several deliveries may share those, but a page shows one
+/// lot, so only the owner's first gets it.
 fn has_digital_link(workspace: &Workspace, lot: &Subject, gtin: &str, number: &str) -> Result<bool> {
     if !is_plain_segment(number) {
         return Ok(false);
@@ -310,7 +309,7 @@ fn former_subjects(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject
         .collect())
 }
 
-/// Our products that were amended while they had a GTIN, or to give it up, the latest first.
+/// Our products that may once have had a GTIN, the latest first: those with an amendment in the history of its code.
 fn former_claimants(workspace: &Workspace, gtin: &str) -> Result<Vec<Subject>> {
     let Ok(code) = format!("gs1:01/{gtin}").parse::<Subject>() else {
         return Ok(Vec::new());
@@ -396,11 +395,8 @@ impl LabelData {
             (Some(number), _, Some(gtin)) => {
                 let mut lots = numbered(workspace, SubjectType::Lot, number)?;
                 for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
-                    lots.extend(numbered(
-                        workspace,
-                        SubjectType::Lot,
-                        &qualified_number(number, &number_of(&product)),
-                    )?);
+                    let qualified = qualified_number(number, &number_of(&product));
+                    lots.extend(numbered(workspace, SubjectType::Lot, &qualified)?);
                 }
                 lots
             }
@@ -440,16 +436,18 @@ impl LabelData {
 
     /// Whether it is a label of the lot that has this number and these directories.
     pub(crate) fn names_lot(&self, number: &str, directories: &BTreeSet<String>) -> bool {
+        // A Digital Link may bear a former number of the lot.
+        if self.mark.is_none()
+            && let Some(gtin) = &self.gtin
+            && let Some(lot) = &self.lot
+            && directories.contains(&format!("01/{gtin}/10/{lot}"))
+        {
+            return true;
+        }
+        if self.lot.as_deref() != Some(number) {
+            return false;
+        }
         let start = match (&self.mark, &self.gtin) {
-            (None, Some(gtin))
-                if self
-                    .lot
-                    .iter()
-                    .any(|lot| directories.contains(&format!("01/{gtin}/10/{lot}"))) =>
-            {
-                return true;
-            }
-            _ if self.lot.as_deref() != Some(number) => return false,
             (Some(mark), _) => format!("l/{mark}-"),
             (None, Some(gtin)) => format!("01/{gtin}/"),
             (None, None) => return false,
@@ -457,6 +455,7 @@ impl LabelData {
         directories.iter().any(|directory| directory.starts_with(&start))
     }
 
+    /// For a label without a lot number: the lot that has its serial number, or without one the product.
     fn find_by_gtin(&self, workspace: &Workspace, gtin: &str) -> Result<Option<Subject>> {
         for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
             let Some(serial) = &self.serial else {
@@ -480,12 +479,9 @@ fn numbered(workspace: &Workspace, wanted: SubjectType, number: &str) -> Result<
     {
         found.push(ours);
     }
-    let rows = workspace
-        .node
-        .with_confirmed(|tables| tables.numbered(number))?
-        .into_iter();
-    let rows = rows.filter(|row| row.is_a(wanted) && row.number == number);
-    found.extend(rows.map(|row| row.subject));
+    let mut rows = workspace.node.with_confirmed(|tables| tables.numbered(number))?;
+    rows.retain(|row| row.is_a(wanted) && row.number == number);
+    found.extend(rows.into_iter().map(|row| row.subject));
     Ok(found)
 }
 
@@ -498,10 +494,7 @@ pub(crate) fn products_with(workspace: &Workspace, gtin: &str) -> Result<Vec<Sub
         return Ok(state.claims.iter().map(|claim| claim.subject.clone()).collect());
     }
     // The code of a withheld product is known only from its disclosure.
-    let rows = workspace
-        .node
-        .with_confirmed(|tables| tables.numbered(&code))?
-        .into_iter();
-    let rows = rows.filter(|row| row.is_a(SubjectType::Product) && row.code.as_ref() == Some(&code));
-    Ok(rows.map(|row| row.subject).collect())
+    let mut rows = workspace.node.with_confirmed(|tables| tables.numbered(&code))?;
+    rows.retain(|row| row.is_a(SubjectType::Product) && row.code.as_ref() == Some(&code));
+    Ok(rows.into_iter().map(|row| row.subject).collect())
 }

@@ -18,7 +18,7 @@ use systems::view::Row;
 use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 
-/// More than any serial number has, so that a forged one can be named too.
+/// Longer than any genuine serial number, so that a forged one can be reported too.
 const MAX_SERIAL_CHARS: usize = 64;
 
 /// The ledger subjects that match a scanned code.
@@ -64,7 +64,7 @@ fn if_unlocked<T>(read: Result<T>) -> Result<Option<T>> {
     }
 }
 
-/// A lot or item, unless a correction voided it. Its labels may be on goods all the same, so that hides no recall.
+/// Drops a lot or item that a correction has voided, unless it is recalled: its labels may still be on goods.
 fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<Subject>> {
     let Some(goods) = goods else { return Ok(None) };
     let is_void = match workspace.confirmed_state(&goods)?.as_deref() {
@@ -77,7 +77,8 @@ fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<S
     Ok(is_known.then_some(goods))
 }
 
-/// Completes what the public codes of a label have given with its lot, series or address of our own form.
+/// Completes a result with what public codes cannot find: a lot by a label of our own form, or a serial number in a
+/// series. Also says whether the scanned unit was ever made.
 fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut ResolvedCode) -> Result<()> {
     let first = |wanted| resolved.known.iter().find(|one| one.is_a(wanted)).cloned();
     let item = first(SubjectType::Item);
@@ -96,7 +97,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
         });
         return Ok(());
     }
-    let goods = match lot {
+    let mut goods = match lot {
         None => {
             let Some(found) = if_unlocked(data.find(workspace))? else {
                 resolved.ask_to_unlock(None, serial);
@@ -107,6 +108,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
         lot => lot,
     };
     if let Some(goods) = goods.as_ref().filter(|goods| !resolved.known.contains(goods)) {
+        // The product is the least specific, so it stays last.
         let at = resolved.known.len() - usize::from(product.is_some());
         resolved.known.insert(at, goods.clone());
     }
@@ -133,13 +135,18 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
             }
         }
     }
-    let product = product.filter(|_| goods.is_none() && data.lot.is_none());
-    // Another firm's product has lots that we do not see.
-    let is_foreign = product
-        .as_ref()
-        .is_some_and(|one| one.owner() != Some(workspace.party()));
-    let goods = goods.or(product);
-    let is_made = is_made.filter(|_| !is_foreign);
+
+    // No lot has the label's serial number, so the product stands in.
+    if goods.is_none()
+        && data.lot.is_none()
+        && let Some(product) = product
+    {
+        // Another firm's product may have lots that we do not see.
+        if product.owner() != Some(workspace.party()) {
+            is_made = None;
+        }
+        goods = Some(product);
+    }
     resolved.label = Some(ScannedLabel {
         goods,
         serial,
@@ -152,9 +159,10 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
 impl ResolvedCode {
     /// The subject that the code identifies. A product is never substituted for an unknown lot or item.
     pub fn exact_subject(&self) -> Option<&Subject> {
-        self.known
-            .first()
-            .filter(|_| self.unknown.is_none() && !self.needs_unlock())
+        if self.unknown.is_some() || self.needs_unlock() {
+            return None;
+        }
+        self.known.first()
     }
 
     /// Whether its serial number cannot be checked until the keys are unlocked.
@@ -181,11 +189,10 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
     }
     let Some(gtin) = label.gtin() else { return Ok(resolved) };
     let products = code_claimants(workspace, &format!("gs1:01/{gtin}"))?;
-    let piece = label
-        .serial()
-        .map(|serial| find_item(workspace, gtin, serial))
-        .transpose()?
-        .flatten();
+    let piece = match label.serial() {
+        Some(serial) => find_item(workspace, gtin, serial)?,
+        None => None,
+    };
     let find = |number: &str| {
         let stored = find_lot(workspace, &products, number)?;
         let found = LotLabel { gtin, number, stored }.find_scanned(workspace, label.serial())?;
@@ -237,12 +244,9 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
     if first.is_none() {
         // The code of a withheld item is known only from its disclosure.
         let code = ledger::ids::decode(&code);
-        let rows = workspace
-            .node
-            .with_confirmed(|tables| tables.numbered(&code))?
-            .into_iter();
-        let mut items = rows.filter(|row| row.is_a(SubjectType::Item) && row.code.as_ref() == Some(&code));
-        first = items.next().map(|row| row.subject);
+        let mut rows = workspace.node.with_confirmed(|tables| tables.numbered(&code))?;
+        rows.retain(|row| row.is_a(SubjectType::Item) && row.code.as_ref() == Some(&code));
+        first = rows.into_iter().next().map(|row| row.subject);
     }
     unless_void(workspace, first)
 }
@@ -277,6 +281,7 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
 
 /// A search text, classified by the kind of code it contains.
 pub struct ParsedQuery {
+    /// The kind of code that was recognised, such as `gtin` or `container`; `words` if there is none.
     pub read_as: &'static str,
     /// The GS1 data in it.
     pub label: Option<Label>,
@@ -295,6 +300,7 @@ pub fn normalize_query(text: &str) -> &str {
     code.map_or(text, |code| code.split('?').next().unwrap_or(code))
 }
 
+/// Recognises a record id, a label, a bare SSCC or GTIN, a container number or a postal tracking number, in this order.
 pub fn parse_query(scanned: &str) -> ParsedQuery {
     let plain = |read_as, prefix: &str, text: &str| ParsedQuery {
         read_as,

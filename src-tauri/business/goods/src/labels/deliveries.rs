@@ -17,7 +17,7 @@ pub(super) struct LotLabel<'a> {
 }
 
 impl LotLabel<'_> {
-    /// The lots that have or had the number, the first to bear it first.
+    /// The lots that have or had the number, oldest first. A replaced lot is given as its successor.
     pub(super) fn bearers(&self, workspace: &Workspace) -> Result<Vec<Subject>> {
         let index = LotIndex::open(workspace)?;
         let mut lots = Vec::from_iter(self.stored.clone());
@@ -29,7 +29,7 @@ impl LotLabel<'_> {
         lots.iter().map(|lot| index.successor(lot)).collect()
     }
 
-    /// The first that is not void and has the serial number, or else the first.
+    /// The first bearer that is not void and may have the serial number. If none qualifies, the first bearer.
     pub(super) fn find(&self, workspace: &Workspace, serial: Option<&str>) -> Result<Option<Subject>> {
         let pending = workspace.pending();
         let is_meant = |lot: &Subject| -> Result<bool> {
@@ -50,7 +50,7 @@ impl LotLabel<'_> {
         Ok(bearers.into_iter().next())
     }
 
-    /// Like [`Self::find`]. Without a serial number a carton may be of any of them, so a recalled one comes first.
+    /// Like [`Self::find`], but prefers a recalled lot: a carton without a serial number may belong to any bearer.
     pub(super) fn find_scanned(&self, workspace: &Workspace, serial: Option<&str>) -> Result<Option<Subject>> {
         if serial.is_none() {
             for lot in self.bearers(workspace)? {

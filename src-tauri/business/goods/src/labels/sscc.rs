@@ -1,4 +1,4 @@
-//! Reads the SSCCs that have been issued for the packages and pallets of a shipment.
+//! Reads the SSCCs (GS1 Serial Shipping Container Codes) issued for the packages and pallets of a shipment.
 
 use base::error::{ErrorCode, Result};
 use serde::{Deserialize, Serialize};
@@ -42,7 +42,8 @@ impl Details for IssuedSsccs {
     const IS_SHARED: bool = true;
 }
 
-/// The SSCCs of these runs, in order. Another firm's runs need not be sound.
+/// The SSCCs of these runs, in order. Another firm's runs may be malformed or huge, so bad ones are skipped and the
+/// total is limited.
 pub fn expand(runs: &[SsccRun]) -> impl Iterator<Item = String> + '_ {
     let numbers = runs.iter().flat_map(|run| {
         let first = run.first.parse::<u64>().ok().filter(|_| run.first.len() == 17);
@@ -65,7 +66,8 @@ pub struct LabelledPackage {
     pub sscc: Option<String>,
 }
 
-/// The SSCCs that any of the shipment's parties has issued. A firm that adds some repeats the earlier ones.
+/// The latest SSCCs that any party of the shipment has issued. A firm that adds SSCCs repeats the earlier ones, so the
+/// version with the most runs is the latest.
 pub fn issued(workspace: &Workspace, view: &ShipmentView) -> Result<IssuedSsccs> {
     let shipment = &view.subject;
     let reader = DetailsReader::new(workspace)?;
@@ -78,7 +80,9 @@ pub fn issued(workspace: &Workspace, view: &ShipmentView) -> Result<IssuedSsccs>
         }
     }
     all.extend(reader.read::<IssuedSsccs>(shipment)?);
-    let newest = all.into_iter().max_by_key(|one| one.packages.len() + one.pallets.len());
+    let newest = all
+        .into_iter()
+        .max_by_key(|ssccs| ssccs.packages.len() + ssccs.pallets.len());
     Ok(newest.unwrap_or_default())
 }
 

@@ -20,7 +20,8 @@ pub(super) fn of_goods(workspace: &Workspace, goods: &Subject) -> Result<BTreeMa
     Ok(files)
 }
 
-/// Adds the files of goods to a site. One that has not reached this computer must not keep a recall from going out.
+/// Adds the certificate files of goods to a site. A file that has not reached this computer is skipped, so that it
+/// cannot delay the publication of a recall.
 pub(super) fn add_to_site(workspace: &Workspace, site: &mut SiteFiles, goods: &Subject) -> Result<()> {
     for file in of_goods(workspace, goods)?.values() {
         let path = format!("files/{}.json", file.sha256);

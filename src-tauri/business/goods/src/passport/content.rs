@@ -23,10 +23,10 @@ use workspace::signing::types::SignResult;
 const MAX_PICTURE_BYTES: usize = 200 * 1024;
 /// Maximum characters of a text in one language.
 const MAX_TEXT: usize = 1_200;
-/// Maximum characters of a contact's member.
+/// Maximum characters of each field of a contact.
 const MAX_CONTACT: usize = 300;
 
-/// The publication of a product.
+/// What the owner has published for a product's passport.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PublishedContent {
     #[serde(flatten)]
@@ -54,6 +54,7 @@ impl Publication for PublishedContent {
     });
 }
 
+/// The records that publish the result of merging two colleagues' edits.
 fn publish_merged(workspace: &Workspace, product: &Subject, merged: &Value) -> Result<Vec<Change>> {
     let content: Option<PublishedContent> = parse_merged(merged)?;
     let mut changes = Vec::from_iter(restore_picture(workspace, product, &merged["picture"])?);
@@ -102,11 +103,14 @@ pub fn read(workspace: &Workspace, product: &Subject) -> Result<Option<Published
 
 /// The picture of one of our products, base64; empty if it has none.
 pub fn picture(workspace: &Workspace, product: Option<&Subject>) -> Result<String> {
-    let stored = product.map(|product| details::read::<Picture>(workspace, product));
-    Ok(stored.transpose()?.flatten().map(|one| one.base64).unwrap_or_default())
+    let Some(product) = product else {
+        return Ok(String::new());
+    };
+    let stored = details::read::<Picture>(workspace, product)?;
+    Ok(stored.map(|picture| picture.base64).unwrap_or_default())
 }
 
-/// The content for a product without one: the contacts that were saved last, or else our profile.
+/// Prefills the form of a product without saved content: with the contacts saved last, or else with our profile.
 pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
     let stored = workspace.local_store.get(PASSPORT_DEFAULTS, "contacts")?;
     if let Some(contacts) = stored.and_then(|stored| base::json::from_value(stored).ok()) {
@@ -125,6 +129,7 @@ pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
     })
 }
 
+/// Refuses a text that is too long, or that has characters which the ledger does not accept.
 fn check(field: &str, text: &str, most: usize) -> Result<()> {
     ledger::canonical::to_bytes(&text).map_err(|error| ErrorCode::BadText.at(field).with("what", error))?;
     let length = text.chars().count();

@@ -1,4 +1,4 @@
-//! Passports that another page shows, such as that of a parcel. The lot may be a supplier's.
+//! Embeds a lot's passport in another page, such as that of a parcel. The lot may be a supplier's.
 
 use super::page::PageData;
 use super::page_cache::cached;
@@ -17,7 +17,7 @@ use workspace::open_ledger::Workspace;
 pub struct PassportCopy(PageData);
 
 impl PassportCopy {
-    /// As of the newest block; `None` if the lot's recalls are now made on another ledger.
+    /// The passport as of the newest block; `None` if the lot has migrated to an alliance, which holds its recalls.
     pub fn of(workspace: &Workspace, lot: &Subject) -> Result<Option<Self>> {
         if moved::answering_alliance(workspace, lot)?.is_some() {
             return Ok(None);
@@ -46,12 +46,12 @@ impl CopyVersion {
         Entry::new(workspace, &Address::of(workspace, lot)?, "").map(Self)
     }
 
-    /// That of a copy which was read from the web; `None` if it is not one of this lot.
+    /// The version of a copy that was read from the web; `None` if the copy does not show this lot.
     pub fn shown_by(workspace: &Workspace, lot: &Subject, copy: &serde_json::Value) -> Result<Option<Self>> {
         Ok(Entry::shown_by(workspace, lot, copy)?.map(Self))
     }
 
-    /// What has changed since.
+    /// What has changed in the lot since the copy was written.
     pub fn change(&self, workspace: &Workspace, lot: &Subject) -> Result<Option<PassportChange>> {
         self.0.change(workspace, lot)
     }

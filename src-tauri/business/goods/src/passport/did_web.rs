@@ -30,7 +30,8 @@ pub fn jose_key_id(did: &str, key: &PublicKey) -> String {
     format!("{}-jwk", key_id(did, key))
 }
 
-/// The document of [`did_web`]. It lists the keys that may now publish details of our goods.
+/// The document of [`did_web`]. It lists the keys that may now publish details of our goods, and the firm's names on
+/// former and later ledgers, since printed labels outlast a ledger.
 pub fn did_document(workspace: &Workspace, base_url: &str) -> Result<Value> {
     let did = did_web(base_url);
     let party = workspace.party();

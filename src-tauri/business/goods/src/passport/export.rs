@@ -33,10 +33,16 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     }
     let mut wanted = wanted_goods(workspace, request, &base_url)?;
     if let Err(error) = confirmed {
-        wanted = with_notices(workspace, wanted)?.ok_or(error)?;
+        // A recall must not wait for the validators: its pages go out with a notice, and the other pages stay behind.
+        wanted = with_unconfirmed_recalls(workspace, wanted)?;
+        if wanted.is_empty() {
+            return Err(error);
+        }
     }
-    // A colleague's base URL may not have arrived, which must not hold up a recall.
-    if if_here(labels::address::base_url(workspace))? == Some(None) && !wanted.is_empty() {
+    // The first publication saves the base URL. One that a colleague has saved may not have arrived here, which must
+    // not hold up a recall.
+    let has_no_base_url = if_here(labels::address::base_url(workspace))? == Some(None);
+    if has_no_base_url && !wanted.is_empty() {
         let change = labels::address::base_url_change(workspace, &base_url)?;
         sign_changes(workspace, Vec::from_iter(change))?;
     }
@@ -59,7 +65,8 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     }
     let notices = left_behind::add_notices(workspace, &mut files, &base_url, &pages)?;
     for (goods, entry) in &pages {
-        needs_error_page |= !add_passport(workspace, &mut files, &Address::of(workspace, goods)?, entry)?;
+        let has_all_forwarders = add_passport(workspace, &mut files, &Address::of(workspace, goods)?, entry)?;
+        needs_error_page |= !has_all_forwarders;
     }
     add_shared_files(workspace, &mut files, &base_url)?;
     add_apache_settings(&mut files, &base_url)?;
@@ -82,17 +89,17 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     })
 }
 
-/// The goods whose pages can carry a notice, if there are any. They do not wait for the other pages.
-fn with_notices(workspace: &Workspace, wanted: Vec<Subject>) -> Result<Option<Vec<Subject>>> {
+fn with_unconfirmed_recalls(workspace: &Workspace, wanted: Vec<Subject>) -> Result<Vec<Subject>> {
     let mut recalled = Vec::new();
     for goods in wanted {
         if !notices::unconfirmed(workspace, &goods)?.is_empty() {
             recalled.push(goods);
         }
     }
-    Ok(Some(recalled).filter(|recalled| !recalled.is_empty()))
+    Ok(recalled)
 }
 
+/// The goods that the request names and, if it asks for them, those whose pages on this site are out of date.
 fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: &str) -> Result<Vec<Subject>> {
     let with_outdated = request.outdated == Some(true);
     let mut wanted = Vec::new();
@@ -118,7 +125,9 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
         }
     }
     // An update that can write nothing must not look like a success.
-    if let Some(goods) = elsewhere.first().filter(|_| wanted.is_empty()) {
+    if wanted.is_empty()
+        && let Some(goods) = elsewhere.first()
+    {
         moved::require_here(workspace, goods)?;
     }
     Ok(wanted)
@@ -145,7 +154,8 @@ fn check_case(workspace: &Workspace, address: &Address, base_url: &str) -> Resul
     Ok(())
 }
 
-/// Only our directories get them, so that the rest of a website keeps its error page.
+/// Sends unknown labels to our error page. Only the directories of labels (GS1 addresses, lots and products) get the
+/// setting, so that the rest of a website keeps its own error page.
 fn add_apache_settings(files: &mut SiteFiles, base_url: &str) -> Result<()> {
     let settings = format!("ErrorDocument 404 {}/404.html\n", path_of(base_url).unwrap_or_default());
     for directory in ["01", "l", "p"] {

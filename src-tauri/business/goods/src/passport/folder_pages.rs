@@ -15,14 +15,14 @@ use std::path::Path;
 use workspace::backup::{list_folder, restores};
 use workspace::open_ledger::Workspace;
 
-/// The local store's namespace of the restore after which all pages of a folder were last read, by folder or by site.
+/// The local store's namespace that says, for each folder or site, after which restore all its pages were last read.
 const READ: &str = "passport-folder-read";
-/// The directories of units, which hold no passport.
+/// The directories of single units, which hold no passport. `21` is GS1's application identifier of a serial number.
 const UNIT_DIRECTORIES: [&str; 3] = ["21", "lists", "items"];
 
-/// The directories with a page, below one of the site.
+/// Adds `directory` and its subdirectories to `found`, as far as they hold a page.
 fn add_page_directories(folder: &Path, directory: &str, found: &mut Vec<String>) -> Result<()> {
-    // A lot may have such a name.
+    // Below `10`, GS1's identifier of a lot, each name is a lot number, even if it is `21` or `items`.
     let holds_lots = directory.ends_with("/10");
     for (name, data) in list_folder(&folder.join(directory))? {
         if name == "index.html" {
@@ -83,8 +83,11 @@ pub(super) fn adopt(workspace: &Workspace, folder: &Path, base_url: &str) -> Res
     let key = folder.display().to_string();
     let restored = workspace.local_store.restored_at()?;
     let is_read = workspace.local_store.get_as::<Time>(READ, &key)? == restored;
-    let entries = published::all(workspace)?.into_iter().filter(|_| is_read);
-    let remembered = BTreeSet::from_iter(entries.flat_map(|(_, entry)| entry.directories));
+    let entries = published::all(workspace)?;
+    let mut remembered = BTreeSet::new();
+    if is_read {
+        remembered.extend(entries.into_iter().flat_map(|(_, entry)| entry.directories));
+    }
     let mut directories = Vec::new();
     for top in ["01", "l", "p"].into_iter().filter(|top| folder.join(top).is_dir()) {
         add_page_directories(folder, top, &mut directories)?;
@@ -92,10 +95,10 @@ pub(super) fn adopt(workspace: &Workspace, folder: &Path, base_url: &str) -> Res
     for directory in directories.iter().filter(|directory| !remembered.contains(*directory)) {
         adopt_page(workspace, &folder.join(directory), base_url)?;
     }
-    match restored.filter(|_| !is_read) {
-        Some(restored) => Ok(workspace.local_store.put(READ, &key, &json!(restored))?),
-        None => Ok(()),
+    if !is_read && let Some(restored) = restored {
+        workspace.local_store.put(READ, &key, &json!(restored))?;
     }
+    Ok(())
 }
 
 /// After a restore, reads the folder that was written last, so that its recalls are named before anybody publishes.
@@ -124,14 +127,16 @@ pub(super) fn unread_website(workspace: &Workspace) -> Result<Option<String>> {
     Ok(is_due.then_some(base_url))
 }
 
-/// Reads the passports that this computer remembers from such a site, and notes the recalls that the ledger lacks.
+/// After a restore, reads the remembered passports from a site that is uploaded by hand, and notes the recalls in them
+/// that the ledger lacks.
 pub fn read_website(workspace: &Workspace) -> Result<()> {
     let Some(base_url) = unread_website(workspace)? else {
         return Ok(());
     };
     let site = PublicSite::new(workspace, &base_url)?;
     for (goods, entry) in published::all(workspace)? {
-        if let Some(directory) = entry.directories.first().filter(|_| entry.base_url == base_url)
+        if entry.base_url == base_url
+            && let Some(directory) = entry.directories.first()
             && let Some(content) = site.read(&format!("{directory}/index.html"), &|| false)?
         {
             lost_recalls::note(workspace, &goods, &content)?;
@@ -144,10 +149,11 @@ pub fn read_website(workspace: &Workspace) -> Result<()> {
     }
 }
 
-/// Reads each page before it is replaced.
+/// Reads each page before it is replaced, so that a recall which only the page still has is not overwritten.
 pub struct PageGuard<'a> {
     workspace: &'a Workspace,
-    /// For pages that the folder lacks: it may have been lost with the former computer, or they go into an archive.
+    /// The site on the web. It supplies the pages if the folder was lost with the former computer, or if an archive is
+    /// written.
     public: Option<PublicSite>,
     /// Whether that site did not answer.
     pub is_unchecked: bool,
@@ -187,7 +193,8 @@ impl<'a> PageGuard<'a> {
     fn read_public(&mut self, path: &str) -> Option<Vec<u8>> {
         let read = self.public.as_ref()?.read(path, &|| false);
         if read.is_err() {
-            (self.public, self.is_unchecked) = (None, true);
+            self.public = None;
+            self.is_unchecked = true;
         }
         read.ok().flatten()
     }

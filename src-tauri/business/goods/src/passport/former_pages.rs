@@ -18,7 +18,7 @@ use workspace::signing::review::sign_changes;
 
 /// The local store's namespace for the pages that were stored under rule set 1, which has no sealed details.
 const LOCAL_PAGES: &str = "passport-pages-left-behind";
-/// The size from which a further record is begun.
+/// A record takes pages until it has this size.
 const BATCH_BYTES: usize = 200_000;
 
 /// The reason and instruction of each open recall, by its identity.
@@ -36,10 +36,10 @@ pub struct Page {
     pub(super) directories: BTreeSet<String>,
     /// The subjects that the lot and its product would have here.
     pub(super) goods: Vec<Subject>,
-    /// Likewise of all that it was made from.
+    /// The subjects that the lot's inputs would have here.
     pub(super) origins: Vec<Subject>,
     pub(super) old_recalls: Recalls,
-    /// The recalls that the old ledger has published on it.
+    /// The recalls that the page showed when the old ledger last published it.
     pub(super) shown: BTreeSet<String>,
 }
 
@@ -61,6 +61,7 @@ struct Cache(Mutex<Option<(Vec<Hash>, Arc<Pages>)>>);
 pub fn load(workspace: &Workspace) -> Result<Arc<Pages>> {
     let mut versions = DetailsReader::new(workspace)?.versions::<Batch>(&Subject::party(&workspace.party()))?;
     let pending: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
+    // Later versions overwrite earlier ones, so the unconfirmed ones go last.
     versions.order_by_key(|record| pending.contains(record));
     let cache = workspace.extension::<Cache>();
     let mut cached = cache.0.lock();

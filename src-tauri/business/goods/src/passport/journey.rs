@@ -49,7 +49,7 @@ struct Stop {
     day: Option<String>,
 }
 
-/// Which shipments the routes are of.
+/// The shipments that the owner has chosen. They stay sealed, and only their routes are published.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Chosen {
     shipments: BTreeSet<Subject>,
@@ -125,6 +125,7 @@ pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<Pass
     Ok(found)
 }
 
+/// The stop that an event makes, if it is a departure, an arrival or a delivery at a place with a UN/LOCODE.
 fn stop(event: &AttestedEvent) -> Option<Stop> {
     let what = event.kind.strip_prefix("logistics.")?;
     let offset: chrono::FixedOffset = event.at.zone.parse().ok()?;
@@ -136,24 +137,27 @@ fn stop(event: &AttestedEvent) -> Option<Stop> {
     })
 }
 
+/// A stop for the origin or destination, unless an event has already been reported there.
+fn planned_stop(locode: Option<&str>, stops: &[Stop]) -> Option<Stop> {
+    let locode = locode?;
+    if stops.iter().any(|stop| stop.locode == locode) {
+        return None;
+    }
+    Some(Stop {
+        what: "planned".to_owned(),
+        locode: locode.to_owned(),
+        day: None,
+    })
+}
+
 fn route(shipment: &AttestedShipment) -> Vec<Stop> {
     let mut stops: Vec<Stop> = shipment.events.iter().filter_map(stop).collect();
-    let planned = |locode: &Option<String>, stops: &[Stop]| {
-        let locode = locode
-            .clone()
-            .filter(|end| stops.iter().all(|stop| stop.locode != *end))?;
-        let what = "planned".to_owned();
-        Some(Stop {
-            what,
-            locode,
-            day: None,
-        })
-    };
-    if let Some(origin) = planned(&shipment.origin.locode, &stops) {
+    if let Some(origin) = planned_stop(shipment.origin.locode.as_deref(), &stops) {
         stops.insert(0, origin);
     }
-    let destination = planned(&shipment.destination.locode, &stops);
-    stops.extend(destination.filter(|_| shipment.stage != Stage::Delivered));
+    if shipment.stage != Stage::Delivered {
+        stops.extend(planned_stop(shipment.destination.locode.as_deref(), &stops));
+    }
     while stops.len() > MAX_STOPS {
         stops.remove(MAX_STOPS - 1);
     }
@@ -165,9 +169,10 @@ fn journey_change(workspace: &Workspace, lot: &Subject, shipments: &BTreeSet<Sub
     let mut routes = Vec::new();
     // The lot may have been unpacked since the shipment was chosen.
     for subject in shipments.intersection(&trace::shipments_containing(workspace, lot)?) {
-        let stated = public_evidence(workspace, subject)?.1.shipments;
-        let is_it = |one: &&AttestedShipment| one.subject == *subject && one.stage != Stage::Cancelled;
-        routes.extend(stated.iter().find(is_it).map(route).filter(|stops| !stops.is_empty()));
+        let (_, facts) = public_evidence(workspace, subject)?;
+        let mut attested = facts.shipments.iter();
+        let shipment = attested.find(|shipment| shipment.subject == *subject && shipment.stage != Stage::Cancelled);
+        routes.extend(shipment.map(route).filter(|stops| !stops.is_empty()));
     }
     let journey = (!routes.is_empty()).then_some(Journey { routes });
     let current = publications::read::<Journey>(workspace, lot)?.remove("");
@@ -193,7 +198,7 @@ pub(crate) fn choose(workspace: &Workspace, lot: &str, shipments: &[String]) -> 
     sign_changes(workspace, changes)
 }
 
-/// Publishes how far the chosen shipments have come since.
+/// Publishes the routes again if the chosen shipments have moved on.
 pub(super) fn refresh(workspace: &Workspace, goods: &Subject) -> Result<()> {
     let shipments = chosen(workspace, goods)?;
     if !shipments.is_empty()

@@ -21,6 +21,7 @@ use workspace::query::{names, recalls};
 /// The local store's namespace for the recalls on each notice that this computer has written, by the lot's old subject.
 const NOTICES: &str = "passport-notices";
 
+/// The open recalls of goods and their origins. Only those of the goods themselves come with their texts.
 fn open_recalls(ledger: &Workspace, goods: &[Subject], origins: &[Subject]) -> Result<Recalls> {
     let mut all = Recalls::new();
     for subject in goods.iter().chain(origins) {
@@ -74,7 +75,8 @@ fn recalls_of(workspace: &Workspace, page: &Page) -> Result<Recalls> {
     Ok(open)
 }
 
-/// Whether a page keeps its address from a passport of this ledger, which knows nothing of the old ledger's recalls.
+/// A page with a recall of the old ledger keeps its address. A passport of this ledger must not take that address over,
+/// because it would not show the recall.
 fn keeps_address(page: &Page) -> bool {
     !page.old_recalls.is_empty()
 }
@@ -90,7 +92,8 @@ struct SitePage<'a> {
     needs_notice: bool,
 }
 
-/// Leaves out the addresses that passports of this ledger have taken over, or are about to as `new`.
+/// The former pages as they should be on the site. An address is left out if a passport of this ledger has taken it
+/// over, or if one of the `new` passports is about to.
 fn site_pages<'a>(workspace: &Workspace, pages: &'a Pages, new: &[(Subject, Entry)]) -> Result<Vec<SitePage<'a>>> {
     if pages.is_empty() {
         return Ok(Vec::new());
@@ -130,13 +133,16 @@ fn site_pages<'a>(workspace: &Workspace, pages: &'a Pages, new: &[(Subject, Entr
 /// can publish.
 pub(super) fn outdated(workspace: &Workspace) -> Result<Vec<(String, Subject)>> {
     let pages = match former_pages::load(workspace) {
-        // A key without a mandate for goods never gets them. Publishing and the review of a recall say so.
+        // A key without a mandate for goods cannot read the pages. Publishing and a recall's review report that.
         Err(error) if error.code == ErrorCode::DetailsNotHere => return Ok(Vec::new()),
         pages => pages?,
     };
     let mut found = Vec::new();
     for SitePage { page, is_outdated, .. } in site_pages(workspace, &pages, &[])? {
-        for goods in page.goods.iter().chain(&page.origins).filter(|_| is_outdated) {
+        if !is_outdated {
+            continue;
+        }
+        for goods in page.goods.iter().chain(&page.origins) {
             if workspace.node.entry(goods)?.is_some() {
                 found.push((page.base_url.clone(), goods.clone()));
                 break;
@@ -168,7 +174,7 @@ pub(super) fn add_notices(
     Ok(written)
 }
 
-/// Another computer has named the directory, and must not make this one write outside the site.
+/// Refuses a path that leads outside the site. The directory's name comes from another computer.
 fn require_relative(directory: &str) -> Result<()> {
     let mut parts = Path::new(directory).components().peekable();
     if parts.peek().is_some() && parts.all(|part| matches!(part, Component::Normal(_))) {
@@ -200,7 +206,8 @@ pub(crate) fn served(workspace: &Workspace, label: &LabelData, has_passport: boo
     Ok(found.map(|page| notice(page, &open, "passport.notice-earlier")))
 }
 
-/// It holds no evidence, so it never calls a label genuine or free of recalls. `otherwise` heads it if none is open.
+/// The notice of a former page. It holds no evidence, so it never calls a label genuine or free of recalls. `otherwise`
+/// is the message key of its heading if no recall is open.
 fn notice(page: &Page, open: &Recalls, otherwise: &str) -> String {
     let state = if open.is_empty() {
         otherwise

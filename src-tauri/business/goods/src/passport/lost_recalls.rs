@@ -21,7 +21,7 @@ use workspace::query::origins::nearest_origins;
 use workspace::query::recalls;
 use workspace::records::subjects::parse_payload;
 
-/// The shared namespace of the recalls that pages were found to show and the ledger lacked, by the pages' goods.
+/// The shared namespace of the recalls that a page shows and the ledger lacks, by the page's goods.
 pub(super) const NAMESPACE: &str = "website-lost-recalls";
 
 /// The evidence in a file of the site: a passport, the file of an item, or the part of a lot on parcel pages.
@@ -34,6 +34,7 @@ fn evidence_text(content: &[u8]) -> Option<String> {
     if Disclosure::is_form(content) {
         return Some(String::from_utf8_lossy(content).into_owned());
     }
+    // The part that the parcel pages of a lot share is a script of the form `NAME=JSON`.
     let in_part = || {
         let json = content.splitn(2, |byte| *byte == b'=').nth(1)?;
         serde_json::from_slice::<Value>(json)
@@ -46,7 +47,7 @@ fn evidence_text(content: &[u8]) -> Option<String> {
 }
 
 impl PublishedEvidence {
-    /// `None` if the file holds none of this ledger. It is not verified yet.
+    /// `None` if the file holds no evidence of this ledger. The evidence is not verified yet.
     pub(super) fn read(workspace: &Workspace, content: &[u8]) -> Option<Self> {
         let text = evidence_text(content)?;
         let file = Disclosure::parse(text.as_bytes()).ok()?;
@@ -73,8 +74,9 @@ pub(super) fn is_lost(workspace: &Workspace, head: &Header) -> Result<bool> {
     Ok(ours.is_none_or(|block| block.header.id() != head.id()))
 }
 
-/// The goods that a file of the site shows, if the ledger has them and the file is not the one that it remembers: from
-/// a lost block, or older than the `remembered` version. Both happen after a restore.
+/// The goods that a file of the site shows, if the file differs from what this computer remembers: its evidence is from
+/// a lost block or older than the `remembered` version, or no version is remembered. This happens after a restore.
+/// `None` too if the ledger lacks the goods.
 pub fn goods_of_other_version(
     workspace: &Workspace,
     content: &[u8],
@@ -97,7 +99,7 @@ pub fn is_page(content: &[u8]) -> bool {
     evidence_text(content).is_some()
 }
 
-/// The recalls of goods and their origins that can stand for a notice: open ones, and ended ones that are no older.
+/// The recalls of goods and their origins that a notice may mean: open ones, and ended ones no older than the notice.
 fn candidates(workspace: &Workspace, goods: &Subject, notice: &AttestedNotice) -> Result<Vec<StoredRecord>> {
     let mut found = Vec::new();
     for subject in nearest_origins(workspace, goods, usize::MAX)?.iter().chain([goods]) {
@@ -113,7 +115,7 @@ fn candidates(workspace: &Workspace, goods: &Subject, notice: &AttestedNotice) -
     Ok(found)
 }
 
-/// A recall that is entered again is another record, and is known by its reason.
+/// A recall that is entered again gets a new record id, so it is recognised by its reason.
 fn has_reason_of(stored: &StoredRecord, notice: &AttestedNotice) -> bool {
     let (Some(Payload::Recalled(recall)), Some(shown)) = (parse_payload(&stored.record), &notice.reason) else {
         return false;
@@ -153,9 +155,11 @@ fn unknown(workspace: &Workspace, page: &Subject, notices: Vec<AttestedNotice>) 
             is_known &= !found.is_empty();
             matched.extend(found.iter().map(|stored| stored.record.id()));
         }
-        unknown.extend((!is_known).then_some(notice));
+        if !is_known {
+            unknown.push(notice);
+        }
     }
-    // The notice about an input says neither which nor why, so each needs some recall of its own.
+    // A hidden notice names neither the recalled input nor the reason, so any recall not yet matched accounts for it.
     for notice in hidden {
         let mut found = candidates(workspace, page, &notice)?.into_iter();
         if !found.any(|stored| matched.insert(stored.record.id())) {
@@ -185,7 +189,7 @@ pub fn note(workspace: &Workspace, page: &Subject, content: &[u8]) -> Result<()>
     };
     let mut notices = AttestedFacts::of(&shown.file.statement).map_or(Vec::new(), |facts| facts.notices);
     notices.retain(|notice| notice.kind == NoticeKind::Recall);
-    // Whatever has happened to a recall since a block that we still have, the ledger knows it.
+    // If the ledger still has the page's block, it also has the page's recalls.
     if notices.is_empty() || !is_lost(workspace, &shown.file.head)? {
         return Ok(());
     }
@@ -233,20 +237,21 @@ pub fn all(workspace: &Workspace) -> Result<Vec<LostRecall>> {
 }
 
 fn describe(notice: &AttestedNotice) -> LostRecall {
-    let texts = notice.reason.clone().zip(notice.instruction.clone());
     LostRecall {
         record: notice.record.map(|record| record.to_string()),
         since: notice.since.to_string(),
         about: Vec::new(),
         numbers: Vec::new(),
-        terms: texts
-            .zip(notice.hazard)
-            .map(|((reason, instruction), hazard)| RecallTerms {
-                hazard,
-                reason,
-                instruction,
-                remedies: notice.remedies.clone().unwrap_or_default(),
-                contact: notice.contact.clone().unwrap_or_default(),
-            }),
+        terms: terms_of(notice),
     }
+}
+
+fn terms_of(notice: &AttestedNotice) -> Option<RecallTerms> {
+    Some(RecallTerms {
+        hazard: notice.hazard?,
+        reason: notice.reason.clone()?,
+        instruction: notice.instruction.clone()?,
+        remedies: notice.remedies.clone().unwrap_or_default(),
+        contact: notice.contact.clone().unwrap_or_default(),
+    })
 }

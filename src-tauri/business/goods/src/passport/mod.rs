@@ -74,7 +74,7 @@ pub const DETAILS: &[Declaration] = &[
 /// How often the outbox is polled for records that a passport must include: five seconds.
 const CONFIRMATION_POLLS: u32 = 250;
 
-/// The product of goods, or the product itself, if it has their owner.
+/// The product of goods, if it belongs to the same firm as the goods. For a product, the product itself.
 fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
     if goods.is_a(SubjectType::Product) {
         return Ok(Some(goods.clone()));
@@ -82,7 +82,7 @@ fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>
     Ok(links::product_of(workspace, goods)?.filter(|product| product.owner() == goods.owner()))
 }
 
-/// The goods whose page has the address of these: for an item its lot, for a replaced lot its successor.
+/// The goods whose page a label of `goods` leads to: for an item its lot, for a replaced lot its successor.
 fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
     if !goods.is_a(SubjectType::Item) {
         return lot_identity::successor(workspace, goods);
@@ -90,7 +90,7 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
     Ok(links::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
 }
 
-/// Whether a supplier has recalled goods of which our own records, and so a page, would say that no recall is known.
+/// Whether a supplier has recalled the goods while we have not, so that their page would wrongly show no recall.
 pub(crate) fn lacks_suppliers_recall(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     let recalled = if_here((workspace.systems.questions.recalled_by_suppliers)(workspace))?.unwrap_or_default();
     let is_named = recalled.iter().any(|(named, _)| named == goods);
@@ -125,15 +125,15 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     }
 }
 
-/// Publishes a data sheet that was merged with a colleague's, or has come from another number or ledger, and the
-/// serial numbers that a supplier has corrected.
+/// Publishes the data sheets of goods and their product where the public values are out of date, as after a merge or a
+/// migration. Also lists the serial numbers again if a supplier has corrected them.
 fn publish_data_sheet(workspace: &Workspace, goods: &Subject) -> Result<()> {
     if supplied_serials::are_corrected(workspace, goods)? {
         supplied_serials::list(workspace, goods)?;
     }
     let mut changes = Vec::new();
-    for one in BTreeSet::from_iter(own_product(workspace, goods)?.iter().chain([goods])) {
-        changes.extend(data_sheets::publication::changes(workspace, one)?);
+    for subject in BTreeSet::from_iter(own_product(workspace, goods)?.iter().chain([goods])) {
+        changes.extend(data_sheets::publication::changes(workspace, subject)?);
     }
     if !changes.is_empty() {
         sign_changes(workspace, changes)?;
@@ -146,7 +146,7 @@ fn witnesses_of(workspace: &Workspace, lot: &Subject, shipments: &[PassportShipm
     let permissions = partners::Permissions::read(workspace)?;
     let mut sources = vec![lot.clone()];
     sources.extend(receipts::delivery_of(&workspace.pending(), &Stock::new(lot, None))?);
-    sources.extend(shipments.iter().map(|one| one.subject.clone()));
+    sources.extend(shipments.iter().map(|shipment| shipment.subject.clone()));
     let mut found: Vec<PassportWitness> = Vec::new();
     for source in &sources {
         for firm in if_here(witnesses::firms_of(workspace, source))?.unwrap_or_default() {
@@ -162,7 +162,8 @@ fn witnesses_of(workspace: &Workspace, lot: &Subject, shipments: &[PassportShipm
     Ok(found)
 }
 
-/// Whether a recall of the goods has had its time to be confirmed, so that each of its lots need not wait again.
+/// Whether a recall of the goods has been unconfirmed for longer than [`await_records`] waits. Without this check, each
+/// lot of a recalled product would wait in vain.
 fn has_overdue_recall(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     let patience = i64::try_from((POLL_INTERVAL * CONFIRMATION_POLLS).as_millis()).unwrap_or(i64::MAX);
     for id in notices::unconfirmed(workspace, goods)? {

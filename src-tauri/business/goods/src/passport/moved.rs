@@ -32,8 +32,8 @@ pub(super) fn is_old_ledger(workspace: &Workspace) -> Result<bool> {
     Ok(!workspace.local_store.list(SUCCESSORS)?.is_empty())
 }
 
-/// The alliance that has the goods, their product or a material. `None` too if they are recalled here, since that
-/// warning must get out.
+/// The name of the alliance to which the goods, their product or a material have migrated. `None` also if the goods are
+/// recalled on this ledger, because that warning must still be published.
 pub(super) fn answering_alliance(workspace: &Workspace, goods: &Subject) -> Result<Option<String>> {
     if !is_old_ledger(workspace)? || !recalls::collect_recalls(workspace, std::slice::from_ref(goods))?.is_empty() {
         return Ok(None);
@@ -65,7 +65,7 @@ pub(crate) fn served(workspace: &Workspace, goods: &Subject) -> Result<Option<St
     Ok(Some(notice_html("passport.notice-moved", &row.number, &[&row.name])))
 }
 
-/// Says first of all that this is the old ledger.
+/// Warns at the top of Home that this ledger's goods have migrated.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for (_, network, _) in workspace.local_store.list_as::<String>(SUCCESSORS)? {
         home.now

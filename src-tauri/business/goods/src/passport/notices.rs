@@ -21,7 +21,7 @@ use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
 use workspace::signing::review::sign_changes;
 
-/// The keys that may sign notices of these goods. Public evidence shows no mandates.
+/// The keys that may sign notices of these goods. They are published because public evidence shows no mandates.
 #[derive(PartialEq, Serialize, Deserialize)]
 pub(super) struct NoticeKeys(BTreeSet<PublicKey>);
 
@@ -47,14 +47,14 @@ pub(super) fn publish_keys(workspace: &Workspace, goods: &Subject) -> Result<()>
     Ok(())
 }
 
-/// Our keys that may now sign a kind.
+/// Our keys whose mandates now allow them to sign records of this kind.
 pub(super) fn keys_for(workspace: &Workspace, kind: KindId) -> Result<Vec<PublicKey>> {
     let now = workspace.clock.now();
     let kind = kind.text().parse::<Kind>().ok();
     let covers = |pattern: &String| kind.as_ref().is_some_and(|kind| kind.matches(pattern));
     let state = keys::party_state(workspace, &workspace.party())?;
     let mandates = state.into_iter().flat_map(|state| state.keys);
-    let covering = mandates.filter(|one| one.is_active(now) && one.kinds.iter().any(covers));
+    let covering = mandates.filter(|mandate| mandate.is_active(now) && mandate.kinds.iter().any(covers));
     Ok(covering.map(|mandate| mandate.key).collect())
 }
 
@@ -96,7 +96,7 @@ pub(super) fn lacking(workspace: &Workspace, goods: &Subject, facts: &AttestedFa
 struct Grounds {
     network: Hash,
     goods: Vec<Subject>,
-    /// None if the evidence has no such publication.
+    /// `None` if the evidence lists no keys. Then only the firm's founding key may sign.
     keys: Option<NoticeKeys>,
 }
 

@@ -67,7 +67,8 @@ pub(super) fn public_evidence(workspace: &Workspace, subject: &Subject) -> Resul
     with_facts(disclosures::build(workspace, subject, &Audience::Public, Vec::new())?)
 }
 
-/// Like [`public_evidence`]. Without the validators, the last evidence of any age serves to carry a notice.
+/// Like [`public_evidence`]. If fresh evidence cannot be had and a recall must go out, the last stored evidence is
+/// used, whatever its age, and the recall goes beside it as a notice.
 fn page_evidence(workspace: &Workspace, goods: &Subject) -> Result<(String, AttestedFacts)> {
     public_evidence(workspace, goods).or_else(|error| {
         let Some(file) = disclosures::stored(workspace, goods, &Audience::Public)? else {
@@ -110,12 +111,12 @@ impl PageData {
         match serial_numbers::made(workspace, lot, serial)? {
             Made::AsItem(item) => self.evidence = Some(public_evidence(workspace, &item)?.0),
             Made::InSeries(record) => {
-                let series = serial_numbers::series(workspace, lot)?.into_iter();
-                for root in series
-                    .filter(|one| one.record == record)
-                    .filter_map(|one| one.series.root)
-                {
-                    self.proofs = serial_numbers::require_list(workspace, lot, &root)?.prove(serial);
+                for made in serial_numbers::series(workspace, lot)? {
+                    if made.record == record
+                        && let Some(root) = made.series.root
+                    {
+                        self.proofs = serial_numbers::require_list(workspace, lot, &root)?.prove(serial);
+                    }
                 }
             }
             Made::Never | Made::Undecided => {}

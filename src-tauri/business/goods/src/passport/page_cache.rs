@@ -8,14 +8,18 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workspace::open_ledger::Workspace;
 
-/// Pages kept, each until the next block.
 const MAX_CACHED: usize = 64;
-
 const MAX_CACHE_AGE: Duration = Duration::from_secs(60);
 
-/// By lot or item: the height and time at which the page was made.
+struct CachedPage {
+    height: u64,
+    made_at: Instant,
+    data: PageData,
+}
+
+/// By lot or item.
 #[derive(Default)]
-struct PageCache(Mutex<BTreeMap<Subject, (u64, Instant, PageData)>>);
+struct PageCache(Mutex<BTreeMap<Subject, CachedPage>>);
 
 /// The page of goods as of the newest block.
 pub(crate) fn cached(
@@ -27,9 +31,9 @@ pub(crate) fn cached(
     let height = workspace.height();
     {
         let mut pages = cache.0.lock();
-        pages.retain(|_, (at, since, _)| *at == height && since.elapsed() < MAX_CACHE_AGE);
-        if let Some((.., data)) = pages.get(goods) {
-            return Ok(data.clone());
+        pages.retain(|_, page| page.height == height && page.made_at.elapsed() < MAX_CACHE_AGE);
+        if let Some(page) = pages.get(goods) {
+            return Ok(page.data.clone());
         }
     }
     let data = make()?;
@@ -37,6 +41,11 @@ pub(crate) fn cached(
     if pages.len() >= MAX_CACHED {
         pages.pop_first();
     }
-    pages.insert(goods.clone(), (height, Instant::now(), data.clone()));
+    let page = CachedPage {
+        height,
+        made_at: Instant::now(),
+        data: data.clone(),
+    };
+    pages.insert(goods.clone(), page);
     Ok(data)
 }

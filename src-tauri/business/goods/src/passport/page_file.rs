@@ -1,4 +1,4 @@
-//! Writes a passport's HTML, and tells whether a file is the page that its evidence gives.
+//! Writes a passport's HTML, and checks that a passport file has not been edited.
 //!
 //! The page's verifier is too small for the gazetteer and the tariff, so it gets the entries that the evidence needs as
 //! a second script. The page's security policy has the hash of each script, and a browser runs no edited one.
@@ -46,7 +46,8 @@ fn place(locode: &str) -> Option<Value> {
     Some(json!({ "name": localised_name(&stored), "point": place.point }))
 }
 
-/// All of [`LABELS`] if the evidence has any, since the files of single units may use the others.
+/// All of [`LABELS`] if the data sheets in the evidence use any of them, since the files of single units may use
+/// others.
 fn labels(facts: &AttestedFacts) -> Option<Value> {
     let published = facts.goods.iter().flat_map(|goods| &goods.publications);
     let sheets = published.filter_map(publications::attested::<PublicRows>);
@@ -65,8 +66,8 @@ fn names(facts: &AttestedFacts, witnessed: Vec<String>) -> Value {
     let locodes = made_at.chain(journey::locodes(facts)).chain(witnessed);
     let materials = facts.goods.iter().flat_map(|goods| &goods.materials);
     let unnamed = materials
-        .filter(|one| one.name.is_none())
-        .filter_map(|one| one.hs.as_deref());
+        .filter(|material| material.name.is_none())
+        .filter_map(|material| material.hs.as_deref());
     json!({
         "places": BTreeMap::from_iter(locodes.filter_map(|code| place(&code).map(|place| (code, place)))),
         "labels": labels(facts),
@@ -91,8 +92,11 @@ fn facts_of(evidence: Option<&str>) -> AttestedFacts {
         .unwrap_or_default()
 }
 
+/// Fills the template with the data and the names. The security policy is extended to allow the script with the names,
+/// and connections to the websites of witnesses.
 fn assemble(template: &str, facts: &AttestedFacts, data: &str) -> Result<String> {
-    let (mut locodes, mut origins) = (Vec::new(), BTreeSet::from(["'self'".to_owned()]));
+    let mut locodes = Vec::new();
+    let mut origins = BTreeSet::from(["'self'".to_owned()]);
     for (_, statement) in witnesses::valid_in(facts) {
         origins.extend(statement.website.as_deref().and_then(origin_of));
         locodes.extend(statement.stops.into_iter().filter_map(|stop| stop.locode));
@@ -145,8 +149,10 @@ pub(crate) fn compare(html: &str, evidence: &str) -> PageMatch {
     let facts = facts_of(Some(evidence));
     let data = script(&html, DATA_START).filter(|data| has_signed_files(&facts, data));
     let expected = data.and_then(|data| assemble(&template, &facts, data).ok());
+    if expected.is_some_and(|expected| expected.trim() == html.trim()) {
+        return PageMatch::Same;
+    }
     match script(&html, PROGRAM_START) {
-        _ if expected.is_some_and(|expected| expected.trim() == html.trim()) => PageMatch::Same,
         Some(program) if Some(program) != script(&template, PROGRAM_START) => PageMatch::OtherProgram,
         _ => PageMatch::Edited,
     }

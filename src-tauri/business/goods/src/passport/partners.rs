@@ -34,7 +34,7 @@ impl Permissions {
         self.0.is_empty()
     }
 
-    /// Those of a firm, also from before it was merged with a duplicate or became a member.
+    /// The permissions of a firm, including those given before it was merged with a duplicate or became a member.
     pub fn of(&self, workspace: &Workspace, firm: &PartyRef) -> Result<PassportPermissions> {
         if self.is_empty() {
             return Ok(PassportPermissions::default());

@@ -88,7 +88,8 @@ impl Printed {
         Ok(count)
     }
 
-    /// At most `most` subjects whose codes are unconfirmed. The settled ones before them are forgotten.
+    /// Up to `most` subjects whose printed codes lack an online page. Settled codes that the search passes are
+    /// forgotten.
     pub fn unconfirmed(
         self,
         workspace: &Workspace,

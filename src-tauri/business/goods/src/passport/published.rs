@@ -18,6 +18,7 @@ use systems::{HasSubjectType, KindId, State, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
+use workspace::query::origins::nearest_origins;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls};
 use workspace::read_model::{Derivation, Role};
@@ -25,7 +26,7 @@ use workspace::reads::if_here;
 
 /// The local store's namespace for the entries, by subject.
 pub(super) const ENTRIES: &str = "passport-pages";
-/// That for the folder that was written last.
+/// The local store's namespace for the folder that was written last.
 const FOLDER: &str = "passport-folder";
 
 /// Marks a recall that a page has as a notice, so that the page is renewed once the recall is confirmed.
@@ -78,6 +79,7 @@ pub(super) fn items(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subjec
     Ok(derived)
 }
 
+/// Identifies the open recalls that the page of goods must show. A page is current while this set stays the same.
 pub(super) fn open_recalls(workspace: &Workspace, goods: &Subject, items: &[Subject]) -> Result<BTreeSet<String>> {
     let mut all = recalls::collect_recalls(workspace, std::slice::from_ref(goods))?;
     for item in items {
@@ -117,34 +119,33 @@ impl Entry {
         let is_of_this_chain =
             file.head.network == workspace.node.network() && !lost_recalls::is_lost(workspace, &file.head)?;
         entry.height = if is_of_this_chain { file.head.height } else { 0 };
-        let beside = data["notices"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str);
-        let beside = beside.filter_map(|text| ledger::Record::parse(text.as_bytes()).ok());
         entry.recalls.retain(|recall| !recall.starts_with(AS_NOTICE));
-        entry
-            .recalls
-            .extend(beside.map(|record| format!("{AS_NOTICE}{}", record.id())));
+        for notice in data["notices"].as_array().into_iter().flatten() {
+            if let Some(text) = notice.as_str()
+                && let Ok(record) = ledger::Record::parse(text.as_bytes())
+            {
+                entry.recalls.insert(format!("{AS_NOTICE}{}", record.id()));
+            }
+        }
         // The recalls of withheld inputs have no records here, and can only be counted.
         let stated = facts.notices.iter().filter(|notice| notice.kind == NoticeKind::Recall);
         if stated.count() < recalls::collect_recalls(workspace, std::slice::from_ref(goods))?.len() {
             entry.recalls.clear();
             return Ok(Some(entry));
         }
-        let mut shown = workspace::query::origins::nearest_origins(workspace, goods, usize::MAX)?;
+        let mut shown = nearest_origins(workspace, goods, usize::MAX)?;
         shown.extend(items(workspace, goods)?);
         for subject in shown.iter().chain([goods]) {
             let records = history::of_kinds(workspace, subject, &[KindId::Recalled, KindId::RecallEnded])?;
             for stored in records.iter().filter(|stored| stored.height > entry.height) {
-                // Such a page never has the current set of recalls.
+                // The page is older than this record. A marker that matches no recall makes `change` report that.
                 entry.recalls.insert(format!("before {}", stored.record.id()));
             }
         }
         Ok(Some(entry))
     }
 
+    /// What the page lacks, if anything. A recall or its end takes precedence over other changes.
     pub(super) fn change(&self, workspace: &Workspace, goods: &Subject) -> Result<Option<PassportChange>> {
         let items = items(workspace, goods)?;
         if open_recalls(workspace, goods, &items)? != self.recalls {
@@ -155,23 +156,24 @@ impl Entry {
             || if_here(supplied_serials::are_corrected(workspace, goods))? == Some(true)
             || journey::is_corrected_since(workspace, goods, self.height)?;
         for subject in [Some(goods.clone()), own_product(workspace, goods)?].iter().flatten() {
-            if workspace
-                .node
-                .entry(subject)?
-                .is_some_and(|entry| entry.changed > self.height)
-            {
-                let records = history::of_kinds(workspace, subject, SHOWN_KINDS)?;
-                has_changed |= records.iter().any(|stored| stored.height > self.height);
+            let entry = workspace.node.entry(subject)?;
+            if entry.is_some_and(|entry| entry.changed > self.height) {
+                has_changed |= self.predates_any(workspace, subject, SHOWN_KINDS)?;
             }
         }
-        // It also shows the origins of the inputs, and that they were corrected.
-        for input in workspace::query::origins::nearest_origins(workspace, goods, usize::MAX)? {
+        // The page also shows the origins of the inputs, and that they were corrected.
+        for input in nearest_origins(workspace, goods, usize::MAX)? {
             if !has_changed && input.is_a(SubjectType::Lot) {
-                let records = history::of_kinds(workspace, &input, &[KindId::GoodsCorrected])?;
-                has_changed = records.iter().any(|stored| stored.height > self.height);
+                has_changed = self.predates_any(workspace, &input, &[KindId::GoodsCorrected])?;
             }
         }
         Ok(has_changed.then_some(PassportChange::Content))
+    }
+
+    /// Whether the subject has a record of these kinds that is newer than the page.
+    fn predates_any(&self, workspace: &Workspace, subject: &Subject, kinds: &[KindId]) -> Result<bool> {
+        let records = history::of_kinds(workspace, subject, kinds)?;
+        Ok(records.iter().any(|stored| stored.height > self.height))
     }
 
     pub(super) fn view(&self, workspace: &Workspace, goods: &Subject) -> Result<PublishedPassport> {
@@ -205,7 +207,7 @@ pub(super) fn all(workspace: &Workspace) -> Result<Vec<(Subject, Entry)>> {
 pub(super) fn remember(workspace: &Workspace, pages: &[(Subject, Entry)], folder: Option<&str>) -> Result<()> {
     let entries = pages.iter().map(|(goods, entry)| (goods.to_string(), json!(entry)));
     workspace.local_store.put_all(ENTRIES, entries)?;
-    // The addresses of the lots that they replace forward now.
+    // The address of a replaced lot forwards to its successor's page, so it needs no entry of its own.
     for (goods, page) in pages {
         for old in void_predecessors(&workspace.pending(), goods)? {
             if entry(workspace, &old)?.is_some_and(|known| known.base_url == page.base_url) {
@@ -258,7 +260,7 @@ pub(super) fn other_outdated_sites(workspace: &Workspace, base_url: &str) -> Res
     Ok(Vec::from_iter(sites))
 }
 
-/// The entry of a page that somebody must upload.
+/// The entry of a page that is uploaded by hand; `None` if its site has connected storage.
 fn manual_entry(workspace: &Workspace, goods: &Subject) -> Result<Option<Entry>> {
     match entry(workspace, goods)? {
         Some(page) if website::is_connected(workspace, &page.base_url)? => Ok(None),
@@ -266,7 +268,7 @@ fn manual_entry(workspace: &Workspace, goods: &Subject) -> Result<Option<Entry>>
     }
 }
 
-/// What the page of goods lacks, or that of a lot which they replace and which does not forward yet.
+/// What the page of goods lacks. If they replace a lot whose page does not forward to theirs yet, that page is judged.
 fn change_of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<PassportChange>> {
     let workspace = pending.workspace;
     for old in void_predecessors(pending, goods)? {

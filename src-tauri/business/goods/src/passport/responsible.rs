@@ -26,7 +26,7 @@ impl Details for ResponsibleFirm {
     const MERGE: Merge = Merge::Latest;
 }
 
-/// The firm that is named for our product, or for that of our lot.
+/// The responsible firm of one of our products, or of the product of one of our lots.
 pub fn firm_of(workspace: &Workspace, goods: &Subject) -> Result<Option<PartyRef>> {
     let Some(product) = own_product(workspace, goods)? else {
         return Ok(None);

@@ -23,7 +23,8 @@ const MAX_ITEMS: usize = 5_000;
 /// Ids in each file of a list: a whole subtree.
 const IDS_PER_FILE: usize = 256;
 
-/// Forwards `LOT/21/SERIAL` to `LOT/?s=SERIAL`.
+/// Forwards `LOT/21/SERIAL` to `LOT/?s=SERIAL`. In a GS1 Digital Link, `01` precedes the GTIN, `10` the lot and `21`
+/// the serial number.
 const SERIAL_FORWARDER: &str = r#"<!doctype html><meta charset="utf-8"><script>
 var m=/^(.*\/01\/\d{14}\/10\/[^/]+)\/21\/([^/]+)/.exec(location.pathname);
 if(m)location.replace(location.origin+m[1]+"/?s="+m[2])</script>"#;
@@ -36,7 +37,8 @@ fn directory_forwarder(from: &str, to: &str) -> String {
     )
 }
 
-/// Returns whether every serial number's address has a file.
+/// Adds the passport of goods, its files and the forwarders from its former addresses. Returns whether every serial
+/// number's address has a file; if not, the host's error page must forward the rest.
 pub(super) fn add_passport(
     workspace: &Workspace,
     files: &mut SiteFiles,
@@ -61,7 +63,8 @@ pub(super) fn add_passport(
     Ok(is_complete)
 }
 
-/// Adds what proves the units of a lot, and the forwarders of their addresses unless they are too many.
+/// Adds the files that prove the units of a lot, and a forwarder at each serial number's address. Returns false if
+/// there are too many serial numbers for forwarders.
 fn add_units(
     workspace: &Workspace,
     files: &mut SiteFiles,
@@ -107,7 +110,7 @@ fn add_units(
             continue;
         };
         let path = format!("{directory}/items/{}.json", serial_id(lot, &serial));
-        // A notice applies to the item's last file.
+        // While a recall is unconfirmed, the item's existing file stays and the page's notice applies to it.
         if data.notices.is_empty() {
             files.add(&path, &public_evidence(workspace, item)?.0)?;
         }
@@ -115,25 +118,33 @@ fn add_units(
         forwarded.insert(serial);
     }
     forwarded.retain(|serial| is_plain_segment(serial));
-    for printed in gs1_directories.iter().filter(|_| !forwarded.is_empty()) {
-        for serial in &forwarded {
-            files.add_as(
-                FileRole::Constant,
-                &format!("{printed}/21/{serial}/index.html"),
-                SERIAL_FORWARDER,
-            )?;
+    if !forwarded.is_empty() {
+        for printed in &gs1_directories {
+            add_serial_forwarders(files, printed, &directory, &forwarded)?;
         }
-        // Otherwise a host might list the directory, and so give away random serial numbers.
-        let listing = format!("{printed}/21");
-        files.add(
-            &format!("{listing}/index.html"),
-            &directory_forwarder(&listing, &directory),
-        )?;
     }
     Ok(is_forwarded || gs1_directories.is_empty())
 }
 
-/// Each file has a run of ids and the path of the first, from which the page derives the path of any of them.
+/// Forwards the serial numbers under the `printed` address of a lot, whose page is in `directory`.
+fn add_serial_forwarders(
+    files: &mut SiteFiles,
+    printed: &str,
+    directory: &str,
+    serials: &BTreeSet<String>,
+) -> Result<()> {
+    let listing = format!("{printed}/21");
+    for serial in serials {
+        let path = format!("{listing}/{serial}/index.html");
+        files.add_as(FileRole::Constant, &path, SERIAL_FORWARDER)?;
+    }
+    // Otherwise a host might list the directory, and so give away random serial numbers.
+    let forwarder = directory_forwarder(&listing, directory);
+    files.add(&format!("{listing}/index.html"), &forwarder)
+}
+
+/// Splits a list of serial ids into files. Each has a run of ids and the Merkle path of the first, from which the page
+/// derives the paths of the others.
 fn add_list(files: &mut SiteFiles, directory: &str, list: &SerialList) -> Result<()> {
     let mut firsts = Vec::new();
     for (number, ids) in list.ids().chunks(IDS_PER_FILE).enumerate() {
@@ -169,6 +180,7 @@ pub fn add_did_document(workspace: &Workspace, files: &mut SiteFiles, base_url: 
     Ok(())
 }
 
+/// The path of a base URL, such as `/p` of `https://lamps.example/p`.
 pub(super) fn path_of(base_url: &str) -> Option<String> {
     base_url.splitn(4, '/').nth(3).map(|path| format!("/{path}"))
 }

@@ -27,7 +27,7 @@ use workspace::signing::types::SignResult;
 
 /// The languages of the page's own words.
 const PAGE_LANGUAGES: [&str; 8] = ["en", "zh", "de", "fr", "es", "it", "nl", "pl"];
-/// What a publication holds.
+/// The size limit of a publication.
 const MAX_BYTES: usize = 16_384;
 
 /// The translations into one language, by the ids of their sources.
@@ -58,7 +58,8 @@ fn plain(text: &str) -> LocalText {
     }
 }
 
-/// The paragraphs that a reader of another language sees, each marked with the languages that have their own.
+/// The paragraphs of the fallback language (English, else German, else Chinese), each with its counterparts. A language
+/// with fewer paragraphs repeats its last one, so that it does not count as untranslated.
 fn paragraphs(text: &PassportText) -> Vec<LocalText> {
     let shown = [&text.en, &text.de, &text.zh]
         .into_iter()
@@ -94,11 +95,10 @@ fn texts_of(goods: &AttestedGoods) -> Vec<(Kind, LocalText)> {
             .into_iter()
             .flat_map(|(_, rows)| rows.0.into_values())
         {
-            let value = row
-                .value
-                .as_deref()
-                .filter(|_| row.r#type == AttributeType::Text)
-                .map(plain);
+            let value = match &row.value {
+                Some(text) if row.r#type == AttributeType::Text => Some(plain(text)),
+                _ => None,
+            };
             let all = [row.label].into_iter().chain(value).chain(row.choices.into_values());
             texts.extend(all.map(|text| (Kind::DataSheet, text)));
         }
@@ -116,23 +116,39 @@ fn phrases(facts: &AttestedFacts, tables: &BTreeMap<String, Translations>) -> Ve
     texts.extend(facts.goods.iter().flat_map(texts_of));
     texts.order_by_key(|(kind, _)| *kind);
     let mut seen = BTreeSet::new();
-    let phrase = |(kind, text): (Kind, LocalText)| {
-        let source = text.en.as_ref().or(text.de.as_ref()).or(text.zh.as_ref())?;
+    let mut phrases = Vec::new();
+    for (kind, text) in texts {
+        let Some(source) = text.en.as_ref().or(text.de.as_ref()).or(text.zh.as_ref()) else {
+            continue;
+        };
         let id: String = Hash::of(source.as_bytes()).to_string().chars().take(16).collect();
-        let translations = tables
-            .iter()
-            .filter_map(|(language, table)| Some((language.clone(), table.0.get(&id)?.clone())));
-        seen.insert(id.clone()).then(|| PassportPhrase {
-            translations: translations.collect(),
-            id: id.clone(),
-            kind,
-            text: text.clone(),
-        })
-    };
-    texts.into_iter().filter_map(phrase).collect()
+        if seen.insert(id.clone()) {
+            let translations = tables
+                .iter()
+                .filter_map(|(language, table)| Some((language.clone(), table.0.get(&id)?.clone())))
+                .collect();
+            phrases.push(PassportPhrase {
+                id,
+                kind,
+                text,
+                translations,
+            });
+        }
+    }
+    phrases
 }
 
-/// The languages with the texts that they lack; those that lack the same ones are named together.
+fn is_readable_in(phrase: &PassportPhrase, language: &str) -> bool {
+    let is_written_in = |language: &str| written_in(&phrase.text, language).is_some();
+    if phrase.translations.contains_key(language) || is_written_in(language) {
+        return true;
+    }
+    // A data sheet's templates come translated. The firm's own rows need a translation only if they are all Chinese
+    // and the reader is not.
+    phrase.kind == Kind::DataSheet && (language == "zh" || is_written_in("en") || is_written_in("de"))
+}
+
+/// The texts that each language lacks. Languages that lack the same texts form one group.
 fn untranslated(phrases: &[PassportPhrase], tables: &BTreeMap<String, Translations>) -> Vec<Untranslated> {
     let further = tables
         .keys()
@@ -140,16 +156,8 @@ fn untranslated(phrases: &[PassportPhrase], tables: &BTreeMap<String, Translatio
         .filter(|language| !PAGE_LANGUAGES.contains(language));
     let mut groups: Vec<Untranslated> = Vec::new();
     for language in PAGE_LANGUAGES.into_iter().chain(further) {
-        let lacks = |phrase: &&PassportPhrase| {
-            let is_there = phrase.translations.contains_key(language) || written_in(&phrase.text, language).is_some();
-            // Templates come translated, and of the firm's other rows only Chinese is beyond a European reader.
-            let is_legible = language == "zh"
-                || ["en", "de"]
-                    .iter()
-                    .any(|other| written_in(&phrase.text, other).is_some());
-            !(is_there || (phrase.kind == Kind::DataSheet && is_legible))
-        };
-        let texts = Vec::from_iter(phrases.iter().filter(lacks).map(|phrase| phrase.text.clone()));
+        let lacking = phrases.iter().filter(|phrase| !is_readable_in(phrase, language));
+        let texts = Vec::from_iter(lacking.map(|phrase| phrase.text.clone()));
         match groups.iter_mut().find(|group| group.texts == texts) {
             Some(group) => group.languages.push(language.to_owned()),
             None if texts.is_empty() => {}
@@ -162,7 +170,7 @@ fn untranslated(phrases: &[PassportPhrase], tables: &BTreeMap<String, Translatio
     groups
 }
 
-/// The goods whose page a subject has, and those that hold its translations.
+/// The goods whose passport shows the subject, and the holder of their translations: our product, or else the goods.
 fn holder(workspace: &Workspace, subject: &str) -> Result<(Subject, Subject)> {
     let goods = page_goods(workspace, our_goods(workspace, subject)?)?;
     let holder = own_product(workspace, &goods)?.unwrap_or_else(|| goods.clone());

@@ -36,7 +36,8 @@ impl Website {
         Ok(workspace.local_store.get_as::<Hash>(COMPUTER, "id")? == Some(self.computer))
     }
 
-    /// What was uploaded to another place, or from another ledger, does not count.
+    /// Identifies the address, the storage and the ledger together. An upload under another id does not count as
+    /// online.
     pub(super) fn id(&self, workspace: &Workspace) -> String {
         let identity = json!([self.base_url, self.location, firm_name(workspace)]).to_string();
         Hash::of(identity.as_bytes()).to_string().chars().take(16).collect()
@@ -96,8 +97,8 @@ pub fn choose(workspace: &Workspace, base_url: &str, location: &str) -> Result<(
     set_failure(workspace, None)
 }
 
-/// Begins a new term once a person has gone on with this computer after a restore. The computer that it replaces has
-/// the same id, and stops when the storage names that term.
+/// Begins a new term after a user has made this restored computer the successor of another. Both have the same computer
+/// id, so only the later term stops the old one from uploading.
 pub fn follow_takeover(workspace: &Workspace, website: &mut Website) -> Result<()> {
     if let Some(time) = successor::took_over(workspace)?.filter(|time| *time > website.term) {
         website.term = time;
@@ -142,7 +143,7 @@ pub fn set_failure(workspace: &Workspace, new: Option<&Failure>) -> Result<()> {
     Ok(())
 }
 
-/// The name by which a passport looks for its firm and network in the document.
+/// The name by which a passport looks for its firm and network in the `did:web` document.
 pub fn firm_name(workspace: &Workspace) -> String {
     format!("urn:sealroad:{}:{}", workspace.node.network(), workspace.party())
 }

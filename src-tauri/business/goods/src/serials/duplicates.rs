@@ -1,4 +1,5 @@
-//! Finds serial numbers that a colleague issued too, unseen. No rule compares the series of two lots.
+//! Finds serial numbers that two colleagues have issued without seeing each other's series. No rule of the ledger
+//! compares the series of two lots, so Home warns instead.
 
 use crate::supply_chain::{links, serial_numbers};
 use base::convert::parse_subject;
@@ -15,9 +16,9 @@ use workspace::keys;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-/// The local store's namespace for the lots to compare, each with the time since which its series are recorded.
+/// The local store's namespace for the lots to compare, each with the time at which its series were found confirmed.
 const NAMESPACE: &str = "serials-to-compare";
-/// The time that the lists of earlier series get to arrive.
+/// How long a lot is still compared after that, so that the lists of colleagues' series can arrive.
 const ARRIVAL_MILLIS: i64 = 5 * 60 * 1000;
 
 /// Notes a lot that is about to get a series, if the firm has other computers.
@@ -29,25 +30,23 @@ pub(super) fn watch(workspace: &Workspace, lot: &Subject) -> Result<()> {
     Ok(())
 }
 
-/// A serial number that is in both series.
-fn common(workspace: &Workspace, sides: [(&Subject, &SerialSeries); 2]) -> Result<Option<String>> {
-    for [(lot, series), (other_lot, other)] in [sides, [sides[1], sides[0]]] {
-        // Of two ranges that overlap, one holds the start of the other.
-        let start = series.range.as_ref().map(|range| range.serial(0));
-        let list = series
-            .root
-            .map(|root| serial_numbers::list(workspace, lot, &root))
-            .transpose()?
-            .flatten();
-        let mut serials: HashSet<&str> = start.as_deref().into_iter().collect();
-        if let Some(list) = &list {
-            serials.extend(list.serials());
-        }
-        if let Some(serial) = serial_numbers::first_in_series(workspace, other_lot, other.clone(), &serials)? {
-            return Ok(Some(serial));
-        }
+/// A serial number of the first series that the other has too. Of a range it tries only the start: if two ranges
+/// overlap, one holds the start of the other, so asking in both directions finds every overlap.
+fn first_shared(
+    workspace: &Workspace,
+    (lot, series): (&Subject, &SerialSeries),
+    (other_lot, other): (&Subject, &SerialSeries),
+) -> Result<Option<String>> {
+    let start = series.range.as_ref().map(|range| range.serial(0));
+    let list = match &series.root {
+        Some(root) => serial_numbers::list(workspace, lot, root)?,
+        None => None,
+    };
+    let mut serials: HashSet<&str> = start.as_deref().into_iter().collect();
+    if let Some(list) = &list {
+        serials.extend(list.serials());
     }
-    Ok(None)
+    serial_numbers::first_in_series(workspace, other_lot, other.clone(), &serials)
 }
 
 /// A serial number of this lot that another series of the product has too, and the lot of that series.
@@ -65,8 +64,12 @@ fn find(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Optio
     }
     for (_, ours) in all.iter().filter(|(of, _)| of == lot) {
         for (other, theirs) in all.iter().filter(|(_, one)| one.record != ours.record) {
-            if let Some(serial) = common(workspace, [(lot, &ours.series), (other, &theirs.series)])? {
-                return Ok(Some((serial, other.clone())));
+            let ours = (lot, &ours.series);
+            let theirs = (other, &theirs.series);
+            for (first, second) in [(ours, theirs), (theirs, ours)] {
+                if let Some(serial) = first_shared(workspace, first, second)? {
+                    return Ok(Some((serial, other.clone())));
+                }
             }
         }
     }
@@ -84,12 +87,8 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         };
         if let Some((serial, other)) = find(workspace, &product, &lot)? {
             let values = [("serial", serial), ("other", names::row(workspace, &other)?.number)];
-            home.now.push(home_entry(
-                "serial-twice",
-                Some(names::row(workspace, &lot)?),
-                None,
-                &values,
-            ));
+            let row = names::row(workspace, &lot)?;
+            home.now.push(home_entry("serial-twice", Some(row), None, &values));
         } else if recorded.is_some_and(|since| since.plus_millis(ARRIVAL_MILLIS) < now) {
             warn_on_error("forget a compared lot", store.delete(NAMESPACE, &key));
         } else if recorded.is_none()

@@ -25,10 +25,7 @@ use std::collections::HashSet;
 use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSeries, serial_id};
 use systems::supply_chain::state::LotState;
 use systems::{HasSubjectType, KindId, State, SubjectType};
-use types::SerialCheck;
-use types::SerialSource;
-use types::SerialsPage;
-use types::SeriesLine;
+use types::{SerialCheck, SerialSource, SerialsPage, SeriesLine};
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::reads::if_here;
@@ -56,12 +53,8 @@ pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
         own_lot(workspace, text)?,
         SubjectType::Product.subject(&workspace.party(), text).ok(),
     ];
-    for goods in text
-        .parse::<Subject>()
-        .ok()
-        .into_iter()
-        .chain(ours.into_iter().flatten())
-    {
+    let typed = text.parse::<Subject>().ok();
+    for goods in typed.into_iter().chain(ours.into_iter().flatten()) {
         let is_goods = matches!(
             goods.subject_type(),
             SubjectType::Product | SubjectType::Lot | SubjectType::Item
@@ -111,66 +104,86 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     let in_series: u64 = page.series.iter().map(|line| u64::from(line.count)).sum();
     page.serials = saturating_u32(in_series + state.items);
     page.can_issue = is_ours;
-    let gone = match former_labels::read(workspace, &goods) {
+    // A migrated lot's quantity lacks the units that had left it, whereas its series still cover them.
+    let units_gone = match former_labels::read(workspace, &goods) {
         Err(error) if error.code == ErrorCode::DetailsNotHere => None,
         past => Some(past?.units_gone),
     };
-    let taken = gone.map(|gone| u64::from(page.serials).saturating_sub(gone).max(state.serials()));
-    let free = state
-        .units()
-        .zip(taken)
-        .map(|(units, taken)| units.saturating_sub(taken));
-    page.free = free.filter(|_| is_ours).map(saturating_u32);
-    page.next = is_draft.then(|| next_serial(workspace, &goods)).transpose()?;
+    if is_ours
+        && let Some(units) = state.units()
+        && let Some(gone) = units_gone
+    {
+        let numbered = u64::from(page.serials).saturating_sub(gone).max(state.serials());
+        page.free = Some(saturating_u32(units.saturating_sub(numbered)));
+    }
+    if is_draft {
+        page.next = Some(next_serial(workspace, &goods)?);
+    }
     Ok(page)
 }
 
-/// The number after all that have the prefix of the lot's last range, or else of the product's newest. A
-/// colleague's computer adds its letter to the prefix.
+/// Consecutive serial numbers that a lot of the product has used.
+struct UsedRange {
+    range: SerialRange,
+    count: u32,
+    is_of_this_lot: bool,
+    /// The time of its lot; `Time::MIN` for a range of an old ledger or a rejected record.
+    time: Time,
+}
+
+/// The ranges of a product: those of old ledgers, of rejected records, and of its lots' series and last items.
+fn used_ranges(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Vec<UsedRange>> {
+    let mut used = Vec::new();
+    let mut add = |range: Option<SerialRange>, count: u32, of: Option<&Subject>, time: Time| {
+        used.extend(range.map(|range| UsedRange {
+            range,
+            count,
+            is_of_this_lot: of == Some(lot),
+            time,
+        }));
+    };
+    let former = former_labels::read(workspace, product)?;
+    for (first, count) in former.serials.into_values().flatten() {
+        add(range_from(&first), count, None, Time::MIN);
+    }
+    for (other, series) in serial_numbers::rejected_series(workspace, product)? {
+        add(series.range, series.count, Some(&other), Time::MIN);
+    }
+    workspace.node.wait_for_views();
+    let lots = links::lots_of(workspace, product)?;
+    for other in lots.into_iter().filter(|other| other.owner() == lot.owner()) {
+        let time = lot_state(workspace, &other)?.at;
+        if let Some(last) = serial_numbers::item_numbers(workspace, &other)?.last() {
+            add(range_from(last), 1, Some(&other), time);
+        }
+        for made in serial_numbers::series(workspace, &other)? {
+            add(made.series.range, made.series.count, Some(&other), time);
+        }
+    }
+    Ok(used)
+}
+
+/// Proposes the next unused serial number with the prefix of the lot's last range, or else of the product's newest.
+/// A colleague's computer adds its own letter to the prefix, so that two computers do not propose the same number.
 fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
     let Some(product) = links::product_of(workspace, lot)? else {
         return Ok(FIRST_SERIAL.to_owned());
     };
-    let mut ends = Vec::new();
-    for (first, count) in former_labels::read(workspace, &product)?
-        .serials
-        .into_values()
-        .flatten()
-    {
-        ends.extend(range_from(&first).map(|range| ((false, Time::MIN), range.first + u64::from(count), range)));
-    }
-    for (other, SerialSeries { count, range, .. }) in serial_numbers::rejected_series(workspace, &product)? {
-        ends.extend(range.map(|range| ((other == *lot, Time::MIN), range.first + u64::from(count), range)));
-    }
-    workspace.node.wait_for_views();
-    let lots = links::lots_of(workspace, &product)?;
-    for other in lots.into_iter().filter(|other| other.owner() == lot.owner()) {
-        let state = lot_state(workspace, &other)?;
-        let mut runs: Vec<(Option<SerialRange>, u32)> = Vec::new();
-        runs.extend(
-            serial_numbers::item_numbers(workspace, &other)?
-                .last()
-                .map(|last| (range_from(last), 1)),
-        );
-        runs.extend(
-            (serial_numbers::series(workspace, &other)?.into_iter()).map(|one| (one.series.range, one.series.count)),
-        );
-        for (range, count) in runs {
-            ends.extend(range.map(|range| ((other == *lot, state.at), range.first + u64::from(count), range)));
-        }
-    }
+    let mut ranges = used_ranges(workspace, &product, lot)?;
     let others = numbering::other_letters(workspace)?;
-    ends.retain(|(.., range)| !others.iter().any(|letter| numbering::has_letter(&range.prefix, letter)));
-    let newest = ends
-        .iter()
-        .max_by_key(|(age, ..)| *age)
-        .map(|(.., range)| range.clone());
-    let mut newest = newest
-        .or_else(|| range_from(FIRST_SERIAL))
-        .ok_or(ErrorCode::SerialsFirst)?;
+    ranges.retain(|used| {
+        !others
+            .iter()
+            .any(|letter| numbering::has_letter(&used.range.prefix, letter))
+    });
+    let mut newest = match ranges.iter().max_by_key(|used| (used.is_of_this_lot, used.time)) {
+        Some(used) => used.range.clone(),
+        None => range_from(FIRST_SERIAL).ok_or(ErrorCode::SerialsFirst)?,
+    };
     newest.prefix = numbering::own_stem(workspace, &newest.prefix)?;
-    let alike = ends.iter().filter(|(.., range)| range.prefix == newest.prefix);
-    let first = alike.map(|(_, end, _)| *end).max().unwrap_or(1);
+    let alike = ranges.iter().filter(|used| used.range.prefix == newest.prefix);
+    let ends = alike.map(|used| used.range.first + u64::from(used.count));
+    let first = ends.max().unwrap_or(1);
     Ok(SerialRange { first, ..newest }.serial(0))
 }
 
@@ -250,17 +263,14 @@ pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Resul
     }
     for one in serial_numbers::series(workspace, &lot)? {
         let Some(root) = one.series.root else { continue };
-        let leaves = serial_numbers::list(workspace, &lot, &root)?.map(|list| list.prove(serial));
-        // A list whose length is not the signed count proves nothing.
-        let is_sound = |leaves: &Vec<_>| {
-            crate::supply_chain::serial_numbers::list::verify(&root, one.series.count, &serial_id(&lot, serial), leaves)
-                .is_some()
+        let Some(list) = serial_numbers::list(workspace, &lot, &root)? else {
+            continue;
         };
-        check.proofs.extend(
-            leaves
-                .filter(is_sound)
-                .map(|leaves| (one.record.to_string(), json!(leaves))),
-        );
+        let leaves = list.prove(serial);
+        // A list whose length is not the signed count proves nothing.
+        if serial_numbers::list::verify(&root, one.series.count, &serial_id(&lot, serial), &leaves).is_some() {
+            check.proofs.insert(one.record.to_string(), json!(leaves));
+        }
     }
     check.shipments = shipped_query::shipments_of(workspace, &lot, serial)?;
     Ok(check)

@@ -5,19 +5,19 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::supply_chain::records::{SerialRange, SerialSeries};
+use systems::supply_chain::records::SerialSeries;
 use systems::supply_chain::state::LotState;
 use systems::{KindId, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::documents;
 
-/// Lots by the stem of each of their ranges, with its series.
+/// Lists a lot under the [`stem`] of each of its ranges, with the series as data.
 const RANGES: Role = Role::new("serial-range", &[SubjectType::Lot]);
-/// Our lots with the series of each of their lists, all under the empty target.
+/// Lists our lot under the empty target once for each series that is a list, with the series as data.
 const LISTS: Role = Role::new("serial-list", &[SubjectType::Lot]);
 
-/// What all serial numbers of a range have in common.
+/// What all serial numbers of a range have in common: `SN` for `sn000123`.
 pub fn stem(serial: &str) -> String {
     serial
         .trim_end_matches(|one: char| one.is_ascii_digit())
@@ -66,11 +66,11 @@ pub fn in_ranges(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
         return Ok(found);
     }
     for (lot, SerialSeries { count, range, .. }) in related_series(workspace, RANGES, &stem(&serial))? {
-        let range = range.map(|range| SerialRange {
-            prefix: range.prefix.to_ascii_uppercase(),
-            ..range
-        });
-        found.extend(range.and_then(|range| range.position(&serial, count)).map(|_| lot));
+        let Some(mut range) = range else { continue };
+        range.prefix.make_ascii_uppercase();
+        if range.position(&serial, count).is_some() {
+            found.push(lot);
+        }
     }
     Ok(found)
 }
@@ -80,11 +80,9 @@ pub fn in_lists(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
     let mut lists = BTreeMap::<String, (Subject, Hash)>::new();
     let mut found = Vec::new();
     for (lot, series) in related_series(workspace, LISTS, "")? {
-        lists.extend(
-            series
-                .root
-                .map(|root| (serial_numbers::list_file_name(&root), (lot, root))),
-        );
+        if let Some(root) = series.root {
+            lists.insert(serial_numbers::list_file_name(&root), (lot, root));
+        }
     }
     if lists.is_empty() {
         return Ok(found);

@@ -20,7 +20,7 @@ use workspace::records::details;
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
 
-/// Held from comparing new serial numbers until they are signed.
+/// Held from checking new serial numbers until they are signed, so that two calls cannot issue the same ones.
 #[derive(Default)]
 struct Issuing(Mutex<()>);
 
@@ -55,11 +55,14 @@ fn check_serials(workspace: &Workspace, lot: &Subject, list: &[String]) -> Resul
         let is_text = (1..=MAX_SERIAL_LENGTH).contains(&serial.chars().count())
             && serial.trim() == serial
             && !serial.contains(char::is_control);
-        let code = match () {
-            () if !is_text => ErrorCode::SerialsInvalid,
-            () if has_gtin && !is_gs1_value(serial) => ErrorCode::SerialsNotGs1,
-            () if !seen.insert(serial.as_str()) => ErrorCode::SerialsTwice,
-            () => continue,
+        let code = if !is_text {
+            ErrorCode::SerialsInvalid
+        } else if has_gtin && !is_gs1_value(serial) {
+            ErrorCode::SerialsNotGs1
+        } else if !seen.insert(serial.as_str()) {
+            ErrorCode::SerialsTwice
+        } else {
+            continue;
         };
         return Err(code.at("list").with("value", excerpt(serial)));
     }
@@ -97,15 +100,15 @@ pub(super) fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], 
     if let Some(problem) = problems.into_iter().next() {
         return Err(problem);
     }
+    let mut record = None;
     if !dry_run {
         duplicates::watch(workspace, lot)?;
+        let signed = match series.root.zip(text) {
+            Some((root, text)) => sign_with_list(workspace, lot, payload, &root, &text)?,
+            None => review::sign_changes(workspace, vec![(payload, PrivateValues::new())])?,
+        };
+        record = signed.records.first().and_then(|first| first.0.parse().ok());
     }
-    let signed = match series.root.zip(text) {
-        _ if dry_run => None,
-        Some((root, text)) => Some(sign_with_list(workspace, lot, payload, &root, &text)?),
-        None => Some(review::sign_changes(workspace, vec![(payload, PrivateValues::new())])?),
-    };
-    let record = signed.and_then(|signed| signed.records.first()?.0.parse().ok());
     let mut line = line_of(&series, record);
     line.first = line.first.or_else(|| list.first().cloned());
     Ok(line)

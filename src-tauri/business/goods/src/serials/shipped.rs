@@ -16,11 +16,13 @@ use systems::logistics::records::Package;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::MAX_SERIALS;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
-/// The lots with serial numbers that are ours or that we ship on, with their packed units if they are counted.
+/// The lots with serial numbers in a shipment that we own or send. Each has its number of packed units, or `None` if it
+/// is not counted in pieces, pairs or sets.
 fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Subject, Option<u32>>> {
     let Some(View::Shipment(view)) = workspace.pending().view(shipment)? else {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
@@ -75,11 +77,11 @@ pub(crate) fn lines(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Shi
     lots.into_iter().map(line).collect()
 }
 
-/// The serial numbers from the first to the last, if a text is two of one range with a dash, a tilde or dots between.
+/// Expands a text such as `SN001..SN050` or `SN001 - SN050` into all its serial numbers; `None` if it is no span.
 fn span(text: &str) -> Option<Vec<String>> {
     let mut separators = ["..", "-", "–", "~", "～", "至"]
         .into_iter()
-        .flat_map(|one| text.match_indices(one));
+        .flat_map(|separator| text.match_indices(separator));
     separators.find_map(|(at, separator)| {
         let first = text[..at].trim();
         let last = text[at + separator.len()..].trim();
@@ -88,7 +90,39 @@ fn span(text: &str) -> Option<Vec<String>> {
     })
 }
 
-/// Replaces the serial numbers of a shipment. Each line is one, a scanned label or a span.
+/// The lots that a line of input names, if any, and its serial numbers. An exact serial number takes precedence, since
+/// it may look like a label or a span.
+fn parse_line(
+    pending: &PendingView<'_>,
+    line: &str,
+    is_serial: bool,
+    lots: &BTreeMap<Subject, Option<u32>>,
+) -> Result<(Option<Vec<Subject>>, Vec<String>)> {
+    if is_serial {
+        return Ok((None, vec![line.to_owned()]));
+    }
+    if let Some(label) = LabelData::parse(line)
+        && label.serial.is_some()
+    {
+        let named = Vec::from_iter(label.find(pending.workspace)?);
+        return Ok((Some(named), Vec::from_iter(label.serial)));
+    }
+    let serials_in = |text: &str| span(text).unwrap_or_else(|| vec![text.to_owned()]);
+    if lots.len() > 1
+        && let Some((number, rest)) = line.split_once(": ")
+    {
+        let mut named = Vec::new();
+        for lot in lots.keys() {
+            if has_number(pending, lot, number)? {
+                named.push(lot.clone());
+            }
+        }
+        return Ok((Some(named), serials_in(rest)));
+    }
+    Ok((None, serials_in(line)))
+}
+
+/// Replaces the serial numbers of a shipment. Each line is a serial number, a scanned label or a span.
 pub(crate) fn save(workspace: &Workspace, shipment: &Subject, text: &str) -> Result<Vec<ShippedSerialsLine>> {
     let lots = packed_lots(workspace, shipment)?;
     let pending = workspace.pending();
@@ -102,24 +136,7 @@ pub(crate) fn save(workspace: &Workspace, shipment: &Subject, text: &str) -> Res
     }
     let mut found: BTreeMap<&Subject, BTreeSet<String>> = BTreeMap::new();
     for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let label = LabelData::parse(line).filter(|label| label.serial.is_some() && !known.contains_key(line));
-        let (named, list) = match label {
-            Some(label) => (
-                Some(Vec::from_iter(label.find(workspace)?)),
-                Vec::from_iter(label.serial),
-            ),
-            None if known.contains_key(line) => (None, vec![line.to_owned()]),
-            None => match line.split_once(": ").filter(|_| lots.len() > 1) {
-                Some((lot, rest)) => {
-                    let mut named = Vec::new();
-                    for packed in lots.keys() {
-                        named.extend(has_number(&pending, packed, lot)?.then(|| packed.clone()));
-                    }
-                    (Some(named), span(rest).unwrap_or_else(|| vec![rest.to_owned()]))
-                }
-                None => (None, span(line).unwrap_or_else(|| vec![line.to_owned()])),
-            },
-        };
+        let (named, list) = parse_line(&pending, line, known.contains_key(line), &lots)?;
         for serial in list {
             let all = known.get(&serial).into_iter().flatten().copied();
             let is_named = |lot: &&Subject| named.as_ref().is_none_or(|named| named.contains(*lot));
@@ -136,11 +153,8 @@ pub(crate) fn save(workspace: &Workspace, shipment: &Subject, text: &str) -> Res
     }
     let mut entered = ShippedSerials::default();
     for (lot, list) in found {
-        if let Some(packed) = lots
-            .get(lot)
-            .copied()
-            .flatten()
-            .filter(|packed| list.len() > *packed as usize)
+        if let Some(&Some(packed)) = lots.get(lot)
+            && list.len() > packed as usize
         {
             let error = ErrorCode::SerialsMoreThanPacked.at("text").with("serials", list.len());
             return Err(error.with("units", packed).with("lot", carton_number(&pending, lot)?));

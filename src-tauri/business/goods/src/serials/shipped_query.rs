@@ -40,6 +40,8 @@ const LOTS: Rows = Rows {
     ..Rows::by(&["lot"])
 };
 
+/// Turns the stored `[lot, runs]` pairs into objects, so that colleagues' edits merge lot by lot. [`to_value`] reverses
+/// it.
 fn to_fields(value: Value) -> Value {
     let lots = rows(&value["lots"])
         .iter()
@@ -83,7 +85,8 @@ pub(crate) fn shipments_of(workspace: &Workspace, lot: &Subject, serial: &str) -
     Ok(found)
 }
 
-/// The numbers of a lot's other shipments that have some of these serial numbers, each with the first of them.
+/// Other shipments of a lot that also list some of these serial numbers: each shipment's number, with the first serial
+/// number that it repeats. Cancelled shipments do not count.
 pub(super) fn repeated_elsewhere(
     workspace: &Workspace,
     shipment: &Subject,

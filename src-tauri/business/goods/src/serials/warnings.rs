@@ -57,8 +57,10 @@ pub fn read(workspace: &Workspace, lot: &Subject) -> Result<SerialWarnings> {
 
 /// The warnings of a lot as the screens show them; none if we do not know it.
 pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings> {
-    let known = workspace.confirmed_state(lot)?.map(|_| read(workspace, lot));
-    let warnings = known.transpose()?.unwrap_or_default();
+    let warnings = match workspace.confirmed_state(lot)? {
+        Some(_) => read(workspace, lot)?,
+        None => SerialWarnings::default(),
+    };
     Ok(LotWarnings {
         lot: lot.clone(),
         copied: warnings.copied.into_iter().collect(),
@@ -67,15 +69,20 @@ pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings
     })
 }
 
-/// The warnings of those lots, and lots of those items, that have any.
+/// The warnings of these lots, and of the lots of these items. Lots without warnings are left out.
 pub fn of_goods<'a>(workspace: &Workspace, goods: impl Iterator<Item = &'a Subject>) -> Result<Vec<LotWarnings>> {
     let mut lots = BTreeSet::new();
-    for one in goods {
-        let unit = one.is_a(SubjectType::Item).then(|| links::unit_of(workspace, one));
-        lots.insert(unit.transpose()?.flatten().map_or_else(|| one.clone(), |(lot, _)| lot));
+    for subject in goods {
+        if subject.is_a(SubjectType::Item)
+            && let Some((lot, _)) = links::unit_of(workspace, subject)?
+        {
+            lots.insert(lot);
+        } else {
+            lots.insert(subject.clone());
+        }
     }
     let all = lots.iter().map(|lot| of_lot(workspace, lot));
     let mut all = all.collect::<Result<Vec<_>>>()?;
-    all.retain(|one| !(one.copied.is_empty() && one.destroyed.is_empty() && one.never_made.is_empty()));
+    all.retain(|lot| !(lot.copied.is_empty() && lot.destroyed.is_empty() && lot.never_made.is_empty()));
     Ok(all)
 }

@@ -10,8 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const HOUR_MILLIS: i64 = 3_600_000;
 /// Faster than an airliner with a tailwind.
 const MAX_KM_PER_HOUR: i64 = 1_200;
-/// A phone may keep the time zone that it has left, on the way out and back, so two countries must clash more often.
+/// How many clashes between the same two countries raise an alarm. A traveller's phone may keep its old time zone for a
+/// while, which explains a clash on the way out and another on the way back.
 const MIN_OCCASIONS: usize = 4;
+/// Clashes within this time are one occasion.
 const OCCASION_MILLIS: i64 = DAY_MILLIS;
 
 /// Who reports a sighting.
@@ -36,7 +38,7 @@ pub struct Sighting {
 }
 
 impl Sighting {
-    /// Whether no stranger can have made it up: it is ours, or took the hidden code.
+    /// Whether no stranger can have made it up: we recorded it, or it required the unit's hidden code.
     pub(super) fn is_trusted(&self) -> bool {
         self.source == Source::Own || self.act == Act::Claim
     }
@@ -50,16 +52,17 @@ pub fn alarms(is_made: bool, sightings: &[Sighting]) -> BTreeSet<SerialAlarm> {
     let of = |act: Act| sightings.iter().filter(move |one| one.act == act);
     let destroyed = of(Act::Destruction).map(|one| one.until).min();
     let mut sales = of(Act::Sale).chain(of(Act::Claim));
-    let raised = [
-        (SerialAlarm::SecondClaim, of(Act::Claim).count() > 1),
-        (SerialAlarm::ImpossibleTravel, has_impossible_travel(sightings)),
-        (
-            SerialAlarm::SaleAfterDestruction,
-            destroyed.is_some_and(|destroyed| sales.any(|sale| sale.from > destroyed)),
-        ),
-    ];
-    let raised = raised.into_iter().filter(|(_, is_raised)| *is_raised);
-    raised.map(|(alarm, _)| alarm).collect()
+    let mut raised = BTreeSet::new();
+    if of(Act::Claim).count() > 1 {
+        raised.insert(SerialAlarm::SecondClaim);
+    }
+    if has_impossible_travel(sightings) {
+        raised.insert(SerialAlarm::ImpossibleTravel);
+    }
+    if destroyed.is_some_and(|destroyed| sales.any(|sale| sale.from > destroyed)) {
+        raised.insert(SerialAlarm::SaleAfterDestruction);
+    }
+    raised
 }
 
 /// Whether no aircraft could have carried one unit between two sightings.

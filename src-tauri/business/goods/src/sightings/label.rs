@@ -12,7 +12,7 @@ use base::replies::Done;
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
 
-/// What is known of a label, from wherever.
+/// What is known of a label, whether from our ledger or from evidence.
 pub(crate) struct Findings<'a> {
     pub(crate) serial: Option<&'a str>,
     /// Whether the lot, and the serial if there is one, was made; `None` if only the maker can tell.
@@ -66,7 +66,10 @@ pub fn answer(workspace: &Workspace, label: &ScannedLabel, is_recalled: bool) ->
             serial,
         };
         let open = unit.open_alarms()?;
-        warnings.copied.extend(open.is_proved.then(|| serial.to_owned()));
+        // A proved copy counts before its warning is published.
+        if open.is_proved {
+            warnings.copied.insert(serial.to_owned());
+        }
         alarms.extend(open.alarms);
         sold = unit.first(&[Act::Sale, Act::Claim])?.map(|time| time.to_string());
     }
@@ -88,6 +91,7 @@ pub fn answer(workspace: &Workspace, label: &ScannedLabel, is_recalled: bool) ->
 
 /// Records the scan of a label of ours, or reports that of another firm's to it. Destroying ours publishes a warning.
 pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Option<&str>) -> Result<Done> {
+    // Only a buyer claims a unit, by entering its hidden code on the served page.
     if act == Act::Claim {
         let error = ErrorCode::UnknownChoice.at("act").with("value", "claim");
         return Err(error.with("expected", "scan, sale, destruction"));
@@ -106,7 +110,10 @@ pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Optio
     if needs_unlock && goods.is_none() {
         return Err(ErrorCode::Locked.into());
     }
-    let goods = goods.filter(|_| serial.is_some() || is_made == Some(true));
+    // A serial number that was never made is worth a sighting, but a lot that was never made is not.
+    if serial.is_none() && is_made != Some(true) {
+        return Err(unknown());
+    }
     let goods = goods.ok_or_else(unknown)?;
     let serial = serial.unwrap_or_default();
     if serial.is_empty() && act != Act::Scan {
@@ -122,10 +129,8 @@ pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Optio
             goods: &goods,
             serial: &serial,
         };
-        unit.record(
-            is_made != Some(false),
-            Sighting::now(workspace, act, Source::Own, country),
-        )?;
+        let sighting = Sighting::now(workspace, act, Source::Own, country);
+        unit.record(is_made != Some(false), sighting)?;
     }
     Ok(Done {})
 }

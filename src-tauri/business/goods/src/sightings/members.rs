@@ -1,4 +1,5 @@
-//! Sends sightings of another member's goods to it as sealed mail, and takes in those of ours.
+//! Reports our sightings of another member's goods to that member as sealed mail, and records the sightings of our
+//! goods that members report.
 
 use super::alarms::{Sighting, Source};
 use super::store::Unit;
@@ -79,8 +80,11 @@ fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
     let named = &report.goods;
     let serial = report.serial.as_str();
     let is_ours = named.owner() == Some(workspace.party()) && workspace.confirmed_state(named)?.is_some();
+    // A claim needs the hidden code, which a report cannot prove.
+    if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) {
+        return Ok(());
+    }
     let mut lots = match named.subject_type() {
-        _ if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) => return Ok(()),
         SubjectType::Lot => vec![named.clone()],
         SubjectType::Product => links::lots_of(workspace, named)?,
         _ => return Ok(()),

@@ -72,7 +72,7 @@ pub enum PassportReply {
     Unavailable,
 }
 
-/// By unit: the first wrong code of the period, and their number.
+/// For each unit, the time of the period's first wrong code and the number of wrong codes since.
 #[derive(Default)]
 struct Guesses(Mutex<BTreeMap<(Subject, String), (Instant, u32)>>);
 
@@ -95,7 +95,10 @@ impl ParsedRequest {
     /// `None` if it names no label that could exist.
     pub fn parse(path: &str, query: &str, body: &str) -> Option<Self> {
         let label = LabelData::parse(&format!("{path}?{query}")).filter(|_| path.starts_with('/'))?;
-        label.serial.as_deref().is_none_or(codes::is_serial).then(|| Self {
+        if !label.serial.as_deref().is_none_or(codes::is_serial) {
+            return None;
+        }
+        Some(Self {
             label,
             zone: field(body, "zone").or_else(|| field(query, "zone")),
             code: field(body, "code"),
@@ -111,11 +114,12 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
     }
     let path = request.path.as_str();
     if path.ends_with("/did.json") {
-        let document = labels::address::base_url(workspace)?.map(|base| did_document(workspace, &base));
-        return Ok(document
-            .transpose()?
-            .map_or(PassportReply::NotFound, PassportReply::Json));
+        return match labels::address::base_url(workspace)? {
+            Some(base_url) => did_document(workspace, &base_url).map(PassportReply::Json),
+            None => Ok(PassportReply::NotFound),
+        };
     }
+    // The file of a certificate is at `LABEL/files/HASH.json`.
     let of_file = path.strip_suffix(".json").and_then(|rest| rest.rsplit_once("/files/"));
     let (path, file) = of_file.map_or((path, None), |(label, hash)| (label, Some(hash)));
     let unknown = || passport::render(&PageData::default()).map(PassportReply::Unknown);
@@ -178,6 +182,7 @@ fn answer_label(
         let recorded = unit.record(made != Some(Made::Never), sighting(Act::Scan));
         warn_on_error("record a sighting", recorded);
     }
+    // The page's script makes this second request only to report the phone's time zone.
     if visit != PassportVisit::Code && request.zone.is_some() {
         return Ok(PassportReply::Noted);
     }
@@ -194,15 +199,21 @@ fn answer_label(
         asks_code: is_made && has_codes(workspace, goods),
         ..ServerReport::default()
     };
-    if let Some(code) = request.code.as_deref().filter(|_| report.asks_code) {
-        let result = check_code(unit, code)?;
-        let first = unit.first(&[Act::Claim])?;
-        if result.is_none() && (first.is_none() || request.is_new) {
-            unit.record(true, sighting(Act::Claim))?;
+    if report.asks_code
+        && let Some(code) = &request.code
+    {
+        let refusal = check_code(unit, code)?;
+        let first_claim = unit.first(&[Act::Claim])?;
+        if refusal.is_some() {
+            report.code_result = refusal;
+        } else {
+            // A buyer may enter a code twice. That is a second claim only if the buyer has just uncovered the code.
+            if first_claim.is_none() || request.is_new {
+                unit.record(true, sighting(Act::Claim))?;
+            }
+            report.code_result = Some(if first_claim.is_some() { "again" } else { "first" });
+            report.first_day = first_claim.map(|time| time.to_string().chars().take(10).collect());
         }
-        let first = first.filter(|_| result.is_none());
-        report.code_result = result.or(Some(if first.is_some() { "again" } else { "first" }));
-        report.first_day = first.map(|time| time.to_string().chars().take(10).collect());
     }
     let open = unit.open_alarms()?;
     if open.is_proved {
@@ -229,7 +240,8 @@ fn answer_label(
     passport::render(&data).map(PassportReply::Page)
 }
 
-/// Codes that cannot be read still exist. Entering one then fails, but the page and its recalls are shown.
+/// Whether the lot's labels have hidden codes. If their secrets cannot be read, the answer is yes: entering a code then
+/// fails, but the page and its recalls are still shown.
 fn has_codes(workspace: &Workspace, goods: &Subject) -> bool {
     !serial_numbers::code_secrets(workspace, goods).is_ok_and(|secrets| secrets.is_empty())
 }

@@ -12,13 +12,13 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
 
-/// The sightings by unit, and under the lot alone their number by country.
+/// The namespace that holds a unit's sightings under `LOT SERIAL`, and a lot's totals by country under `LOT`.
 const SIGHTINGS: &str = "sightings";
 /// The open alarms by unit.
 const ALARMS: &str = "serial-alarms";
 /// Sightings kept for a unit, of each act and source, so that strangers cannot push out the others.
 const MAX_KEPT: usize = 24;
-/// Open alarms of a lot beyond which the page's visitors raise no more.
+/// Once a lot has this many open alarms, anonymous visitors of its page raise no more.
 const MAX_UNPROVED: usize = 100;
 /// Open alarms that are read at once.
 const PAGE_SIZE: u32 = 128;
@@ -31,11 +31,12 @@ struct WriteLock(Mutex<()>);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct OpenAlarms {
     pub(super) alarms: BTreeSet<SerialAlarm>,
-    /// Whether one follows from trusted sightings alone. Buyers then see it before it is published.
+    /// Whether trusted sightings alone raise an alarm. Buyers then see it before the owner publishes it.
     pub(super) is_proved: bool,
 }
 
-/// One of our lots, or a product if the label names no lot, with a serial, which is empty on a lot's own label.
+/// One unit of our goods. `goods` is a lot, or a product if the label names no lot. `serial` is empty for the label of
+/// a whole lot.
 #[derive(Clone, Copy)]
 pub(super) struct Unit<'a> {
     pub(super) workspace: &'a Workspace,
@@ -47,7 +48,7 @@ fn read<T: DeserializeOwned + Default>(workspace: &Workspace, space: &str, key: 
     Ok(workspace.local_store.get_as(space, key)?.unwrap_or_default())
 }
 
-/// The number of a lot's sightings by country, which is empty where it is not known.
+/// The number of a lot's sightings by country. An unknown country has the empty key.
 pub(super) fn totals(workspace: &Workspace, goods: &Subject) -> Result<BTreeMap<String, u32>> {
     read(workspace, SIGHTINGS, goods.as_str())
 }
@@ -83,9 +84,13 @@ fn add(kept: &mut Vec<Sighting>, totals: &mut BTreeMap<String, u32>, new: Sighti
     if new.act != Act::Claim && kept.iter().any(is_repeat) {
         return false;
     }
-    // A page is requested first, and its script names the time zone afterwards.
-    let unplaced = kept.iter().position(|one| is_recent(one) && one.country.is_none());
-    if let Some(at) = unplaced.filter(|_| new.act == Act::Scan) {
+    // A phone first requests the page, whose script then reports the time zone. The second scan replaces the first.
+    let unplaced = kept
+        .iter()
+        .position(|known| is_recent(known) && known.country.is_none());
+    if new.act == Act::Scan
+        && let Some(at) = unplaced
+    {
         kept.remove(at);
         totals
             .entry(String::new())
@@ -135,7 +140,7 @@ impl Unit<'_> {
         }
         let before = self.open_alarms()?;
         let mut open = before.clone();
-        // All units of a lot share its own label.
+        // The label of a whole lot is on many units, so its sightings raise no alarm.
         if !self.serial.is_empty() {
             let trusted: Vec<Sighting> = kept.iter().filter(|one| one.is_trusted()).cloned().collect();
             open.alarms.extend(alarms(is_made, &kept));
@@ -174,9 +179,12 @@ pub(super) fn close(workspace: &Workspace, goods: &Subject, serials: &[String], 
         let all = unit.sightings()?;
         let first = |act: Act| all.iter().find(|one| one.act == act);
         let destruction = first(Act::Destruction).filter(|_| keeps_destruction);
+        // A claim after the destruction would raise the alarm again.
         let claim = first(Act::Claim).filter(|claim| destruction.is_none_or(|end| claim.from <= end.until));
         let kept: Vec<&Sighting> = claim.into_iter().chain(destruction).collect();
-        changed.extend((kept.len() != all.len()).then(|| (unit.key(), json!(kept))));
+        if kept.len() != all.len() {
+            changed.push((unit.key(), json!(kept)));
+        }
         keys.push(unit.key());
     }
     workspace.local_store.put_all(SIGHTINGS, changed.into_iter())?;

@@ -20,9 +20,9 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::signing::review::sign_changes;
 
-/// Warnings of one lot, all of which are in each of its passports.
+/// Maximum warnings of one lot, since each of its passports holds them all.
 const MAX_WARNINGS: usize = 3_000;
-/// The serials of one publication, as JSON.
+/// The JSON size of the serials in one publication. A longer list is split into numbered parts.
 const PART_BYTES: usize = 15_000;
 const MAX_SIGHTINGS_SHOWN: usize = 6;
 
@@ -135,14 +135,15 @@ fn lists(warnings: &mut SerialWarnings) -> [&mut std::collections::BTreeSet<Stri
     [&mut warnings.copied, &mut warnings.destroyed, &mut warnings.never_made]
 }
 
-/// Signs the publications that differ from the current ones.
+/// Splits the warnings into parts that fit a publication, and signs the parts that have changed.
 fn publish(workspace: &Workspace, goods: &Subject, mut warnings: SerialWarnings) -> Result<()> {
     let mut parts = BTreeMap::<String, SerialWarnings>::new();
     let mut bytes = 0;
     for (at, list) in lists(&mut warnings).into_iter().enumerate() {
         for serial in std::mem::take(list) {
             bytes += serde_json::json!(serial).to_string().len() + 1;
-            lists(parts.entry((bytes / PART_BYTES).to_string()).or_default())[at].insert(serial);
+            let part = parts.entry((bytes / PART_BYTES).to_string()).or_default();
+            lists(part)[at].insert(serial);
         }
     }
     let current = publications::read::<SerialWarnings>(workspace, goods)?;

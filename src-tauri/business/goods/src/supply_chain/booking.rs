@@ -9,9 +9,9 @@ use ledger::{DAY_MILLIS, Time};
 use systems::shared::goods::EventTime;
 use workspace::query::days::{day_of, day_of_event, start_of};
 
-/// The end of a day that is kept for the counts that close it.
+/// The last second of a day is reserved for the counts that close it.
 const CLOSING_MILLIS: i64 = 1_000;
-/// A century, which sorts such a count behind the time at which any movement was signed.
+/// A century. Added to a closing count's time, it sorts the count after every movement of its day.
 const AFTER_ALL_MILLIS: i64 = 100 * 365 * DAY_MILLIS;
 
 pub(crate) fn shifted(at: &EventTime, millis: i64) -> EventTime {
@@ -30,7 +30,8 @@ pub(crate) fn closes_day(at: &EventTime) -> bool {
     day_of_event(&shifted(at, CLOSING_MILLIS)) != day_of_event(at)
 }
 
-/// Moves are ordered by day, so all times count in this computer's zone. A date without a time stays as it is.
+/// The day on which a movement is booked: its day in this computer's time zone, so that all moves share one calendar. A
+/// time at the very start or end of its own day stands for a date without a time, and keeps that date.
 pub fn booking_day(at: &EventTime) -> NaiveDate {
     let opens_day = day_of_event(&shifted(at, -1)) != day_of_event(at);
     if opens_day || closes_day(at) {

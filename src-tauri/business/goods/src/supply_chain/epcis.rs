@@ -11,14 +11,14 @@ pub use audience::disclosed_document;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};
 use formats::gs1::label::escape;
-use ledger::{Subject, SubjectParts};
+use ledger::{Party, Subject, SubjectParts};
 use serde_json::{Value, json};
 use systems::logistics::records::{Package, Packed};
 use systems::shared::codes::normalise;
 use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::supply_chain::epcis::parse;
 use systems::supply_chain::making::Making;
-use systems::supply_chain::records::{AdjustmentReason, Inspected, SerialMade, SeriesMade, StockAdjusted};
+use systems::supply_chain::records::{AdjustmentReason, Inspected, Processed, SerialMade, SeriesMade, StockAdjusted};
 use systems::view::Row;
 use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
@@ -85,14 +85,10 @@ fn document(workspace: &Workspace, events: &[String]) -> Result<String> {
 fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>> {
     let record = decoded.stored.record.id().to_string();
     let party = decoded.stored.record.party();
-    let own_lot = |number: &str| {
-        SubjectType::Lot
-            .subject(party, number)
-            .map_err(|_| UserError::new(ErrorCode::BadSubject))
-    };
+
     Ok(match &decoded.payload {
         Payload::LotMade(made) => {
-            let subject = own_lot(&made.number)?;
+            let subject = lot_subject(party, &made.number)?;
             let lot = ExportedLot::of(workspace, &subject, Some(&made.quantity))?;
             let making = making::of(&workspace.pending(), &subject)?;
             Vec::from_iter(lot.zip(making).map(|(lot, making)| lot.first_event(&record, &making)))
@@ -103,45 +99,54 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
             lot.map(|lot| lot.describe(event)).into_iter().collect()
         }
         Payload::SeriesMade(made) => series_events(workspace, decoded, made)?,
-        Payload::Processed(processed) => {
-            let mut inputs = Vec::new();
-            for input in &processed.inputs {
-                inputs.push(quantity_element(&epc_class(workspace, &input.lot)?, &input.quantity));
-            }
-            let mut lots = Vec::new();
-            for output in &processed.outputs {
-                lots.extend(ExportedLot::of(
-                    workspace,
-                    &own_lot(&output.number)?,
-                    Some(&output.quantity),
-                )?);
-            }
-            let (outputs, described): (Vec<Value>, Vec<Value>) =
-                lots.into_iter().map(|lot| (lot.element, lot.description)).unzip();
-            let mut event = base_event(
-                "TransformationEvent",
-                &record,
-                "commissioning",
-                &processed.at,
-                Some(&processed.place),
-            );
-            merge_members(
-                &mut event,
-                json!({ "inputQuantityList": inputs, "outputQuantityList": outputs, "sealroad:goods": described }),
-            );
-            Vec::from_iter((!outputs.is_empty()).then_some(event))
-        }
+        Payload::Processed(processed) => Vec::from_iter(processing_event(workspace, &record, party, processed)?),
         Payload::Packed(packed) => packing_events(workspace, &record, packed)?,
         Payload::StockAdjusted(entry) => Vec::from_iter(stock_event(workspace, &record, entry)?),
-        Payload::Inspected(one) => vec![inspection_event(workspace, &record, one)?],
+        Payload::Inspected(inspection) => vec![inspection_event(workspace, &record, inspection)?],
         other => Vec::from_iter(
             movement(other).map(|(shipment, step, at, place)| shipment_event(&record, shipment, step, at, place)),
         ),
     })
 }
 
+fn lot_subject(owner: &Party, number: &str) -> Result<Subject> {
+    let subject = SubjectType::Lot.subject(owner, number);
+    subject.map_err(|_| UserError::new(ErrorCode::BadSubject))
+}
+
+/// The transformation of input lots into output lots; `None` if all outputs are void.
+fn processing_event(
+    workspace: &Workspace,
+    record: &str,
+    party: &Party,
+    processed: &Processed,
+) -> Result<Option<Value>> {
+    let mut inputs = Vec::new();
+    for input in &processed.inputs {
+        inputs.push(quantity_element(&epc_class(workspace, &input.lot)?, &input.quantity));
+    }
+    let mut outputs = Vec::new();
+    let mut described = Vec::new();
+    for output in &processed.outputs {
+        let subject = lot_subject(party, &output.number)?;
+        if let Some(lot) = ExportedLot::of(workspace, &subject, Some(&output.quantity))? {
+            outputs.push(lot.element);
+            described.push(lot.description);
+        }
+    }
+    if outputs.is_empty() {
+        return Ok(None);
+    }
+    let place = Some(&processed.place);
+    let mut event = base_event("TransformationEvent", record, "commissioning", &processed.at, place);
+    let goods = json!({ "inputQuantityList": inputs, "outputQuantityList": outputs, "sealroad:goods": described });
+    merge_members(&mut event, goods);
+    Ok(Some(event))
+}
+
 /// A lot as it is after its corrections, with what an import needs to create it.
 struct ExportedLot {
+    /// Its entry in an event's list of quantities.
     element: Value,
     /// An element of `sealroad:goods`.
     description: Value,
@@ -187,19 +192,13 @@ impl ExportedLot {
         }))
     }
 
-    /// Its commissioning. If nobody has said when it was made, it was only observed when it was counted or received.
+    /// The event that commissions the lot. If its date of making is unknown, the event only observes it in stock.
     fn first_event(&self, record: &str, making: &Making) -> Value {
         let goods = json!({ "quantityList": [&self.element] });
         if making.is_dated {
             let place = making.place.as_ref();
-            return self.describe(object_event(
-                record,
-                "ADD",
-                "commissioning",
-                &making.booked,
-                place,
-                goods,
-            ));
+            let event = object_event(record, "ADD", "commissioning", &making.booked, place, goods);
+            return self.describe(event);
         }
         let mut event = object_event(record, "OBSERVE", "stock_taking", &making.booked, None, goods);
         event["sealroad:goods"] = json!([self.description]);
@@ -217,7 +216,7 @@ impl ExportedLot {
     }
 }
 
-/// A lot's carton number, without the GTIN that is added to one that is taken.
+/// A lot's carton number, without the GTIN suffix that a lot gets when another already has its number.
 fn lot_number(workspace: &Workspace, lot: &Subject, gtin: Option<&str>) -> Result<String> {
     let number = carton_number(&workspace.pending(), lot)?;
     let plain = gtin.and_then(|gtin| number.strip_suffix(&qualified_number("", gtin)));
@@ -233,15 +232,13 @@ fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMa
         return Ok(Vec::new());
     };
     let epc = |serial: &String| {
-        let link = |gtin: &String| normalise(&format!("https://id.gs1.org/01/{gtin}/21/{}", escape(serial)));
-        let item = || {
-            Some(subject_uri(&links::item_subject(
-                &made.lot,
-                lot.product.as_ref()?,
-                serial,
-            )?))
-        };
-        lot.gtin.as_ref().and_then(link).or_else(item)
+        if let Some(gtin) = &lot.gtin
+            && let Some(link) = normalise(&format!("https://id.gs1.org/01/{gtin}/21/{}", escape(serial)))
+        {
+            return Some(link);
+        }
+        let item = links::item_subject(&made.lot, lot.product.as_ref()?, serial)?;
+        Some(subject_uri(&item))
     };
     let at = EventTime {
         time: record.claimed(),
@@ -249,14 +246,8 @@ fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMa
     };
     let event = |serials: &[String]| {
         let goods = json!({ "epcList": serials.iter().filter_map(epc).collect::<Vec<String>>() });
-        lot.describe(object_event(
-            &record.id().to_string(),
-            "ADD",
-            "commissioning",
-            &at,
-            None,
-            goods,
-        ))
+        let event = object_event(&record.id().to_string(), "ADD", "commissioning", &at, None, goods);
+        lot.describe(event)
     };
     let numbers = serial_numbers::numbers(workspace, &made.lot, &made.series)?;
     Ok(numbers.chunks(SERIALS_PER_EVENT).map(event).collect())
@@ -281,7 +272,7 @@ fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
     )
 }
 
-/// The event of scrap or of a count. EPCIS has no quantity of zero.
+/// The event of scrap or of a count. A count of zero gives none, since EPCIS has no quantity of zero.
 fn stock_event(workspace: &Workspace, record: &str, entry: &StockAdjusted) -> Result<Option<Value>> {
     let (action, step, quantity) = match (entry.reason, &entry.counted) {
         (AdjustmentReason::Scrap, _) => (
@@ -296,21 +287,14 @@ fn stock_event(workspace: &Workspace, record: &str, entry: &StockAdjusted) -> Re
     Ok(Some(object_event(record, action, step, &entry.at, None, goods)))
 }
 
-/// The event of an inspection.
-fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value> {
-    let goods = if one.about.is_a(SubjectType::Item) {
-        json!({ "epcList": [item_epc(workspace, &one.about)?] })
+fn inspection_event(workspace: &Workspace, record: &str, inspection: &Inspected) -> Result<Value> {
+    let Inspected { about, at, place, .. } = inspection;
+    let goods = if about.is_a(SubjectType::Item) {
+        json!({ "epcList": [item_epc(workspace, about)?] })
     } else {
-        json!({ "quantityList": [{ "epcClass": epc_class(workspace, &one.about)? }] })
+        json!({ "quantityList": [{ "epcClass": epc_class(workspace, about)? }] })
     };
-    Ok(object_event(
-        record,
-        "OBSERVE",
-        "inspecting",
-        &one.at,
-        one.place.as_ref(),
-        goods,
-    ))
+    Ok(object_event(record, "OBSERVE", "inspecting", at, place.as_ref(), goods))
 }
 
 /// The shipment, business step, time and place of a movement.
@@ -352,14 +336,8 @@ fn object_event(record: &str, action: &str, step: &str, at: &EventTime, place: O
 }
 
 fn shipment_event(record: &str, shipment: &Subject, step: &str, at: &EventTime, place: Option<&Place>) -> Value {
-    object_event(
-        record,
-        "OBSERVE",
-        step,
-        at,
-        place,
-        json!({ "epcList": [subject_uri(shipment)] }),
-    )
+    let goods = json!({ "epcList": [subject_uri(shipment)] });
+    object_event(record, "OBSERVE", step, at, place, goods)
 }
 
 /// Goods go into packages, and those into the shipment, which is what later events observe.
@@ -478,6 +456,7 @@ fn format_degrees(millionths: i64) -> String {
 
 fn quantity_element(class: &str, quantity: &Quantity) -> Value {
     let mut element = json!({ "epcClass": class, "quantity": json_number(quantity) });
+    // In EPCIS, a count of pieces (`H87`) has no unit of measure.
     if quantity.unit != Unit::H87 {
         element["uom"] = json!(quantity.unit);
     }

@@ -11,6 +11,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
+use systems::supply_chain::state::LotState;
 use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
@@ -25,7 +26,7 @@ use workspace::records::details::{self, Change, Details, DetailsReader, Merge, M
 use workspace::records::shape::Shape;
 use workspace::signing::types::SigningEffect;
 
-/// The subjects that gave us a stock of a lot that has expired, all under the empty target and each with that lot.
+/// Lists, under the empty target, each lot or shipment that brought us stock of an expired lot, with that lot as data.
 const EXPIRED: Role = Role::new("expired-lot", &[SubjectType::Lot, SubjectType::Shipment]);
 
 /// The published expiry date of a lot.
@@ -93,14 +94,15 @@ fn published_or_noted(pending: &PendingView<'_>, lot: &Subject) -> Result<Option
     Ok(if_here(noted)?.flatten().and_then(|noted| noted.day?.parse().ok()))
 }
 
-/// The record that gives a lot the typed date, unless it has that. An empty text removes the date.
+/// The record that gives a lot the typed date; `None` if that is its date already. An empty text removes the date.
 pub fn restate(workspace: &Workspace, lot: &Subject, typed: &str, field: &str) -> Result<Option<Change>> {
     let typed = Some(typed.trim()).filter(|text| !text.is_empty());
     let day = typed.map(|text| parse_day(text, field)).transpose()?;
     Ok((published(&workspace.pending(), lot)? != day).then(|| change(lot, day)))
 }
 
-/// The expiry date of a lot, with unconfirmed records applied. A surplus has that of the lot with which it was found.
+/// The expiry date of a lot, with unconfirmed records applied. A surplus lot without a date of its own takes the date
+/// of the lot with which it was found.
 pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {
     if !lot.is_a(SubjectType::Lot) {
         return Ok(None);
@@ -109,10 +111,10 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>>
         return Ok(Some(day));
     }
     match pending.state(lot)?.as_deref() {
-        Some(State::Lot(state)) => state
-            .found_with
-            .as_ref()
-            .map_or(Ok(None), |lot| published_or_noted(pending, lot)),
+        Some(State::Lot(LotState {
+            found_with: Some(other),
+            ..
+        })) => published_or_noted(pending, other),
         _ => Ok(None),
     }
 }
@@ -150,19 +152,13 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let related = model.related(EXPIRED.name, "", 0, u32::MAX)?.rows;
     for lot in BTreeSet::from_iter(related.into_iter().filter_map(|related| related.data)) {
         let lot = parse_subject(&lot)?;
-        if model
-            .stock_balances(&lot, false)?
-            .iter()
-            .any(|stock| stock.millionths > 0)
+        let stocks = model.stock_balances(&lot, false)?;
+        if stocks.iter().any(|stock| stock.millionths > 0)
             && let Some(day) = of(&pending, &lot)?
         {
             let row = names::row(workspace, &lot)?;
-            home.watch.push(home_entry(
-                "stock-expired",
-                Some(row),
-                None,
-                &[("date", day.to_string())],
-            ));
+            let values = [("date", day.to_string())];
+            home.watch.push(home_entry("stock-expired", Some(row), None, &values));
         }
     }
     Ok(())

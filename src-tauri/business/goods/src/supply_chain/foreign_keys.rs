@@ -14,13 +14,14 @@ pub fn own_subject(workspace: &Workspace, subject_type: SubjectType, number: &st
         .map_err(|_| ErrorCode::BadSubject.with("value", number))
 }
 
-/// The subject of our details about an id of another ledger, which it does not show.
+/// The subject under which we keep details about an id of another ledger. It is a hash, so that it does not reveal the
+/// id.
 pub fn foreign_key(workspace: &Workspace, id: &str) -> Result<Subject> {
     let hash = Hash::of(as_before(workspace, &format!("{} {id}", workspace.party()))?.as_bytes());
     own_subject(workspace, SubjectType::Foreign, &hash.to_string())
 }
 
-/// The party under which we first took a firm's files, if it has moved under another since.
+/// The party id under which we first received a firm's files, if the firm has changed its party since.
 pub fn first_party(workspace: &Workspace, party: &Party) -> Result<Option<Party>> {
     let alias = details::read::<Alias>(workspace, &foreign_key(workspace, &party.to_string())?)?;
     Ok(alias.map(|alias| alias.party))

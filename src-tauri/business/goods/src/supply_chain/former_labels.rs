@@ -16,7 +16,7 @@ use workspace::query::timeline;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 
-/// The past of one of our products or lots.
+/// What one of our products or lots had on its old ledgers.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct FormerLabels {
@@ -53,7 +53,8 @@ impl Details for FormerNames {
     const MERGE: Merge = Merge::Fields(&Shape::Set);
 }
 
-/// A series of the old ledger. It is no series record, as it also covers units that are not in the lot's quantity here.
+/// A series of the old ledger is kept as a publication. It cannot be a series record, since it also covers units that
+/// had left the lot before the migration.
 impl Publication for AttestedSeries {
     const TOPIC: &'static str = "former-series";
     const MERGE: Merge = Merge::Latest;

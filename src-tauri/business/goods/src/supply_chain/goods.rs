@@ -1,6 +1,6 @@
 //! Finds the goods that a request names, and reads their number, name and tariff code.
 
-use super::lot_identity::{self, carton_number, own_lot};
+use super::lot_identity::{carton_number, own_lot};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -32,13 +32,9 @@ pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
         SubjectType::Shipment,
     ];
     let own = types.map(|of| of.subject(&workspace.party(), text).ok());
-    for subject in text
-        .parse::<Subject>()
-        .ok()
-        .into_iter()
-        .chain(own.into_iter().flatten())
-        .chain(own_lot(workspace, text)?)
-    {
+    let typed = text.parse::<Subject>().ok();
+    let by_carton = own_lot(workspace, text)?;
+    for subject in typed.into_iter().chain(own.into_iter().flatten()).chain(by_carton) {
         if workspace.node.disclosed_goods(&subject)?.is_some() || workspace.pending().state(&subject)?.is_some() {
             return Ok(subject);
         }
@@ -107,17 +103,13 @@ pub(crate) fn shipments_of(workspace: &Workspace, goods: &Subject) -> Result<Vec
 /// One of our products, lots or items, by its subject or by the number of a lot or product.
 pub fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     let us = workspace.party();
-    let numbered = [
-        lot_identity::own_lot(workspace, text)?,
-        SubjectType::Product.subject(&us, text).ok(),
-    ];
+    let numbered = [own_lot(workspace, text)?, SubjectType::Product.subject(&us, text).ok()];
     for goods in parse_subject(text).into_iter().chain(numbered.into_iter().flatten()) {
-        if goods.owner() != Some(us)
-            || !matches!(
-                goods.subject_type(),
-                SubjectType::Product | SubjectType::Lot | SubjectType::Item
-            )
-        {
+        let is_goods = matches!(
+            goods.subject_type(),
+            SubjectType::Product | SubjectType::Lot | SubjectType::Item
+        );
+        if goods.owner() != Some(us) || !is_goods {
             return Err(ErrorCode::PassportNotOurs.at("subject"));
         }
         if workspace.pending().state(&goods)?.is_some() {

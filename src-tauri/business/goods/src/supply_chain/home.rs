@@ -50,23 +50,22 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     };
     let unknown = count(RECALL_UNKNOWN, "")? + workspace.node.rows(&items)?.total;
     if unknown > 0 {
-        home.watch.push(home_entry(
-            "recall-unknown",
-            None,
-            None,
-            &[("count", unknown.to_string())],
-        ));
+        let values = [("count", unknown.to_string())];
+        home.watch.push(home_entry("recall-unknown", None, None, &values));
     }
     Ok(())
 }
 
-/// Derives the recall of a product.
+/// Shows the recall of our product on Home. Another firm's is only listed, for [`add_entries`] to judge.
 pub(crate) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
     let open = recalls::direct_recalls(derivation.workspace, derivation.subject)?;
-    match (open.is_empty(), derivation.is_ours()) {
-        (true, _) => {}
-        (false, true) => derivation.add_news(HomeColumn::Watch, recall_entry("recall", derivation.subject, &open)),
-        (false, false) => derivation.relate(RECALLED_PRODUCT, ""),
+    if open.is_empty() {
+        return Ok(());
+    }
+    if derivation.is_ours() {
+        derivation.add_news(HomeColumn::Watch, recall_entry("recall", derivation.subject, &open));
+    } else {
+        derivation.relate(RECALLED_PRODUCT, "");
     }
     Ok(())
 }
@@ -126,12 +125,16 @@ pub(crate) fn derive_lot(
     Ok(())
 }
 
-/// The expiry of the newest certificate, if Home shows it. Old lots that are gone would otherwise stay there for ever.
+/// The expiry of the lot's newest certificate, while Home flags it: from [`EXPIRY_WARNING_MILLIS`] before it until as
+/// long after it, or for as long as our lot is in stock. Without that end, used-up lots would stay for ever.
 fn flagged_expiry(derivation: &Derivation<'_>, lot: &LotState, records: &LotRecords) -> Option<Time> {
     let until = records.certified_until().filter(|_| !lot.void)?;
     let is_in_stock = derivation.is_ours() && lot.left > 0;
-    let has_begun = derivation.is_past(until.plus_millis(-EXPIRY_WARNING_MILLIS - 1));
-    (has_begun && (is_in_stock || !derivation.is_past(until.plus_millis(EXPIRY_WARNING_MILLIS)))).then_some(until)
+    if !derivation.is_past(until.plus_millis(-EXPIRY_WARNING_MILLIS - 1)) {
+        return None;
+    }
+    let is_flagged = is_in_stock || !derivation.is_past(until.plus_millis(EXPIRY_WARNING_MILLIS));
+    is_flagged.then_some(until)
 }
 
 /// The entry of a lot that is recalled, or made from recalled goods.
@@ -184,12 +187,9 @@ fn is_handled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     if goods.owner() == Some(workspace.party()) {
         return Ok(true);
     }
-    for user in workspace
-        .node
-        .derived_from(goods)?
-        .iter()
-        .chain(&workspace.node.shipments_of_items(goods)?)
-    {
+    let mut users = workspace.node.derived_from(goods)?;
+    users.extend(workspace.node.shipments_of_items(goods)?);
+    for user in &users {
         if user.owner() == Some(workspace.party())
             || (user.is_a(SubjectType::Shipment) && is_involved_in(workspace, user)?)
         {

@@ -8,8 +8,8 @@ use workspace::open_ledger::Workspace;
 
 fn link(workspace: &Workspace, goods: &Subject, wanted: SubjectType) -> Result<Option<Subject>> {
     Ok(match workspace.pending().state(goods)?.as_deref() {
-        Some(State::Lot(lot)) => lot.links.iter().find(|one| one.is_a(wanted)).cloned(),
-        Some(State::Serial(item)) => item.links.iter().find(|one| one.is_a(wanted)).cloned(),
+        Some(State::Lot(lot)) => lot.links.iter().find(|link| link.is_a(wanted)).cloned(),
+        Some(State::Serial(item)) => item.links.iter().find(|link| link.is_a(wanted)).cloned(),
         _ => None,
     })
 }
@@ -36,7 +36,7 @@ pub fn local_part(subject: &Subject) -> &str {
     subject.as_str().rsplit(':').next().unwrap_or_default()
 }
 
-/// The subject that a unit has if it is an item.
+/// The subject of the single item with this serial number, whether or not that item exists.
 pub fn item_subject(lot: &Subject, product: &Subject, serial: &str) -> Option<Subject> {
     let text = format!("item:{}:{}.{}", lot.owner()?, local_part(product), escape(serial));
     text.parse().ok()

@@ -1,4 +1,4 @@
-//! Identifies a stock, and gives the states and the read model from which it is read.
+//! Defines a stock, the unit in which goods are booked, and opens the states and the read model that describe it.
 
 use crate::history;
 use base::error::{ErrorCode, Result};
@@ -19,6 +19,7 @@ use workspace::read_model::{self, Derivation};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stock {
     pub lot: Subject,
+    /// The shipment in which the lot was packed for us. `None` for a lot of our own, made or bought in.
     pub received_in: Option<Subject>,
 }
 
@@ -74,7 +75,7 @@ impl Stock {
             .collect()
     }
 
-    /// Its counts and scrap that are not void, by their time.
+    /// The stock's counts and scrappings that are not void, oldest first.
     pub fn entries(&self, pending: &PendingView<'_>) -> Result<Vec<(Hash, StockAdjusted)>> {
         let listed_in = match &self.received_in {
             Some(shipment) => goods_stock_subject(&pending.workspace.party(), shipment, &self.lot)?,

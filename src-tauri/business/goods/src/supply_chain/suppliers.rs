@@ -1,4 +1,4 @@
-//! Sealed details about suppliers on other ledgers: which of our lots came from theirs.
+//! Finds which of our lots and items hold the goods of a supplier on another ledger, from sealed details.
 
 use super::foreign_keys::{as_first_known, foreign_key, own_subject};
 use super::links::{item_subject, product_of};
@@ -16,7 +16,7 @@ use workspace::query::names;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 
-/// Our lots of one lot of a supplier, by the supplier's shipment.
+/// For one lot of a supplier: the lot of ours that each of the supplier's shipments brought.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Deliveries(pub BTreeMap<String, Subject>);
 
@@ -27,7 +27,7 @@ impl Details for Deliveries {
 }
 
 impl Deliveries {
-    /// With the subject that they are about. Lots that were voided since are left out.
+    /// The deliveries of a supplier's lot, and the subject under which they are stored. Void lots are left out.
     pub fn read(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<(Subject, Self)> {
         let lot = as_first_known(workspace, lot)?;
         let key = foreign_key(workspace, &format!("{supplier} {lot}"))?;
@@ -41,6 +41,7 @@ impl Deliveries {
     }
 }
 
+/// The supplier of one of our lots, after merges of partners. `None` if the lot is void or names none.
 fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
     if workspace
         .pending()
@@ -53,7 +54,7 @@ fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
     maker.map(|maker| names::survivor(workspace, &maker)).transpose()
 }
 
-/// Our lot that names this supplier and has the number of its lot, as one entered by hand does.
+/// Our lot from this supplier with the same number as the supplier's lot. This finds lots that were entered by hand.
 pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<Option<Subject>> {
     let ours = own_subject(workspace, SubjectType::Lot, &names::number_of(lot))?;
     let supplier = names::survivor(workspace, &PartyRef::Partner(supplier.clone()))?;
@@ -64,8 +65,9 @@ pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -
 
 /// Our lots that hold goods of a supplier's lot.
 pub fn our_lots(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<BTreeSet<Subject>> {
-    let delivered = Deliveries::read(workspace, supplier, lot)?.1.0.into_values();
-    Ok(delivered.chain(same_numbered(workspace, supplier, lot)?).collect())
+    let (_, Deliveries(by_shipment)) = Deliveries::read(workspace, supplier, lot)?;
+    let entered_by_hand = same_numbered(workspace, supplier, lot)?;
+    Ok(by_shipment.into_values().chain(entered_by_hand).collect())
 }
 
 /// The item with this serial number in one of these lots.
@@ -86,7 +88,7 @@ pub fn item_in<'a>(
     Ok(None)
 }
 
-/// Our lot of what one shipment brought of a supplier's lot, if that came by file.
+/// Our lot for the part of a supplier's lot that one shipment brought, if the shipment came by file.
 pub fn delivered_lot(
     workspace: &Workspace,
     supplier: &Subject,

@@ -128,7 +128,7 @@ fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>>
     Ok(flows)
 }
 
-/// Returns the flows from a lot's items to their shipments. Only without an index is each item read.
+/// Returns the flows from a lot's items to their shipments. Each item is read only if the index is behind.
 fn flows_of_items(workspace: &Workspace, lot: &Subject) -> Result<Vec<Flow>> {
     let mut flows = Vec::new();
     if rows::catch_up(workspace) {
@@ -175,8 +175,16 @@ pub fn shipments_containing(workspace: &Workspace, goods: &Subject) -> Result<BT
     Ok(targets.filter(|target| target.is_a(SubjectType::Shipment)).collect())
 }
 
+/// Upstream is towards the raw material, and downstream towards the buyer.
+#[derive(Clone, Copy)]
+enum Direction {
+    Upstream,
+    Downstream,
+}
+
 struct Graph<'a> {
     workspace: &'a Workspace,
+    /// Each subject's distance from the start, negative upstream.
     steps: BTreeMap<Subject, i32>,
     /// The sum of all flows between two subjects.
     edges: BTreeMap<(Subject, Subject), Flow>,
@@ -215,26 +223,28 @@ impl Graph<'_> {
         true
     }
 
-    /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
-    fn walk(&mut self, starts: &BTreeSet<Subject>, direction: i32) -> Result<()> {
+    /// Walks breadth-first along the flows of records and the links of EPCIS events.
+    fn walk(&mut self, starts: &BTreeSet<Subject>, direction: Direction) -> Result<()> {
+        let is_upstream = matches!(direction, Direction::Upstream);
         let mut queue = VecDeque::from_iter(starts.iter().map(|start| (start.clone(), 0)));
-        let next = if direction < 0 { incoming_flows } else { outgoing_flows };
+        let flows_of = if is_upstream { incoming_flows } else { outgoing_flows };
         while let Some((subject, step)) = queue.pop_front() {
-            for flow in next(self.workspace, &subject)? {
-                let neighbour = if direction < 0 { &flow.from } else { &flow.to };
-                if self.visit(neighbour, step + direction, &mut queue) {
+            let next_step = if is_upstream { step - 1 } else { step + 1 };
+            for flow in flows_of(self.workspace, &subject)? {
+                let neighbour = if is_upstream { &flow.from } else { &flow.to };
+                if self.visit(neighbour, next_step, &mut queue) {
                     self.add(flow);
                 }
             }
             let events = self.events;
-            let links = if direction < 0 {
+            let links = if is_upstream {
                 events.inputs(&subject)
             } else {
                 events.outputs(&subject)
             };
             for link in links {
-                let neighbour = if direction < 0 { &link.from } else { &link.to };
-                if self.visit(neighbour, step + direction, &mut queue) {
+                let neighbour = if is_upstream { &link.from } else { &link.to };
+                if self.visit(neighbour, next_step, &mut queue) {
                     self.event_edges
                         .insert((link.from.clone(), link.to.clone()), link.event.clone());
                 }
@@ -337,8 +347,8 @@ pub(crate) fn trace(workspace: &Workspace, first: &Subject, others: &[Subject], 
         limit: if is_whole { usize::MAX } else { MAX_NODES },
         truncated: false,
     };
-    graph.walk(&starts, -1)?;
-    graph.walk(&starts, 1)?;
+    graph.walk(&starts, Direction::Upstream)?;
+    graph.walk(&starts, Direction::Downstream)?;
     let mut nodes = Vec::with_capacity(graph.steps.len());
     for (subject, step) in &graph.steps {
         nodes.push(trace_node(workspace, subject, *step)?);

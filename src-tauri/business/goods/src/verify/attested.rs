@@ -19,9 +19,10 @@ use workspace::query::disclosed::{material_text, recall_view};
 /// Goods described one by one; the rest are only counted.
 const MAX_GOODS: usize = 20;
 
+/// The names of the firms that signed the goods' certificates and inspections, by did:key.
 fn signers(facts: &AttestedFacts, goods: &[DisclosedGoods]) -> BTreeMap<String, LocalText> {
     let mut names = BTreeMap::new();
-    for shown in goods.iter().filter_map(|one| one.facts.as_ref()) {
+    for shown in goods.iter().filter_map(|goods| goods.facts.as_ref()) {
         let issuers = shown.certificates.iter().filter_map(|one| one.subject.owner());
         let inspectors = shown.inspections.iter().filter_map(|one| one.author);
         for party in issuers.chain(inspectors) {
@@ -41,7 +42,8 @@ pub fn summary(file: &Disclosure) -> AttestedSummary {
     let mut goods = facts.disclosed_goods(file.head.time);
     let is_main = |one: &DisclosedGoods| one.subject == *about || facts.claims.contains(&one.subject);
     let is_lot = |one: &DisclosedGoods| one.subject.is_a(SubjectType::Lot);
-    // A shipment's items count towards their lots.
+    // A file about goods describes those. Any other file, such as a shipment's, describes its lots rather than each
+    // item.
     if goods.iter().any(is_main) {
         goods.retain(is_main);
     } else if goods.iter().any(is_lot) {
@@ -147,8 +149,12 @@ pub fn summary_lines(summary: &AttestedSummary, language: Language) -> Vec<Strin
         lines.extend(goods_lines(goods, language));
     }
     let more = (summary.goods_count as usize).saturating_sub(summary.goods.len());
-    lines.extend((more > 0).then(|| text("disclosed.more", &[("n", &more.to_string())])));
-    lines.extend((!lines.is_empty()).then(|| text("disclosed.may-be-seller", &[])));
+    if more > 0 {
+        lines.push(text("disclosed.more", &[("n", &more.to_string())]));
+    }
+    if !lines.is_empty() {
+        lines.push(text("disclosed.may-be-seller", &[]));
+    }
     for notice in &summary.notices {
         let kind = serde_json::json!(notice.kind);
         let day = notice.since.to_string();

@@ -29,11 +29,14 @@ pub struct ShownCorrection {
     pub origin: Option<String>,
 }
 
+/// A correction with only its kind and day.
 fn correction(is_void: bool, is_origin: bool, time: Time) -> ShownCorrection {
-    let what = match (is_void, is_origin) {
-        (true, _) => "void",
-        (false, true) => "origin",
-        (false, false) => "details",
+    let what = if is_void {
+        "void"
+    } else if is_origin {
+        "origin"
+    } else {
+        "details"
     };
     ShownCorrection {
         what: what.to_owned(),
@@ -48,23 +51,22 @@ fn correction(is_void: bool, is_origin: bool, time: Time) -> ShownCorrection {
 #[must_use]
 pub fn of_evidence(evidence: &Evidence) -> Vec<ShownCorrection> {
     let found = evidence.records.iter().filter_map(|shown| {
+        // `lot` is set only if the correction changes a lot's origin.
         let (record, reason, lot) = match parse_payload(&shown.record)? {
             Payload::GoodsCorrected(body) => (body.record, body.reason, body.origin.and(Some(body.about))),
             Payload::ShipmentCorrected(body) => (body.record, body.reason, None),
             other => (other.void()?.record, CorrectionReason::DidNotOccur, None),
         };
+        let is_void = reason == CorrectionReason::DidNotOccur;
+        let origin = match lot.as_ref().and_then(|lot| subject_state(evidence, lot)) {
+            Some(State::Lot(state)) => state.origin,
+            _ => None,
+        };
         Some(ShownCorrection {
             record: Some(record.to_string()),
             lot: lot.clone(),
-            origin: match lot.as_ref().and_then(|lot| subject_state(evidence, lot)) {
-                Some(State::Lot(state)) => state.origin,
-                _ => None,
-            },
-            ..correction(
-                reason == CorrectionReason::DidNotOccur,
-                lot.is_some(),
-                shown.record.claimed(),
-            )
+            origin,
+            ..correction(is_void, lot.is_some(), shown.record.claimed())
         })
     });
     found.collect()

@@ -23,7 +23,7 @@ enum Content {
 }
 
 impl EvidenceFile {
-    /// Takes any file that is neither a passport nor a PDF for evidence.
+    /// A file that is neither a passport nor a PDF is taken to be plain evidence.
     ///
     /// # Errors
     /// The key of the message that says why a PDF has no evidence to check.
@@ -62,7 +62,7 @@ impl EvidenceFile {
         }
     }
 
-    /// The recalls in its evidence, which has passed every check, and in the notices beside that.
+    /// The recalls in the evidence, which must have passed every check, and in any notices that a passport adds to it.
     #[must_use]
     pub fn recalls(&self, evidence: &Disclosure) -> Vec<(RecallView, Vec<Subject>)> {
         let mut recalls = attested::recalls(evidence);
@@ -72,7 +72,7 @@ impl EvidenceFile {
         recalls
     }
 
-    /// For a passport: whether its page is the one that its evidence gives.
+    /// For a passport: whether its page is the one that would be generated from its evidence.
     #[must_use]
     pub fn page_match(&self) -> Option<PageMatch> {
         match &self.0 {
@@ -81,7 +81,7 @@ impl EvidenceFile {
         }
     }
 
-    /// The answer to the label of a passport of a lot or unit. Its evidence must have passed every check.
+    /// For the passport of a lot or unit: what a scan of its label answers. The evidence must have passed every check.
     #[must_use]
     pub fn label(&self, is_recalled: bool) -> Option<LabelAnswer> {
         match &self.0 {

@@ -1,4 +1,4 @@
-//! Adds the answer to a label to what Verify says of a scanned code or a passport file.
+//! Verifies a scanned code or a passport file, and adds what its label means: whether the unit was made or is recalled.
 
 use super::types::Verdict;
 use crate::labels::codes;
@@ -44,7 +44,9 @@ impl PassportFile {
         let html = std::str::from_utf8(bytes)
             .ok()
             .filter(|text| text.trim_start().starts_with('<'))?;
-        let file: Self = serde_json::from_str(html.split_once(DATA_START)?.1.split_once("</script")?.0).ok()?;
+        let (_, rest) = html.split_once(DATA_START)?;
+        let (data, _) = rest.split_once("</script")?;
+        let file: Self = serde_json::from_str(data).ok()?;
         let html = html.to_owned();
         Some(Self { html, ..file })
     }
@@ -57,11 +59,11 @@ impl PassportFile {
     fn is_made(&self, lot: &AttestedGoods, serial: &str) -> bool {
         former_labels::attested_series(lot)
             .iter()
-            .any(|one| match (&one.series.range, &one.series.root) {
-                (Some(range), _) => range.position(serial, one.series.count).is_some(),
+            .any(|made| match (&made.series.range, &made.series.root) {
+                (Some(range), _) => range.position(serial, made.series.count).is_some(),
                 (None, Some(root)) => {
                     let id = serial_id(&lot.subject, serial);
-                    list::verify(root, one.series.count, &id, &self.proofs) == Some(true)
+                    list::verify(root, made.series.count, &id, &self.proofs) == Some(true)
                 }
                 (None, None) => false,
             })
@@ -75,15 +77,7 @@ impl PassportFile {
         let goods = find(&statement.about).filter(|goods| !goods.subject.is_a(SubjectType::Product))?;
         let lot = goods.lot.as_ref().and_then(find).unwrap_or(goods);
         let (serial, is_made) = match (goods.subject.subject_type(), &self.serial) {
-            (SubjectType::Item, _) => {
-                let local = links::local_part(&goods.subject);
-                let product = goods
-                    .product
-                    .as_ref()
-                    .map(|product| format!("{}.", links::local_part(product)));
-                let serial = product.and_then(|product| local.strip_prefix(&product));
-                (serial.or(local.rsplit('.').next()).map(ids::decode), true)
-            }
+            (SubjectType::Item, _) => (serial_of_item(goods), true),
             (_, Some(serial)) => (Some(serial.clone()), self.is_made(lot, serial)),
             (_, None) => (None, true),
         };
@@ -94,14 +88,27 @@ impl PassportFile {
                 .as_ref()
                 .is_some_and(|serial| former.any(|(_, recall)| recall.serials.contains(serial)));
         let parts = own.filter_map(publications::attested::<SerialWarnings>);
+        // Void goods count as never made, unless they are recalled.
+        let is_void = goods.void || lot.void;
         let findings = Findings {
             serial: serial.as_deref(),
-            is_made: Some(is_made && (is_recalled || !(goods.void || lot.void))),
+            is_made: Some(is_made && (is_recalled || !is_void)),
             is_recalled,
             warnings: &parts.map(|(_, part)| part).collect(),
         };
         Some(findings.answer())
     }
+}
+
+/// The serial number in an item's subject, which ends in `PRODUCT.SERIAL`.
+fn serial_of_item(item: &AttestedGoods) -> Option<String> {
+    let local = links::local_part(&item.subject);
+    let prefix = item
+        .product
+        .as_ref()
+        .map(|product| format!("{}.", links::local_part(product)));
+    let serial = prefix.and_then(|prefix| local.strip_prefix(&prefix));
+    serial.or(local.rsplit('.').next()).map(ids::decode)
 }
 
 /// Verifies an evidence file, or the evidence in a passport.
@@ -110,7 +117,7 @@ pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_bef
     let passport = PassportFile::parse(&bytes);
     let evidence = passport
         .as_ref()
-        .map_or(bytes.as_slice(), |one| one.evidence.as_bytes());
+        .map_or(bytes.as_slice(), |passport| passport.evidence.as_bytes());
     let mut verdict = verify::verify(&host.trust_store(), evidence, anchor, not_before)?;
     if let Some(passport) = &passport
         && verdict.attested.is_some()

@@ -1,4 +1,4 @@
-//! Tells whether a supplier on another ledger has recalled the goods in a file since it made that file.
+//! Tells whether a supplier on another ledger has recalled the goods in an evidence file after that file was made.
 
 use crate::supply_chain::recalls::recall_types::RecallStatus;
 use crate::supply_chain::recalls::supplier_notices::{StatedRecall, SupplierNotice};
@@ -13,16 +13,17 @@ fn shown_in(evidence: &[u8]) -> Option<(Time, Vec<Subject>)> {
     if Disclosure::is_form(evidence) {
         let file = Disclosure::parse(evidence).ok()?;
         let goods = AttestedFacts::of(&file.statement).ok()?.goods;
-        return Some((file.head.time, goods.into_iter().map(|one| one.subject).collect()));
+        return Some((file.head.time, goods.into_iter().map(|shown| shown.subject).collect()));
     }
     let file = Evidence::parse(evidence).ok()?;
-    let subjects = file.subjects.iter().map(|one| one.subject.clone());
+    let subjects = file.subjects.iter().map(|shown| shown.subject.clone());
     Some((file.head.time, subjects.collect()))
 }
 
 fn covers(recall: &StatedRecall, lot: &Subject, serial: Option<&String>) -> bool {
     let items = recall.items.iter().filter(|items| items.lot == *lot);
-    recall.covers_whole(lot) || items.flat_map(|items| &items.serials).any(|one| Some(one) == serial)
+    let mut serials = items.flat_map(|items| &items.serials);
+    recall.covers_whole(lot) || serials.any(|recalled| Some(recalled) == serial)
 }
 
 /// Whether a notice that we have imported recalls goods in verified evidence, or the unit with this serial number.

@@ -100,7 +100,7 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
             verdict.maker = Some(goods.maker.clone());
         }
     }
-    // Hidden recalls have no id by which to merge them, and evidence for an audience has them all.
+    // A hidden recall has no record id by which to find duplicates. Evidence for an audience lists all of them anyway.
     recalls.retain(|known| !known.record.is_empty() || verdict.attested.is_none());
     verdict
         .recalls
@@ -110,7 +110,8 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
     Ok(verdict)
 }
 
-/// The full evidence about a subject, or that for our firm if it would hold records that we may not read.
+/// The full evidence about a subject. If that would hold records that we may not read, the evidence for our firm
+/// instead.
 fn readable_evidence(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>> {
     let ours = || disclosures::build(workspace, subject, &Audience::Party(workspace.party()), Vec::new());
     if workspace.node.disclosed_goods(subject)?.is_some() {
@@ -132,7 +133,7 @@ fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> 
             lots = serials::search::in_ranges(workspace, code)?;
             lots.extend(serials::search::in_lists(workspace, code)?);
         }
-        return Ok(lots.pop().filter(|_| lots.is_empty()));
+        return Ok(if lots.len() == 1 { lots.pop() } else { None });
     }
     let mut same = rows
         .iter()
@@ -373,6 +374,7 @@ fn parse_payloads(evidence: &Evidence) -> impl Iterator<Item = (&ShownRecord, Pa
     })
 }
 
+/// The name of each party whose profile is in the file, by did:key.
 fn party_names(evidence: &Evidence) -> BTreeMap<String, LocalText> {
     let mut names = BTreeMap::new();
     for (shown, payload) in parse_payloads(evidence) {

@@ -1,4 +1,7 @@
-//! Collects the suppliers' claims of goods and of all their inputs, and finds those that are missing.
+//! Collects the suppliers' claims of goods and of all their inputs, and finds the *gaps*: claims that a rule requires
+//! and that are missing.
+//!
+//! A claim's figures are published and travel with the lot. Its details are sealed, and reach a customer only by mail.
 
 use super::{day_of, rules};
 use crate::conformity::claim_types::{
@@ -16,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::annotation::Annotation;
-use systems::shared::goods::PartyRef;
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::reservation::expand;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
@@ -26,7 +29,7 @@ use workspace::records::shape::Shape;
 
 /// The topic of the mail that takes sealed claims to a customer.
 pub(crate) const MAIL_TOPIC: &str = "supply-chain.claims";
-/// Lots behind one lot.
+/// The most lots that are followed upstream from one lot.
 const MAX_LOTS: usize = 5_000;
 
 impl Publication for SupplierFigures {
@@ -39,7 +42,7 @@ impl Publication for SupplierFigures {
 #[derive(PartialEq, Serialize, Deserialize)]
 pub struct ClaimDigest {
     sha256: Hash,
-    /// Of the plots' own producers. `sha256` leaves them out, because earlier programs drop them before they compare.
+    /// The hash of the plots' producers. `sha256` omits them, because earlier versions drop them before they compare.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     producers: Option<Hash>,
 }
@@ -130,7 +133,8 @@ impl SupplierClaimSet {
         })
     }
 
-    /// Whether one of these digests is of it. An earlier program passes claims on without the producers.
+    /// Whether these claims match a published digest. Claims without producers match too, since an earlier version
+    /// drops the producers when it passes claims on.
     pub fn has_digest_in(&self, published: &[ClaimDigest]) -> bool {
         self.digest().is_some_and(|own| {
             let mut same = published.iter().filter(|digest| digest.sha256 == own.sha256);
@@ -139,12 +143,12 @@ impl SupplierClaimSet {
     }
 }
 
-/// A product or lot with its claims. Of another firm's lot, these include all that lies behind it.
+/// A product or lot with its claims. For another firm's lot, these include the claims of all its inputs.
 struct Node {
     goods: ClaimedGoods,
     claims: SupplierClaims,
     inputs: Vec<Subject>,
-    /// Whether its gaps are those that its supplier has named.
+    /// Whether the supplier has mailed us its claims, and so has named the gaps itself.
     is_reported: bool,
 }
 
@@ -164,18 +168,15 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
         }
         let node = read_node(workspace, &next, next != root, &mail)?;
         for line in &node.claims.lines {
-            // Several lots may be of one product.
-            let is_same = |known: &SupplierClaimLine| known.goods.subject == line.goods.subject;
-            if line
+            // Several lots may share a product, whose claims are listed once.
+            let is_of_product = line
                 .goods
                 .subject
                 .as_ref()
-                .is_none_or(|one| !one.is_a(SubjectType::Product))
-                || !all
-                    .lines
-                    .iter()
-                    .any(|known| is_same(known) && known.figures == line.figures)
-            {
+                .is_some_and(|goods| goods.is_a(SubjectType::Product));
+            let is_same =
+                |known: &SupplierClaimLine| known.goods.subject == line.goods.subject && known.figures == line.figures;
+            if !is_of_product || !all.lines.iter().any(is_same) {
                 all.lines.push(line.clone());
             }
         }
@@ -189,7 +190,7 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
         let mut exemptions = choices.exemptions.iter();
         let is_exempt = exemptions.any(|one| one.rule == rule.id && one.product == product.as_str());
         if !is_exempt && rules.markets.contains(&rule.market) && rule.is_due(today) && rule.covers(hs.as_deref()) {
-            // Inputs may have been listed earlier than what is made of them, and so by another rule.
+            // An input may fall under an earlier rule for the same claim than the goods that are made of it.
             let alike = rules
                 .pack
                 .rules
@@ -202,8 +203,9 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
     Ok(all)
 }
 
-/// Plots are needed of the first goods in each chain, emissions of the goods and their precursors, and packaging of the
-/// goods alone. An input without an HS code may be a commodity, so it counts for plots.
+/// Adds the claims that one rule requires and that are missing. Plots are required of the raw materials at the start of
+/// each chain, emissions of the goods and their precursors, and packaging of the goods alone. An input without an HS
+/// code may be a commodity, so it counts for plots.
 fn add_gaps(
     rule: &ConformityRule,
     covers: &dyn Fn(Option<&str>) -> bool,
@@ -232,13 +234,15 @@ fn add_gaps(
             .iter()
             .filter(|one| nodes.get(*one).is_some_and(is_relevant));
         let inputs: Vec<&Subject> = inputs.collect();
-        let (is_missing, unsent) = match kind {
-            SupplierClaimKind::Plots => (
-                lines.is_empty() && inputs.is_empty(),
-                lines.iter().any(|line| line.details.is_none()) || !(lines.is_empty() || is_stated || node.is_reported),
-            ),
-            _ => (!is_stated, false),
-        };
+        let mut is_missing = !is_stated;
+        let mut unsent = false;
+        if kind == SupplierClaimKind::Plots {
+            is_missing = lines.is_empty() && inputs.is_empty();
+            // Coordinates come only by mail, and so does the news of gaps among a supplier's inputs.
+            let lacks_coordinates = lines.iter().any(|line| line.details.is_none());
+            let may_hide_gaps = !lines.is_empty() && !is_stated && !node.is_reported;
+            unsent = lacks_coordinates || may_hide_gaps;
+        }
         let own = (is_missing || unsent).then(|| SupplierClaimGap {
             goods: node.goods.clone(),
             kind,
@@ -250,6 +254,7 @@ fn add_gaps(
                 gaps.push(gap);
             }
         }
+        // Plots that are stated for the goods themselves cover their inputs.
         if kind != SupplierClaimKind::Plots || !is_stated {
             queue.extend(inputs.into_iter().filter(|one| seen.insert(*one)));
         }
@@ -305,26 +310,36 @@ fn read_node(workspace: &Workspace, subject: &Subject, is_input: bool, mail: &[M
     Ok(node)
 }
 
-/// Adds what is published of another firm's goods, with the sealed parts that it has sent and that agree with that.
-fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut Node) -> Result<()> {
-    let own = node.goods.clone();
-    let behind = |name, hs| ClaimedGoods {
+/// An input of another firm's goods. It has no subject of its own, so it bears the number of those goods.
+fn input_of(goods: &ClaimedGoods, name: LocalText, hs: Option<String>) -> ClaimedGoods {
+    ClaimedGoods {
         subject: None,
-        number: own.number.clone(),
+        number: goods.number.clone(),
         name,
         hs,
         is_input: true,
-    };
-    let mut published = Vec::<(ClaimedGoods, SupplierFigures)>::new();
+    }
+}
+
+/// What another firm has published of its goods and their inputs.
+struct PublishedClaims {
+    figures: Vec<(ClaimedGoods, SupplierFigures)>,
+    /// The digests of the goods themselves. Those of inputs do not travel.
+    digests: Vec<ClaimDigest>,
+}
+
+fn read_published(workspace: &Workspace, goods: &Goods, own: &ClaimedGoods) -> Result<PublishedClaims> {
+    let mut published = Vec::new();
     let mut digests = Vec::new();
-    for one in goods.disclosed.iter().flat_map(|facts| &facts.publications) {
-        let about = match one.material.as_ref().filter(|material| material.tier > 0) {
-            Some(material) => behind(material.name.clone().unwrap_or_default(), material.hs.clone()),
+    for attested in goods.disclosed.iter().flat_map(|facts| &facts.publications) {
+        let about = match attested.material.as_ref().filter(|material| material.tier > 0) {
+            Some(material) => input_of(own, material.name.clone().unwrap_or_default(), material.hs.clone()),
             None => own.clone(),
         };
-        published.extend(publications::attested::<SupplierFigures>(one).map(|(_, figures)| (about, figures)));
-        let digest = publications::attested::<ClaimDigest>(one).filter(|_| one.material.is_none());
-        digests.extend(digest.map(|(_, digest)| digest));
+        published.extend(publications::attested::<SupplierFigures>(attested).map(|(_, figures)| (about, figures)));
+        if attested.material.is_none() {
+            digests.extend(publications::attested::<ClaimDigest>(attested).map(|(_, digest)| digest));
+        }
     }
     if goods.disclosed.is_none() {
         let origins = nearest_origins(workspace, &goods.subject, usize::MAX)?;
@@ -333,12 +348,22 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
             if goods.with_product().any(|one| one == about) {
                 digests.extend(publications::read::<ClaimDigest>(workspace, about)?.into_values());
             } else {
-                named = behind(Default::default(), Goods::read(workspace, about)?.hs);
+                named = input_of(own, LocalText::default(), Goods::read(workspace, about)?.hs);
             }
             let figures = publications::read::<SupplierFigures>(workspace, about)?.into_values();
             published.extend(figures.map(|figures| (named.clone(), figures)));
         }
     }
+    Ok(PublishedClaims {
+        figures: published,
+        digests,
+    })
+}
+
+/// Adds the claims of another firm's goods. A mailed claim counts only if it agrees with what is published.
+fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut Node) -> Result<()> {
+    let own = node.goods.clone();
+    let mut published = read_published(workspace, goods, &own)?;
     let received = received(workspace, &goods.subject, mail)?;
     node.is_reported = received.is_some();
     let received = received.unwrap_or_default();
@@ -346,11 +371,11 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
         let Some(set) = line.details else { continue };
         let figures = set.figures();
         let is_input = line.goods.is_input;
-        let is_published = |one: &SupplierFigures| published.iter().any(|(_, known)| known == one);
-        if figures.iter().all(is_published) && (is_input || set.has_digest_in(&digests)) {
+        let is_published = |sent: &SupplierFigures| published.figures.iter().any(|(_, known)| known == sent);
+        if figures.iter().all(is_published) && (is_input || set.has_digest_in(&published.digests)) {
             node.claims.lines.push(SupplierClaimLine {
                 goods: if is_input {
-                    behind(line.goods.name, line.goods.hs)
+                    input_of(&own, line.goods.name, line.goods.hs)
                 } else {
                     own.clone()
                 },
@@ -360,15 +385,15 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
         }
     }
     for gap in received.gaps.into_iter().filter(|gap| gap.goods.is_input) {
-        let goods = behind(gap.goods.name, gap.goods.hs);
+        let goods = input_of(&own, gap.goods.name, gap.goods.hs);
         node.claims.gaps.push(SupplierClaimGap { goods, ..gap });
     }
     let lines = &mut node.claims.lines;
-    published.retain(|(about, figures)| {
+    published.figures.retain(|(about, figures)| {
         let is_alike = |line: &SupplierClaimLine| line.goods.subject == about.subject && line.figures.contains(figures);
         !lines.iter().any(is_alike)
     });
-    lines.extend(published.into_iter().map(|(goods, figures)| SupplierClaimLine {
+    lines.extend(published.figures.into_iter().map(|(goods, figures)| SupplierClaimLine {
         goods,
         figures: vec![figures],
         details: None,
@@ -399,7 +424,8 @@ pub(crate) fn deliveries(workspace: &Workspace, lot: &Subject) -> Result<BTreeSe
 /// The position of a text's newest mail, and its parts by number.
 type Parts = (usize, BTreeMap<usize, String>);
 
-/// The newest claims about a lot from its owner or from a firm that has shipped it to us. Any member can send mail.
+/// The newest complete claims that were mailed to us about a lot. Any member can send mail, so only that of the lot's
+/// owner, or of a firm that has shipped the lot to us, counts.
 fn received(workspace: &Workspace, lot: &Subject, mail: &[Mail]) -> Result<Option<SupplierClaims>> {
     let us = workspace.party();
     let mut senders = None;

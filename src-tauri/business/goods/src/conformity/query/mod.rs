@@ -24,7 +24,7 @@ use workspace::query::shipments::shipment_view;
 
 /// How long before an expiry or a new rule the warning begins.
 pub(super) const WARNING_DAYS: u64 = 90;
-/// Products or lots in one report.
+/// The most products or lots in one report.
 const MAX_GOODS: usize = 20_000;
 
 /// The local day of a time.
@@ -56,7 +56,8 @@ pub fn certificates_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<G
     Goods::read(workspace, subject)?.certificates(workspace, day_of(workspace.clock.now()))
 }
 
-/// Assesses the goods of a query.
+/// Assesses the goods of a query: those that it names, or else all our products. A single shipment stands for its lots,
+/// which are assessed for its destination on the day of arrival.
 pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<ConformityReport> {
     if query.subjects.len() > MAX_GOODS {
         return Err(ErrorCode::ConformityTooMany.with("most", MAX_GOODS));
@@ -80,18 +81,25 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
                 day = day.max(day_of(arrival));
             }
             let contents = view.packages.iter().flat_map(|package| &package.contents);
-            let mut lots = BTreeSet::new();
-            for one in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
-                let lot = one
-                    .is_a(SubjectType::Item)
-                    .then(|| crate::supply_chain::goods::link(workspace, one, SubjectType::Lot));
-                lots.insert(lot.transpose()?.flatten().unwrap_or_else(|| one.clone()));
-            }
-            lots.into_iter().collect()
+            lots_of(workspace, contents.map(|content| &content.subject).collect())?
         }
         all => all.to_vec(),
     };
     assess(workspace, &subjects, market.as_deref(), query.day.unwrap_or(day))
+}
+
+/// The lots of packed goods, each once. An item whose lot is unknown stands for itself.
+fn lots_of(workspace: &Workspace, packed: BTreeSet<&Subject>) -> Result<Vec<Subject>> {
+    let mut lots = BTreeSet::new();
+    for goods in packed {
+        let lot = if goods.is_a(SubjectType::Item) {
+            crate::supply_chain::goods::link(workspace, goods, SubjectType::Lot)?
+        } else {
+            None
+        };
+        lots.insert(lot.unwrap_or_else(|| goods.clone()));
+    }
+    Ok(lots.into_iter().collect())
 }
 
 /// Assesses products and lots for a market or country, or else for the firm's markets.
@@ -121,19 +129,11 @@ pub(crate) fn assess_under(
         let goods = Goods::read(workspace, subject)?;
         let certificates = goods.certificates(workspace, day)?;
         let in_market = |market: &String| {
-            let covering = rules
-                .pack
-                .required_certificates(market, goods.hs.as_deref(), day)
-                .into_iter();
-            let assess = |rule| {
-                with_data_sheet(
-                    workspace,
-                    rule,
-                    &goods,
-                    requirement(rule, &goods, &certificates, choices, day),
-                )
-            };
-            let requirements: Vec<GoodsRequirement> = covering.map(assess).collect::<Result<_>>()?;
+            let mut requirements = Vec::new();
+            for rule in rules.pack.required_certificates(market, goods.hs.as_deref(), day) {
+                let found = requirement(rule, &goods, &certificates, choices, day);
+                requirements.push(with_data_sheet(workspace, rule, &goods, found)?);
+            }
             Ok(MarketConformity {
                 market: market.clone(),
                 status: status(&requirements, goods.is_current),
@@ -173,6 +173,7 @@ fn markets_named(rules: &ConformityRules, name: &str) -> Result<Vec<String>> {
     }
 }
 
+/// Goods that no rule covers, or of which our copy is out of date, are not assessed and never conforming.
 fn status(requirements: &[GoodsRequirement], is_current: bool) -> ConformityStatus {
     use super::types::RequirementState::{Early, Expired, Expiring, Missing, Revoked, Valid};
     let any = |states: &[RequirementState]| requirements.iter().any(|one| states.contains(&one.state));
@@ -185,8 +186,15 @@ fn status(requirements: &[GoodsRequirement], is_current: bool) -> ConformityStat
     }
 }
 
-/// The last day of unbroken cover from `first` on: `None` without cover, `Some(None)` if it never ends.
-fn cover_from(certificates: &[&GoodsCertificate], first: Day) -> Option<Option<Day>> {
+/// How long certificates cover goods without a break.
+enum Cover {
+    Lacking,
+    Until(Day),
+    Unlimited,
+}
+
+/// The cover from the day `first` on. A renewal that begins on the day after an expiry leaves no break.
+fn cover_from(certificates: &[&GoodsCertificate], first: Day) -> Cover {
     let usable = certificates.iter().filter(|one| one.validity != Validity::Revoked);
     let mut periods: Vec<_> = usable
         .map(|one| (one.terms.valid_from, one.terms.valid_until))
@@ -200,11 +208,11 @@ fn cover_from(certificates: &[&GoodsCertificate], first: Day) -> Option<Option<D
             break;
         }
         if until.is_none() {
-            return Some(None);
+            return Cover::Unlimited;
         }
         end = end.max(until);
     }
-    end.map(Some)
+    end.map_or(Cover::Lacking, Cover::Until)
 }
 
 fn requirement(
@@ -224,11 +232,12 @@ fn requirement(
     let newest = (matching.iter()).max_by_key(|one| (one.terms.valid_until.is_none(), one.terms.valid_until));
     let (state, stated_day) = match (cover_from(&matching, first), newest) {
         _ if exemption.is_some() => (RequirementState::Exempt, None),
-        (Some(Some(end)), _) if is_near_end(end) => (RequirementState::Expiring, Some(end)),
-        (Some(end), _) => (RequirementState::Valid, end),
-        (None, _) if day < first => (RequirementState::Upcoming, Some(first)),
-        (None, None) => (RequirementState::Missing, None),
-        (None, Some(one)) => match one.validity {
+        (Cover::Until(end), _) if is_near_end(end) => (RequirementState::Expiring, Some(end)),
+        (Cover::Until(end), _) => (RequirementState::Valid, Some(end)),
+        (Cover::Unlimited, _) => (RequirementState::Valid, None),
+        (Cover::Lacking, _) if day < first => (RequirementState::Upcoming, Some(first)),
+        (Cover::Lacking, None) => (RequirementState::Missing, None),
+        (Cover::Lacking, Some(one)) => match one.validity {
             Validity::Revoked => (RequirementState::Revoked, None),
             Validity::Early => (RequirementState::Early, one.terms.valid_from),
             Validity::Valid | Validity::Expired => (RequirementState::Expired, one.terms.valid_until),
@@ -254,10 +263,11 @@ fn with_data_sheet(
     mut found: GoodsRequirement,
 ) -> Result<GoodsRequirement> {
     let is_open = matches!(found.state, RequirementState::Missing | RequirementState::Upcoming);
-    if let Some(template) = rule.data_sheet.as_deref().filter(|_| is_open) {
+    if is_open && let Some(template) = &rule.data_sheet {
         found.missing_attributes = missing_attributes(workspace, &goods.subject, template)?;
         if found.missing_attributes.as_ref().is_some_and(Vec::is_empty) {
-            (found.state, found.day) = (RequirementState::Valid, None);
+            found.state = RequirementState::Valid;
+            found.day = None;
         }
     }
     Ok(found)

@@ -1,4 +1,5 @@
-//! Reads the rule pack and the firm's choices about it.
+//! Reads the *rule pack*, which says what each market requires of goods by HS code, and the firm's markets and
+//! exemptions. The firm's own pack, if it has loaded one, replaces the bundled pack.
 
 use crate::conformity::types::{ConformityPack, ConformityRule, ConformityRules};
 use base::error::{ErrorCode, Result, UserError};
@@ -73,6 +74,7 @@ pub fn load(workspace: &Workspace) -> Result<(ConformityRules, Choices)> {
     let mut markets = choices.markets.clone();
     markets.retain(|market| pack.markets.contains_key(market));
     if markets.is_empty() {
+        // The default market, or the first of a pack that lacks it.
         let default = pack.markets.keys().min_by_key(|market| *market != DEFAULT_MARKET);
         markets.extend(default.cloned());
     }
@@ -102,6 +104,7 @@ pub fn parse_pack(bytes: &[u8]) -> Result<ConformityPack> {
         let is_code = |code: &String| code.len() <= 6 && code.bytes().all(|byte| byte.is_ascii_digit());
         let has_words = rule.standards.iter().all(|standard| !split_words(standard).is_empty());
         let is_ordered = rule.from.zip(rule.until).is_none_or(|(from, until)| from < until);
+        // A rule asks either for a certificate of some standards or for a supplier's claim, never for both.
         let checks = [
             ("id", !rule.id.is_empty() && ids.insert(rule.id.clone())),
             ("market", pack.markets.contains_key(&rule.market)),
@@ -123,7 +126,7 @@ pub fn parse_pack(bytes: &[u8]) -> Result<ConformityPack> {
     Ok(pack)
 }
 
-/// The words of a standard's name. Letters and digits are apart, so that `EN60598` is `EN 60598`.
+/// The words of a standard's name. Letters are split from digits, so that `EN60598` equals `EN 60598`.
 fn split_words(text: &str) -> Vec<String> {
     let mut found = Vec::new();
     for token in tokenize(text) {
@@ -145,6 +148,7 @@ impl ConformityPack {
 }
 
 impl ConformityRule {
+    /// Whether the rule applies to goods with this HS code.
     pub fn covers(&self, hs: Option<&str>) -> bool {
         let matches = |prefix: &String| hs.is_some_and(|hs| hs.starts_with(prefix.as_str()));
         self.hs.iter().any(matches) && !self.except.iter().any(matches)

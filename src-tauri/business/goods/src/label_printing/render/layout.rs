@@ -7,14 +7,17 @@ use base::error::{ErrorCode, Result};
 use print::fonts::FontSet;
 use print::layout::MM;
 
-/// The least module that GS1 allows for these symbols is 0.25, which two dots at 203 dpi just reach.
+/// A module is a barcode's narrowest bar or dot. GS1 requires 0.25 mm, which two dots at 203 dpi just reach.
 const MIN_MODULE: f32 = 0.249;
 const MAX_SQUARE_MODULE: f32 = 0.9;
 const MAX_LINEAR_MODULE: f32 = 0.51;
 /// Font sizes in half points, tried in turn.
-const TEXT_SIZES: [u8; 9] = [28, 24, 20, 18, 16, 14, 12, 11, 10];
+const TEXT_SIZES: [u8; 9] = [28, 24, 20, 18, 16, 14, 12, 11, SMALLEST_SIZE];
 /// The name and the maker are dropped before the numbers get smaller than this.
 const MIN_FULL_SIZE: u8 = 11;
+/// A smaller size is tried before the name is cut, down to this size.
+const CUT_NAME_SIZE: u8 = 14;
+const SMALLEST_SIZE: u8 = 10;
 const MAKER_LINES: usize = 3;
 const LEADING: f32 = 1.3;
 const FRAME_WIDTH: f32 = 0.25;
@@ -81,6 +84,7 @@ fn place_symbol(drawing: &mut LabelDrawing, stock: &Stock, symbol: &Symbol, shar
     let gap = quiet * module;
     let edge = margin.max(gap);
     let centred = (width - side) / 2.0;
+    // The text goes below bars, beside a square symbol on a wide label, and otherwise below the symbol.
     let (corner, row, area) = if symbol.is_linear {
         let bars = (height * (share - 0.15)).clamp(6.0, 32.0);
         let below = margin + bars + 0.5;
@@ -143,8 +147,10 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
             write([left, first + row as f32 * step], bold, line);
         }
         if let Some((caption, code)) = hidden {
-            let [x, y] = [left, top + height - 1.3 * step];
-            let [wide, high] = [CODE_EMS * em, 1.3 * step];
+            let wide = CODE_EMS * em;
+            let high = 1.3 * step;
+            let x = left;
+            let y = top + height - high;
             write([x, y - 0.35 * em], false, (*caption).to_owned());
             let inset = (wide - fonts.unshaped_width(code, em)) / 2.0;
             write([x + inset, y + high / 2.0 + 0.36 * em], true, code.clone());
@@ -205,10 +211,13 @@ impl TextBlock<'_> {
         let mut lines = Vec::new();
         let mut add = |bold: bool, more: Vec<String>| lines.extend(more.into_iter().map(|line| (bold, line)));
         if let Some(content) = below_bars {
-            self.fits(content).then(|| add(false, vec![content.to_owned()]))?;
+            if !self.fits(content) {
+                return None;
+            }
+            add(false, vec![content.to_owned()]);
         }
         let (name, is_whole) = self.wrap(label.name, name_lines);
-        if !is_whole && name_lines > 0 && !is_smallest(14) {
+        if !is_whole && name_lines > 0 && !is_smallest(CUT_NAME_SIZE) {
             return None;
         }
         add(true, name);
@@ -216,7 +225,7 @@ impl TextBlock<'_> {
             let (together, is_whole) = self.wrap(&format!("{caption} {number}"), 1);
             if is_whole {
                 add(false, together);
-            } else if detail != Detail::Full && is_smallest(10) {
+            } else if detail != Detail::Full && is_smallest(SMALLEST_SIZE) {
                 add(false, self.wrap(&format!("{caption} {number}"), usize::MAX).0);
             } else {
                 return None;

@@ -37,9 +37,8 @@ pub(crate) fn write_pdf(
             0 => sheet.add_form_title(Cell::from(title)),
             _ => sheet.add_text(label.content),
         }
-        let (corner, Some(page)) = (stock.corners[position], pages.last_mut()) else {
-            continue;
-        };
+        let corner = stock.corners[position];
+        let Some(page) = pages.last_mut() else { continue };
         let place = |[x, y]: [f32; 2]| [(corner[0] + x) * MM, (corner[1] + y) * MM];
         let bars = label.bars.into_iter();
         page.bars

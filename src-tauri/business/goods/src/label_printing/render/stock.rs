@@ -3,14 +3,27 @@
 use base::error::{ErrorCode, Result};
 
 const A4: [f32; 2] = [210.0, 297.0];
-/// Columns and rows, a label's size, the gap between columns, and the margin within a label. Each grid is centred on the
-/// sheet. Where it reaches the edge, the margin keeps clear of what an office printer cannot print.
-const SHEETS: [([u32; 2], [f32; 2], f32, f32); 5] = [
-    ([2, 4], [105.0, 74.0], 0.0, 5.0),
-    ([3, 7], [63.5, 38.1], 2.54, 2.0),
-    ([3, 8], [70.0, 37.0], 0.0, 4.5),
-    ([4, 10], [52.5, 29.7], 0.0, 4.5),
-    ([5, 13], [38.1, 21.2], 2.54, 1.5),
+const MM_PER_INCH: f32 = 25.4;
+/// The resolution that is assumed of an office printer.
+const SHEET_DPI: f32 = 300.0;
+
+/// A grid of labels, centred on an A4 sheet.
+struct Grid {
+    columns: u32,
+    rows: u32,
+    label: [f32; 2],
+    column_gap: f32,
+    /// Within a label. Where the grid reaches the sheet's edge, it avoids what an office printer cannot print.
+    margin: f32,
+}
+
+#[rustfmt::skip]
+const SHEETS: [Grid; 5] = [
+    Grid { columns: 2, rows: 4, label: [105.0, 74.0], column_gap: 0.0, margin: 5.0 },
+    Grid { columns: 3, rows: 7, label: [63.5, 38.1], column_gap: 2.54, margin: 2.0 },
+    Grid { columns: 3, rows: 8, label: [70.0, 37.0], column_gap: 0.0, margin: 4.5 },
+    Grid { columns: 4, rows: 10, label: [52.5, 29.7], column_gap: 0.0, margin: 4.5 },
+    Grid { columns: 5, rows: 13, label: [38.1, 21.2], column_gap: 2.54, margin: 1.5 },
 ];
 /// The least and the greatest side of a label on a roll.
 const ROLL_SIDES: std::ops::RangeInclusive<u16> = 15..=210;
@@ -39,19 +52,21 @@ impl Stock {
 
     fn sheet(name: &str) -> Option<Self> {
         let count: u32 = name.strip_prefix("a4-")?.parse().ok()?;
-        let ([columns, rows], label, gap, margin) = SHEETS.into_iter().find(|([x, y], ..)| x * y == count)?;
-        let left = (A4[0] - columns as f32 * (label[0] + gap) + gap) / 2.0;
-        let top = (A4[1] - rows as f32 * label[1]) / 2.0;
+        let grid = SHEETS.into_iter().find(|grid| grid.columns * grid.rows == count)?;
+        let [width, height] = grid.label;
+        let left = (A4[0] - grid.columns as f32 * (width + grid.column_gap) + grid.column_gap) / 2.0;
+        let top = (A4[1] - grid.rows as f32 * height) / 2.0;
         let corner = |at: u32| {
-            let [column, row] = [at % columns, at / columns].map(|place| place as f32);
-            [left + column * (label[0] + gap), top + row * label[1]]
+            let column = (at % grid.columns) as f32;
+            let row = (at / grid.columns) as f32;
+            [left + column * (width + grid.column_gap), top + row * height]
         };
         Some(Self {
             page: A4,
-            label,
+            label: grid.label,
             corners: (0..count).map(corner).collect(),
-            margin,
-            dot: 25.4 / 300.0,
+            margin: grid.margin,
+            dot: MM_PER_INCH / SHEET_DPI,
         })
     }
 
@@ -64,7 +79,7 @@ impl Stock {
             label,
             corners: vec![[0.0, 0.0]],
             margin: 2.0,
-            dot: 25.4 / dpi as f32,
+            dot: MM_PER_INCH / dpi as f32,
         })
     }
 

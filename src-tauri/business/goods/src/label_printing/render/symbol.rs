@@ -6,6 +6,15 @@ use print::code128::{Barcode, QUIET_ZONE};
 use print::writer::internal_error;
 use qrcode::{Color, EcLevel, QrCode};
 
+// GS1 application identifiers.
+pub(crate) const AI_GTIN: &str = "01";
+pub(crate) const AI_LOT: &str = "10";
+pub(crate) const AI_SERIAL: &str = "21";
+
+/// The blank margins around the square symbols, in modules.
+const QR_QUIET_ZONE: u32 = 4;
+const DATA_MATRIX_QUIET_ZONE: u32 = 2;
+
 /// Application identifiers and their values; only the GTIN has a fixed length.
 pub(crate) type Elements = Vec<(&'static str, String)>;
 
@@ -31,7 +40,7 @@ pub(super) struct Symbol {
 
 /// The element string, with ASCII 29 after each value of variable length but the last.
 pub(crate) fn element_string(elements: &Elements) -> String {
-    let element = |(ai, value): &(&str, String)| format!("{ai}{value}{}", if *ai == "01" { "" } else { "\u{1d}" });
+    let element = |(ai, value): &(&str, String)| format!("{ai}{value}{}", if *ai == AI_GTIN { "" } else { "\u{1d}" });
     let text: String = elements.iter().map(element).collect();
     text.trim_end_matches('\u{1d}').to_owned()
 }
@@ -54,7 +63,7 @@ impl Code {
             Self::Qr(url) => {
                 let code = QrCode::with_error_correction_level(url, EcLevel::M).map_err(internal_error)?;
                 let dark: Vec<bool> = code.to_colors().into_iter().map(|one| one == Color::Dark).collect();
-                return Ok(square(&dark, code.width(), 4));
+                return Ok(square(&dark, code.width(), QR_QUIET_ZONE));
             }
             Self::Gs1128(elements) => return self.linear(Barcode::gs1(&element_string(elements))),
             Self::Code128(text) => return self.linear(Barcode::text(text)),
@@ -62,7 +71,7 @@ impl Code {
             Self::Gs1DataMatrix(elements) => DataMatrix::encode_gs1(element_string(elements).as_bytes(), squares()),
         };
         let bitmap = matrix.map_err(|error| internal_error(format!("{error:?}")))?.bitmap();
-        Ok(square(bitmap.bits(), bitmap.width(), 2))
+        Ok(square(bitmap.bits(), bitmap.width(), DATA_MATRIX_QUIET_ZONE))
     }
 
     fn linear(&self, barcode: Option<Barcode>) -> Result<Symbol> {

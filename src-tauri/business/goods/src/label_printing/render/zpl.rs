@@ -59,10 +59,14 @@ fn compress(rows: &[Vec<u8>]) -> String {
             .chunk_by(|one, next| one == next)
             .flat_map(|run| run.chunks(19))
         {
-            text.extend((run.len() > 1).then(|| char::from(b'F' + run.len() as u8)));
+            if run.len() > 1 {
+                text.push(char::from(b'F' + run.len() as u8));
+            }
             text.push(char::from(run[0]));
         }
-        text.extend((used < row.len()).then_some(','));
+        if used < row.len() {
+            text.push(',');
+        }
     }
     text
 }
@@ -143,7 +147,8 @@ impl Outline {
 
 impl OutlineBuilder for Outline {
     fn move_to(&mut self, x: f32, y: f32) {
-        (self.start, self.pen) = ([x, y], [x, y]);
+        self.start = [x, y];
+        self.pen = [x, y];
     }
 
     fn line_to(&mut self, x: f32, y: f32) {

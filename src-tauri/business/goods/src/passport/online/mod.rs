@@ -12,7 +12,7 @@ pub use queue::status;
 use systems::shared::entitlement::PRICES_SCOPE;
 use workspace::firm_data::{EVERYONE, Shared};
 
-/// What lets any computer show what waits, and take over the uploads.
+/// The local data that colleagues share, so that any computer can show the waiting pages and take over the uploads.
 pub const SHARED_NAMESPACES: &[Shared] = &[
     Shared::new(super::website::NAMESPACE, EVERYONE).entered_as("base_url"),
     Shared::new(passports::CHOSEN, "supply-chain"),

@@ -52,6 +52,8 @@ pub fn choose_written(workspace: &Workspace, website: &Website) -> Result<()> {
     Ok(workspace.local_store.put_all(CHOSEN, new.into_iter())?)
 }
 
+/// Whether the passport of goods belongs on the website. Our goods need one if they, or a lot that they replace, were
+/// uploaded, chosen or labelled. Void goods only keep a page that was uploaded, and migrated goods get none.
 fn is_wanted(pending: &PendingView<'_>, goods: &Subject) -> Result<bool> {
     let workspace = pending.workspace;
     if goods.owner() != Some(workspace.party()) || moved::answering_alliance(workspace, goods)?.is_some() {
@@ -60,10 +62,10 @@ fn is_wanted(pending: &PendingView<'_>, goods: &Subject) -> Result<bool> {
     if is_void(pending, goods)? {
         return Ok(KIND.upload(workspace, goods)?.is_some());
     }
-    for one in void_predecessors(pending, goods)?.iter().chain([goods]) {
-        if KIND.upload(workspace, one)?.is_some()
-            || workspace.local_store.get(CHOSEN, one.as_str())?.is_some()
-            || is_labelled(workspace, one)?
+    for subject in void_predecessors(pending, goods)?.iter().chain([goods]) {
+        if KIND.upload(workspace, subject)?.is_some()
+            || workspace.local_store.get(CHOSEN, subject.as_str())?.is_some()
+            || is_labelled(workspace, subject)?
         {
             return Ok(true);
         }
@@ -103,6 +105,7 @@ pub fn is_recalled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     Ok(!published::open_recalls(workspace, goods, &items)?.is_empty())
 }
 
+/// Queues the passport of the derived goods for upload, and lists it under the goods whose recalls it would show.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     if let Some(website) = website::connected(workspace)?

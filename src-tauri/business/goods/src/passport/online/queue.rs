@@ -13,11 +13,12 @@ use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
 use workspace::read_model::{Derivation, Role};
 
-/// The target of the pages that are current.
+/// The read model's target under which current pages are listed.
 const ONLINE: &str = "state online";
-/// That of the pages that show a recall which the ledger lacks.
+/// The target of the pages that stay unchanged, because they show a recall which the ledger lacks.
 const KEPT: &str = "state kept";
 
+/// Why a page waits for the uploader, the most urgent reason first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Queue {
     Recalls,
@@ -36,14 +37,17 @@ impl Queue {
 
     /// Where a page in this state waits, if at all.
     pub fn of(state: PageState, is_recalled: impl FnOnce() -> Result<bool>) -> Result<Option<Self>> {
-        let is_urgent = state == PageState::LacksRecall || (state == PageState::Waiting && is_recalled()?);
-        let queue = if is_urgent { Self::Recalls } else { Self::Changes };
-        Ok((state != PageState::Online).then_some(queue))
+        Ok(match state {
+            PageState::Online => None,
+            PageState::LacksRecall => Some(Self::Recalls),
+            PageState::Waiting if is_recalled()? => Some(Self::Recalls),
+            _ => Some(Self::Changes),
+        })
     }
 }
 
 impl PageKind {
-    /// Each has its own types, so that a recall never waits until all orders are derived.
+    /// Each kind has a role with its own subject types, so that a recall never waits until all orders are derived.
     fn role(self) -> Role {
         match self {
             Self::Passport => Role::new("website-passport", &[SubjectType::Product, SubjectType::Lot]),
@@ -112,12 +116,12 @@ pub fn status(workspace: &Workspace) -> Result<WebsiteStatus> {
         files_left: workspace.extension::<FilesLeft>().0.load(Ordering::Relaxed),
         ..WebsiteStatus::default()
     };
-    // Searches before the pages, which join their queues when they are found.
+    // A running upload must not hide work from the count. Searches are counted first, since they add pages to queues.
     for search in [Search::Others, Search::Recalled] {
         let (_, count) = search.waiting(workspace, 1)?;
         status.searching = Some(status.searching.unwrap_or_default() + count).filter(|count| *count > 0);
     }
-    // Parcels before their lots, which join the queue when a parcel is uploaded.
+    // Likewise parcels are counted before their lots, which join the queue when a parcel is uploaded.
     for kind in [
         PageKind::Shipment,
         PageKind::Parcel,

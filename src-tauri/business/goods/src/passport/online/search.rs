@@ -1,6 +1,6 @@
 //! Lists the goods whose pages the uploader must look for, since the storage may hold more than this ledger remembers.
 //!
-//! Each new recall is such a reason, and so is a website that turns out to be newer than the ledger.
+//! A search is due after each new recall, and when the website turns out to be newer than the ledger.
 
 use super::uploads::PageKind;
 use crate::passport::website::{self, Website};
@@ -13,11 +13,12 @@ use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
-/// The namespace of the [`reason`] of each one's last search, by goods.
+/// The namespace that holds, by goods, the [`reason`] of their last search.
 pub(super) const SEARCHED: &str = "website-searched";
 /// The key, in the website's namespace, of when it was last found to be newer than the ledger.
 const NEWER_AT: &str = "newer-at";
-/// Goods that are entered this soon afterwards may be lost ones that have a page.
+/// Goods created within this time after [`NEWER_AT`] may have been lost in a restore and entered again, and so may
+/// already have a page.
 const ENTERED_AGAIN_MILLIS: i64 = 30 * DAY_MILLIS;
 
 const ROLE: Role = Role::new("website-search", &[SubjectType::Product, SubjectType::Lot]);
@@ -44,7 +45,7 @@ impl Search {
     }
 }
 
-/// Has the pages of all goods looked for.
+/// Notes that the website is newer than the ledger, which makes a search due for all goods.
 pub fn begin(workspace: &Workspace) -> Result<()> {
     let now = workspace.clock.now();
     Ok(workspace.local_store.put(website::NAMESPACE, NEWER_AT, &json!(now))?)
@@ -56,19 +57,20 @@ pub fn newer_at(workspace: &Workspace, goods: &Subject) -> Result<Option<Time>> 
         return Ok(None);
     };
     let first = workspace.node.creation(goods)?;
-    Ok(first
-        .is_some_and(|first| first.time < found.plus_millis(ENTERED_AGAIN_MILLIS))
-        .then_some(found))
+    let may_have_page = first.is_some_and(|first| first.time < found.plus_millis(ENTERED_AGAIN_MILLIS));
+    Ok(may_have_page.then_some(found))
 }
 
 /// Why goods are looked for, as a value that changes with each new cause. Save it with [`finish`].
 pub fn reason(workspace: &Workspace, website: &Website, goods: &Subject) -> Result<Option<(Search, Value)>> {
     let recalls = published::open_recalls(workspace, goods, &published::items(workspace, goods)?)?;
     let newer_at = newer_at(workspace, goods)?;
-    let search = match newer_at {
-        _ if !recalls.is_empty() => Search::Recalled,
-        Some(_) => Search::Others,
-        None => return Ok(None),
+    let search = if !recalls.is_empty() {
+        Search::Recalled
+    } else if newer_at.is_some() {
+        Search::Others
+    } else {
+        return Ok(None);
     };
     let causes = json!([website.id(workspace), newer_at, recalls]).to_string();
     Ok(Some((search, json!(Hash::of(causes.as_bytes())))))

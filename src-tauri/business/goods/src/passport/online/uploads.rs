@@ -90,7 +90,7 @@ impl PageKind {
         Ok(workspace.local_store.get_as(self.namespace(), subject.as_str())?)
     }
 
-    /// What to save before a page's files are sent.
+    /// The incomplete upload to save before a page's files are sent, so that an interrupted upload is not forgotten.
     pub fn intent(self, workspace: &Workspace, website: &Website, subject: &Subject) -> Result<Upload> {
         let id = website.id(workspace);
         let known = self.upload(workspace, subject)?.filter(|known| known.website == id);

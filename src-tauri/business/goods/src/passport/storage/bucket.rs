@@ -10,7 +10,7 @@ const DEFAULT_REGION: &str = "us-east-1";
 const MAX_FOLDER_LENGTH: usize = 200;
 const MAX_CREDENTIAL_LENGTH: usize = 256;
 
-/// Whether a text has only ASCII letters, digits and these `signs`, and begins with none of the signs.
+/// Whether a text has only ASCII letters, digits and these `signs`, and begins with a letter or digit.
 fn is_name(text: &str, signs: &str) -> bool {
     text.starts_with(|first: char| first.is_ascii_alphanumeric())
         && text
@@ -55,9 +55,10 @@ fn region(setting: &StorageSetting) -> Result<&str> {
         StorageProvider::Other if setting.region.is_empty() => DEFAULT_REGION,
         StorageProvider::Cos | StorageProvider::Aws | StorageProvider::Other => setting.region.as_str(),
     };
-    is_name(region, "-_")
-        .then_some(region)
-        .ok_or_else(|| ErrorCode::StorageRegion.at("region"))
+    if !is_name(region, "-_") {
+        return Err(ErrorCode::StorageRegion.at("region"));
+    }
+    Ok(region)
 }
 
 /// Consoles show an endpoint with or without the bucket, in the path or in the host.
@@ -105,10 +106,10 @@ pub(super) fn locate(setting: &StorageSetting) -> Result<Bucket> {
         return Err(ErrorCode::StorageEndpoint.at("endpoint"));
     };
     let is_valid = is_name(&setting.bucket, "-_.") && (3..=63).contains(&setting.bucket.len());
-    Bucket::new(url, style, setting.bucket.clone(), region.to_owned())
-        .ok()
-        .filter(|_| is_valid)
-        .ok_or_else(|| ErrorCode::StorageBucketName.at("bucket"))
+    match Bucket::new(url, style, setting.bucket.clone(), region.to_owned()) {
+        Ok(bucket) if is_valid => Ok(bucket),
+        _ => Err(ErrorCode::StorageBucketName.at("bucket")),
+    }
 }
 
 #[cfg(test)]

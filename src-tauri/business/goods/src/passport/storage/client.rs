@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result};
 use node::transport::{RequestError, WebClient, WebResponse};
 use workspace::open_ledger::Workspace;
 
-/// A cached page would hide a recall, and one that a CDN has rewritten could not be compared.
+/// A cached page would hide a recall, and a page that a CDN has rewritten could not be compared with the upload.
 pub const CACHE_CONTROL: &str = "no-cache, no-transform";
 
 /// A connection to the storage. Several threads may use it at once. Paths are relative to the site.

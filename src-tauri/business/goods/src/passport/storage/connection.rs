@@ -16,7 +16,8 @@ use workspace::reads::preference;
 use workspace::signing::review::sign_changes;
 
 pub(super) const NAMESPACE: &str = "website-storage";
-/// Tells whichever computer connects later to keep up the copies of [`Lookup::ExactKey`]. A stale one would hide a recall.
+/// Marks a bucket that holds the copies of [`Lookup::ExactKey`]. Any computer that connects later must keep updating
+/// them, because a stale copy would hide a recall.
 const COPIES_FILE: &str = "sealroad-copies.txt";
 const COPIES_NOTE: &str = "Each index.html is also stored under the name of its directory. Keep this file.\n";
 
@@ -108,6 +109,8 @@ pub(super) fn test(workspace: &Workspace, typed: &StorageSetting, secret: Option
     probe::run(&mut storage)
 }
 
+/// Tests and saves a storage, and makes this computer the uploader. If the host needs copies of the pages and the
+/// bucket has none yet, all pages are uploaded again.
 pub(super) fn connect(workspace: &Workspace, typed: &StorageSetting, secret: Option<&str>) -> Result<StorageTest> {
     let (mut connection, mut storage) = prepare(workspace, typed, secret)?;
     let result = probe::run(&mut storage)?;

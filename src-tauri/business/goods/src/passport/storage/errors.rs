@@ -1,10 +1,11 @@
-//! Names the cause of a failed request. Of a refusal only the code is shown, since its text may repeat the signature.
+//! Names the cause of a failed storage request. Only a refusal's code is shown, since its text may repeat the
+//! signature.
 
 use base::error::{ErrorCode, UserError};
 use node::transport::{RequestError, WebResponse};
 use node::{Clock as _, SystemClock};
 
-/// From this difference on, the clock is taken for the cause of a refusal that names no other.
+/// If our clock differs from the storage's by this much, it is blamed for a refusal that names no other cause.
 const MAX_SKEW_MINUTES: u64 = 10;
 const MAX_CODE_LENGTH: usize = 64;
 

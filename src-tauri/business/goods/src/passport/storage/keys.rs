@@ -22,7 +22,8 @@ pub(super) fn printed_address(path: &str) -> &str {
 }
 
 impl Lookup {
-    /// The keys of a file. The printed address is last, so that reading it back vouches for the others.
+    /// The keys under which a file is stored. The printed address is written last, so that reading it back shows that
+    /// the others were written too.
     pub(super) fn keys(self, path: &str) -> Vec<&str> {
         let mut keys = vec![path];
         if self == Self::ExactKey

@@ -1,4 +1,5 @@
-//! The storage in which letters wait for the partners that we have invited: one of its own, or else the website's.
+//! Opens the storage in which letters wait for the partners that we have invited: a bucket for letters alone if one is
+//! set up, or else the website's.
 
 use super::access::BucketAccess;
 use super::bucket;

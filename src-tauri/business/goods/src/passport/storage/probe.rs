@@ -13,8 +13,8 @@ const LISTING: &str = "<ListBucketResult";
 /// The last pause of a step that is tried again: it fails after 1, 2 and 4 seconds.
 const LAST_PAUSE: Duration = Duration::from_secs(4);
 
-/// Tries a step again as the uploader would, while the host is busy or its cache has not expired. Sound hosts allow one
-/// write a second for a key, or cache every file for a second.
+/// Repeats a step, as the uploader would, while the host is busy or its cache has not expired. Even a usable host may
+/// allow only one write a second for a key, or cache every file for a second.
 fn with_retries<T>(step: impl Fn() -> Result<T>) -> Result<T> {
     let mut pause = Duration::ZERO;
     loop {
@@ -82,18 +82,20 @@ pub(super) fn run(storage: &mut Storage) -> Result<StorageTest> {
 fn try_page(storage: &Storage) -> Result<bool> {
     let page = TestPage::new()?;
     let written = with_retries(|| storage.put(&page.path(), &page.content(1), &never));
-    let checked = written
-        .and_then(|()| with_retries(|| opens(storage, &page)))
-        .and_then(|opens| {
-            if opens {
-                require_replaceable(storage, &page)?;
-            }
-            Ok(opens)
-        });
+    let checked = written.and_then(|()| {
+        let does_open = with_retries(|| opens(storage, &page))?;
+        if does_open {
+            require_replaceable(storage, &page)?;
+        }
+        Ok(does_open)
+    });
     let deleted = with_retries(|| storage.delete(&page.path(), &never));
-    checked.and_then(|opens| deleted.map(|()| opens))
+    let does_open = checked?;
+    deleted?;
+    Ok(does_open)
 }
 
+/// Whether the page opens at its directory's address, with and without a closing slash.
 fn opens(storage: &Storage, page: &TestPage) -> Result<bool> {
     let site = &storage.site;
     let file = site.visit(&page.path(), &never)?;
@@ -119,17 +121,19 @@ fn opens(storage: &Storage, page: &TestPage) -> Result<bool> {
     Ok(true)
 }
 
+/// Refuses a host that keeps serving a replaced page, which would hide a recall.
 fn require_replaceable(storage: &Storage, page: &TestPage) -> Result<()> {
     with_retries(|| storage.put(&page.path(), &page.content(2), &never))?;
     with_retries(|| {
-        let is_shown = storage.site.shows(&page.path(), &page.content(2), &never)?;
-        is_shown
-            .then_some(())
-            .ok_or_else(|| ErrorCode::StorageCached.at("base_url"))
+        if !storage.site.shows(&page.path(), &page.content(2), &never)? {
+            return Err(ErrorCode::StorageCached.at("base_url"));
+        }
+        Ok(())
     })
 }
 
-/// A list would give away the address of every parcel. A CDN may offer one at any level above the page.
+/// Refuses a storage that lists its files, which would give away the address of every parcel. A CDN may offer a listing
+/// at any level above the page.
 fn require_unlisted(storage: &Storage, page: &TestPage) -> Result<()> {
     let listable = |url: &str| ErrorCode::StorageListable.at("bucket").with("url", url);
     if contains(&storage.list_anonymously()?, LISTING) {

@@ -28,7 +28,7 @@ use workspace::signing::review::sign_changes;
 const MAX_SHIPMENTS: usize = 5;
 /// Statements about one lot in one shipment, which keeps them within one publication.
 const MAX_STATEMENTS: usize = 8;
-/// A round waits for the block of each, and the thread has other work.
+/// The shipments and lots (sources) published in one round. Each waits for a block, and the thread has other work.
 const SOURCES_PER_ROUND: u32 = 50;
 
 /// Our shipments and lots whose statements are not published as they now stand, under the empty target.
@@ -48,7 +48,8 @@ struct Testimony {
     statements: Vec<Received>,
 }
 
-/// Details about our shipment or lot: the statements by the firm and its subject from which they follow.
+/// The statements that we have received about one of our shipments or lots. The key is the witness's id and the
+/// witness's own subject on which the statements rest.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Testimonies(BTreeMap<String, Testimony>);
 
@@ -58,7 +59,7 @@ impl Details for Testimonies {
     const MERGE: Merge = Merge::Latest;
 }
 
-/// Details about the same: what was last published of them, and for which lots.
+/// What was last published of the [`Testimonies`] of a shipment or lot, and in which lots' passports.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Shown {
     digest: Option<Hash>,
@@ -88,7 +89,7 @@ impl Publication for Witnesses {
     const MERGE: Merge = Merge::Latest;
 }
 
-/// The statements in the public evidence of a lot or item that hold for it.
+/// The valid statements in the public evidence of a lot or item, each with the name of its signer.
 pub(crate) fn valid_in(facts: &AttestedFacts) -> Vec<(LocalText, statement::Statement)> {
     let mut found = Vec::new();
     for lot in facts.goods.iter().filter(|goods| goods.subject.is_a(SubjectType::Lot)) {
@@ -101,7 +102,8 @@ pub(crate) fn valid_in(facts: &AttestedFacts) -> Vec<(LocalText, statement::Stat
     found
 }
 
-/// The record that replaces what a firm has stated about our shipment or lot on the ground of its subject `ground`.
+/// The record that replaces a firm's statements about our shipment or lot; `None` if they are unchanged. `ground` is
+/// the firm's own subject on which they rest.
 pub fn receive(
     workspace: &Workspace,
     source: &Subject,
@@ -120,14 +122,9 @@ pub fn receive(
 
 /// The firms that have stated something about our shipment or lot.
 pub(super) fn firms_of(workspace: &Workspace, source: &Subject) -> Result<Vec<PartyRef>> {
-    let all = details::read::<Testimonies>(workspace, source)?
-        .unwrap_or_default()
-        .0
-        .into_values();
-    Ok(all
-        .filter(|one| !one.statements.is_empty())
-        .map(|one| one.firm)
-        .collect())
+    let Testimonies(mut all) = details::read::<Testimonies>(workspace, source)?.unwrap_or_default();
+    all.retain(|_, testimony| !testimony.statements.is_empty());
+    Ok(all.into_values().map(|testimony| testimony.firm).collect())
 }
 
 /// Our lots that a shipment takes away or brings.
@@ -167,9 +164,11 @@ fn wanted(pending: &PendingView<'_>, source: &Subject, all: Testimonies) -> Resu
         for Received { lot, signed } in statements {
             for ours in lots.iter().filter(|ours| lot.as_ref().is_none_or(|lot| lot == *ours)) {
                 if signed.check(ours).is_some() {
-                    let (name, signed) = (name.clone(), signed.clone());
                     let Witnesses(shown) = wanted.entry(ours.clone()).or_default();
-                    shown.push(NamedStatement { name, signed });
+                    shown.push(NamedStatement {
+                        name: name.clone(),
+                        signed: signed.clone(),
+                    });
                     shown.truncate(MAX_STATEMENTS);
                 }
             }
@@ -204,6 +203,7 @@ pub fn publish(workspace: &Workspace, source: &Subject) -> Result<()> {
         digest: digest_of(&wanted),
         lots: wanted.keys().cloned().collect(),
     };
+    // The key is public, so it is a hash that does not name the shipment.
     let key = hex::encode(&Hash::of(source.as_str().as_bytes()).as_bytes()[..8]);
     let mut changes = vec![details::change(workspace, source, &shown)?];
     for lot in before.lots.union(&shown.lots) {

@@ -32,11 +32,11 @@ pub struct Stop {
     pub what: Option<String>,
 }
 
-/// It has no quantity, no price and no name.
+/// What a witness signs. It is public, and holds no quantity, price or name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Statement {
     pub act: Act,
-    /// The only firm that can show it.
+    /// The owner of the goods, who alone can show the statement in a passport.
     pub brand: Party,
     pub key: PublicKey,
     /// The brand's lot, if the witness has seen which it was.
@@ -70,13 +70,15 @@ impl SignedStatement {
     /// The statement, if it is well formed, signed by its key, and about this lot or a shipment of the lot's owner.
     pub fn check(&self, lot: &Subject) -> Option<Statement> {
         let text = self.statement.as_bytes();
-        (text.len() <= MAX_BYTES && canonical::check(text, MAX_DEPTH).is_ok()).then_some(())?;
+        if text.len() > MAX_BYTES || canonical::check(text, MAX_DEPTH).is_err() {
+            return None;
+        }
         let statement: Statement = serde_json::from_slice(text).ok()?;
         let signature: [u8; 64] = hex::decode(&self.signature).ok()?.try_into().ok()?;
-        let is_about_it = statement
-            .lot
-            .as_ref()
-            .map_or(statement.shipment.is_some(), |named| named == lot);
+        let is_about_it = match &statement.lot {
+            Some(named) => named == lot,
+            None => statement.shipment.is_some(),
+        };
         let is_valid = is_about_it
             && lot.owner() == Some(statement.brand)
             && hex::encode(signature) == self.signature

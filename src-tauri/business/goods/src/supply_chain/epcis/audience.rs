@@ -1,6 +1,7 @@
-//! Exports EPCIS events for an audience. The evidence for that audience decides what they show, so that both agree.
+//! Exports EPCIS events for an audience, disclosing no more than the evidence for that audience does.
 //!
-//! A record that the evidence shows whole gives all its events. Any other gives only what the statement says of it.
+//! A record that the evidence includes whole gives all its events. Any other record gives only the facts that the
+//! evidence's statement attests.
 
 use super::{
     ExportedLot, base_event, document, epc_class, event_texts, inspection_event, item_epc, merge_members, movement,
@@ -62,7 +63,8 @@ fn town(locode: Option<&String>) -> Option<Place> {
 }
 
 impl Shown<'_> {
-    /// A large packing or processing is read with the goods of its reservations, which its record does not name.
+    /// Whether a record's full events name only goods that the audience may see. A large packing or processing also
+    /// takes goods from its reservations, so a record that is disclosed whole may still involve hidden goods.
     fn names_only_shown_goods(&self, payload: &Payload) -> bool {
         match payload {
             Payload::Packed(packed) => packed.total_contents().all(|one| self.goods.contains_key(&one.subject)),
@@ -93,17 +95,20 @@ impl Shown<'_> {
         Ok(Vec::from_iter(event))
     }
 
-    /// The public learns only the code, since a name may be a firm's.
+    /// A place as the audience may see it: its UN/LOCODE if it has one, or else its name. The public gets no name,
+    /// since it may be that of a firm.
     fn place(&self, place: &Place) -> Option<Place> {
-        let named = Place {
+        if place.locode.is_some() || self.is_public {
+            return town(place.locode.as_ref());
+        }
+        Some(Place {
             gln: None,
             point: None,
             ..place.clone()
-        };
-        town(place.locode.as_ref()).or((!self.is_public).then_some(named))
+        })
     }
 
-    /// The GTIN or article number of another firm's product would name a supplier.
+    /// Whether the evidence shows the goods' product. It hides another firm's, whose GTIN would name a supplier.
     fn has_own_product(&self, goods: &Subject) -> bool {
         self.goods.get(goods).is_some_and(|shown| shown.product.is_some())
     }
@@ -150,7 +155,9 @@ impl Shown<'_> {
             }
         }
         // The lot number in `ilmd` would apply to all outputs.
-        if let Some(members) = event.as_object_mut().filter(|_| classes.len() > 1) {
+        if classes.len() > 1
+            && let Some(members) = event.as_object_mut()
+        {
             members.remove("ilmd");
         }
         merge_members(
@@ -164,12 +171,14 @@ impl Shown<'_> {
         let goods = self.goods.get(&inspection.about);
         let is_stated = goods.is_some_and(|goods| goods.inspections.iter().any(|one| one.at == inspection.at));
         let is_ours = inspection.about.is_a(SubjectType::Product) || self.has_own_product(&inspection.about);
+        if !is_stated || !is_ours {
+            return Ok(None);
+        }
         let without_place = Inspected {
             place: None,
             ..inspection.clone()
         };
-        let event = (is_stated && is_ours).then(|| inspection_event(self.workspace, record, &without_place));
-        event.transpose()
+        inspection_event(self.workspace, record, &without_place).map(Some)
     }
 
     /// The shown goods go straight into the shipment, since its packages would tell how much else there is.

@@ -23,15 +23,15 @@ const PAGE_SIZE: usize = 500;
 pub struct StoredEvent {
     /// `event:…`.
     pub subject: Subject,
-    /// When that was witnessed, or signed if it is unconfirmed.
+    /// When its record was confirmed, or signed if it is unconfirmed.
     pub recorded: Time,
-    /// The event. Of a large one that has not reached this device yet, the excerpt.
+    /// Only an excerpt, if the event is large and its full text has not reached this device yet.
     pub event: WholeEvent,
     /// The error declaration that was captured later.
     pub declaration: Option<Arc<StoredEvent>>,
     /// Height and index of the record; unconfirmed ones come last.
     position: (u64, usize),
-    /// Whether reading the record again would give the same.
+    /// False for such an excerpt, which must be read again later.
     is_final: bool,
 }
 
@@ -99,10 +99,10 @@ impl Cache {
             for (subject, (entry, records)) in workspace.node.histories(page)? {
                 let mut events = Vec::new();
                 let void = void_pairs(&subject, records.iter().map(|stored| &stored.record));
-                for stored in records
-                    .iter()
-                    .filter(|stored| !entry.state.is_vacant() && !void.contains(&stored.record.id()))
-                {
+                for stored in &records {
+                    if entry.state.is_vacant() || void.contains(&stored.record.id()) {
+                        continue;
+                    }
                     let position = (stored.height, stored.index as usize);
                     events.extend(read(workspace, &stored.record, stored.time, position)?);
                 }
@@ -137,7 +137,8 @@ fn read(
     })))
 }
 
-/// One entry for each hash. An event near the size limit of a record may be stored both whole and as an excerpt.
+/// Keeps the first record of each event hash, in the order of capture, and attaches a later error declaration to it. An
+/// event near the size limit of a record may have been stored both whole and as an excerpt.
 fn merge(mut records: Vec<Arc<StoredEvent>>) -> Vec<Arc<StoredEvent>> {
     records.order_by_key(|record| record.position);
     let mut places = BTreeMap::new();

@@ -20,6 +20,10 @@ pub const NAME_ATTRIBUTES: [&str; 4] = [
     "regulatedProductName",
     "tradeItemDescription",
 ];
+/// GS1 application identifiers.
+const AI_GTIN: &str = "01";
+const AI_LOT: &str = "10";
+const AI_SERIAL: &str = "21";
 pub(crate) const ONE_PIECE: Quantity = Quantity {
     value: 1,
     scale: 0,
@@ -58,6 +62,7 @@ impl LotName {
 #[derive(Clone, Debug)]
 pub struct Goods {
     pub id: String,
+    /// True for one physical thing (a unit or container), false for an amount of a lot or product.
     pub is_instance: bool,
     pub gtin: Option<String>,
     pub serial: Option<String>,
@@ -94,7 +99,7 @@ pub struct Event {
     pub retraction: Option<Retraction>,
     /// The record that it was exported from.
     pub exported_from: Option<Hash>,
-    /// An export of ours first counts a lot with it, of whose making nobody knows.
+    /// Whether a Sealroad export introduces a lot with this stocktaking event, because its making is unknown.
     pub opens_stock: bool,
     /// Its position in the order of capture.
     pub arrival: usize,
@@ -230,15 +235,16 @@ pub(crate) fn named_subject(id: &str) -> Option<Subject> {
     id.strip_prefix(OWN_NAMESPACE)?.parse().ok()
 }
 
+/// The goods behind an identifier. A unit's id leaves out the lot, so that all mentions of the unit share one id.
 fn identify(reference: &EpcRef, described: &[Arc<LotName>]) -> Goods {
     let value = |ai: &str| {
         let found = reference.key.iter().find(|(name, _)| name == ai);
         found.map(|(_, value)| value.clone())
     };
-    let gtin = value("01");
-    let serial = value("21");
+    let gtin = value(AI_GTIN);
+    let serial = value(AI_SERIAL);
     let own = named_subject(&reference.canonical).filter(|subject| subject.is_a(SubjectType::Lot));
-    let lot = match (&gtin, value("10"), own) {
+    let lot = match (&gtin, value(AI_LOT), own) {
         (Some(gtin), Some(number), _) => Some(LotName::of_gtin(gtin, &number)),
         (.., Some(own)) => Some(LotName {
             id: reference.canonical.clone(),
@@ -263,42 +269,46 @@ fn identify(reference: &EpcRef, described: &[Arc<LotName>]) -> Goods {
     }
 }
 
-/// Gives new goods the lot that their event states, and that lot its origin and product name.
+/// Applies an event's instance/lot master data (`ilmd`) to the goods that it creates: their lot, origin and name.
 fn apply_master_data(goods: &mut [Goods], ilmd: &Value, described: &[Arc<LotName>]) {
     let number = attribute(ilmd, "lotNumber");
     let origin = attribute(ilmd, "countryOfOrigin");
     let product_name = NAME_ATTRIBUTES.iter().find_map(|name| attribute(ilmd, name));
     let classes = goods.iter().filter(|one| !one.is_instance);
     let classes: Vec<Arc<LotName>> = classes.filter_map(|one| one.lot.clone()).collect();
-    for one in goods {
+    for created in goods {
+        // A Sealroad export describes the one lot of its units, and numbers an item `ARTICLE.SERIAL`.
         if let [lot] = described
-            && one.is_instance
+            && created.is_instance
         {
-            let number = named_subject(&one.id).map(|item| Row::from_subject(&item).number);
+            let number = named_subject(&created.id).map(|item| Row::from_subject(&item).number);
             let prefix = format!("{}.", lot.article.as_deref().unwrap_or_default());
             let serial = number.and_then(|number| Some(number.strip_prefix(&prefix)?.to_owned()));
-            (one.serial, one.lot) = (one.serial.take().or(serial), Some(Arc::clone(lot)));
+            created.serial = created.serial.take().or(serial);
+            created.lot = Some(Arc::clone(lot));
         }
-        let is_described = one.lot.as_ref().is_some_and(|lot| lot.article.is_some());
-        let Some(gtin) = one.gtin.as_ref().filter(|_| !is_described) else {
+        let is_described = created.lot.as_ref().is_some_and(|lot| lot.article.is_some());
+        if is_described {
             continue;
-        };
+        }
+        let Some(gtin) = &created.gtin else { continue };
         // Units that are listed beside the only lot of their product belong to it.
-        let mut beside = classes.iter().filter(|lot| lot.gtin.as_ref() == Some(gtin));
-        let beside = beside.next().filter(|_| one.is_instance && beside.next().is_none());
-        let stated = one.lot.as_ref().map(|lot| &lot.number).or(number.as_ref());
-        let Some(number) = stated.or(beside.map(|lot| &lot.number)) else {
-            continue;
+        let mut of_product = classes.iter().filter(|lot| lot.gtin.as_ref() == Some(gtin));
+        let only_lot = match (of_product.next(), of_product.next()) {
+            (Some(lot), None) if created.is_instance => Some(&lot.number),
+            _ => None,
         };
+        let stated = created.lot.as_ref().map(|lot| &lot.number).or(number.as_ref());
+        let Some(number) = stated.or(only_lot) else { continue };
         let lot = LotName {
             origin: origin.as_ref().map(|code| code.to_ascii_uppercase()),
             product_name: product_name.clone(),
             ..LotName::of_gtin(gtin, number)
         };
-        if !one.is_instance {
-            one.id.clone_from(&lot.id);
+        if !created.is_instance {
+            created.id.clone_from(&lot.id);
         }
-        one.lot = Some(Arc::new(lot));
+        created.lot = Some(Arc::new(lot));
     }
 }
 
@@ -334,14 +344,14 @@ pub fn amount_in(quantity: &Quantity, unit: Unit) -> Option<i64> {
     (quantity.unit == unit || is_mass || is_count).then(|| quantity.millionths_in(unit))
 }
 
-/// The sum or difference, at least zero; none if either is unknown or their units do not match.
+/// `total + sign * more`, at least zero; `None` if either is unknown or their units do not match. `sign` is 1 or -1.
 pub fn combine(total: Option<&Quantity>, more: Option<&Quantity>, sign: i64) -> Option<Quantity> {
     let total = total?;
     let sum = (total.millionths()?).checked_add(amount_in(more?, total.unit)?.checked_mul(sign)?)?;
     Some(Quantity::from_millionths(sum.max(0), total.unit))
 }
 
-/// The GLN in the identifier of a place or party.
+/// The GLN in the Digital Link of a place (application identifier 414) or a party (417).
 pub fn gln_of(id: &str) -> Option<&str> {
     let path = id.strip_prefix("https://id.gs1.org/")?;
     path.strip_prefix("414/").or(path.strip_prefix("417/"))?.get(..13)

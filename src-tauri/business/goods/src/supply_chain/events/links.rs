@@ -1,4 +1,5 @@
-//! What only events know of the ledger's lots: which were made from which, and where they were shipped.
+//! Derives from EPCIS events what the ledger's records do not say of its lots: which were made from which, and where
+//! they were shipped.
 
 use super::event::{Event, Goods, combine, gln_of};
 use super::log::EventLog;
@@ -99,12 +100,13 @@ impl EventLinks {
         self.deliveries.get(lot).map_or(&[], Vec::as_slice)
     }
 
+    /// Links each input lot to the lots made from it, also through intermediate goods that only events know.
     fn add_links(&mut self, workspace: &Workspace, log: &EventLog, steps: &[Step]) -> Result<()> {
         let mut uses = BTreeMap::<&Node, Vec<&Step>>::new();
         for step in steps {
-            step.inputs
-                .iter()
-                .for_each(|input| uses.entry(input).or_default().push(step));
+            for input in &step.inputs {
+                uses.entry(input).or_default().push(step);
+            }
         }
         for start in uses.keys() {
             let Node::Lot(from) = start else { continue };
@@ -132,7 +134,8 @@ impl EventLinks {
         Ok(())
     }
 
-    /// Without single units, which an event may state as an amount too.
+    /// Collects what transformations have used of each lot. Single units are left out, because an event may state them
+    /// as an amount too.
     fn add_uses(&mut self, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
         for named in log.replay.named.values().filter(|named| !named.goods.is_instance) {
             let mentions = named.mentions.iter().filter(|one| one.role == Role::Used);
@@ -149,6 +152,7 @@ impl EventLinks {
         Ok(())
     }
 
+    /// Sums what events have shipped of each lot to each destination, except where the destination is our own firm.
     fn add_deliveries(&mut self, workspace: &Workspace, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
         let mut totals = BTreeMap::<(Subject, Option<&str>), (Option<Quantity>, usize)>::new();
         let mut changes = Vec::new();
@@ -174,15 +178,16 @@ impl EventLinks {
                 changes.push(((lot.clone(), destination.as_deref().map(short_id)), change));
             }
             // A bought-in lot begins with its receipt, whose destination is therefore our own firm.
-            let events = named.mentions.iter().filter_map(|one| log.events.get(one.event));
-            for receipt in events.filter(|event| event.is_receipt()).take(1) {
-                if resolver
-                    .lot_state(&lot)?
-                    .is_some_and(|state| state.at == receipt.at.time)
-                {
-                    let ours = receipt.destination.iter().chain(&receipt.place);
-                    inbound.extend(ours.map(|id| (lot.clone(), Some(short_id(id)))));
-                }
+            let mut events = named
+                .mentions
+                .iter()
+                .filter_map(|mention| log.events.get(mention.event));
+            if let Some(receipt) = events.find(|event| event.is_receipt())
+                && let Some(state) = resolver.lot_state(&lot)?
+                && state.at == receipt.at.time
+            {
+                let ours = receipt.destination.iter().chain(&receipt.place);
+                inbound.extend(ours.map(|id| (lot.clone(), Some(short_id(id)))));
             }
         }
         totals.retain(|key, _| !inbound.contains(key));
@@ -201,7 +206,7 @@ impl EventLinks {
             let firm = destination.and_then(|gln| firms.get(gln)).cloned();
             let is_ours = firm.as_ref() == Some(&us);
             let serials = serials.remove(&(lot.clone(), destination)).unwrap_or_default();
-            if let Some(event) = log.events.get(index).filter(|_| !is_ours) {
+            if !is_ours && let Some(event) = log.events.get(index) {
                 self.deliveries.entry(lot).or_default().push(EventDelivery {
                     destination: destination.map(str::to_owned),
                     firm,
@@ -271,7 +276,7 @@ fn steps(log: &EventLog, resolver: &mut Resolver<'_>) -> Result<Vec<Step>> {
     Ok(steps.into_values().collect())
 }
 
-/// None for a product without a lot, which would connect all its lots.
+/// The node of goods in the graph; `None` for a product without a lot, which would connect all its lots.
 fn node(goods: &Goods, resolver: &mut Resolver<'_>) -> Result<Option<Node>> {
     Ok(match (resolver.lot_of(goods)?, &goods.lot) {
         (Some(lot), _) => Some(Node::Lot(lot)),

@@ -81,7 +81,7 @@ fn rank(event: &Event) -> u8 {
     }
 }
 
-/// A record that is exported again after a correction gives another event, which replaces the first.
+/// A record that is exported again after a correction gives another event. Only the export that arrived last counts.
 fn retract_older_exports(events: &mut [Event]) {
     let mut exported: Vec<&mut Event> = events.iter_mut().filter(|one| one.exported_from.is_some()).collect();
     exported.order_by_key(|event| event.arrival);
@@ -99,7 +99,8 @@ fn retract_older_exports(events: &mut [Event]) {
     }
 }
 
-/// Gives every mention of a unit its lot, and every mention of a lot all that any event states of it.
+/// Spreads knowledge between events: a unit gets its lot wherever it is mentioned, and a lot gets the article, origin
+/// and product name that any event states.
 fn share_lots(events: &mut [Event]) {
     let mut lots = BTreeMap::<String, LotName>::new();
     let mut units = BTreeMap::new();

@@ -68,20 +68,25 @@ fn named_in<'a>(
     let unit = links::unit_of(workspace, goods)?.filter(|_| goods.is_a(SubjectType::Item));
     let mut found = Vec::new();
     for named in log.replay.named.values() {
-        let one = &named.goods;
-        let is_it = match &unit {
-            _ if one.gtin.is_some() && one.gtin != gtin => false,
-            Some((_, serial)) if one.gtin.is_some() => one.serial.as_ref() == Some(serial),
-            Some(_) => named_subject(&one.id).as_ref() == Some(goods),
-            None => resolver.lot_of(one)?.as_ref() == Some(goods),
+        let candidate = &named.goods;
+        if candidate.gtin.is_some() && candidate.gtin != gtin {
+            continue;
+        }
+        let is_match = match &unit {
+            Some((_, serial)) if candidate.gtin.is_some() => candidate.serial.as_ref() == Some(serial),
+            Some(_) => named_subject(&candidate.id).as_ref() == Some(goods),
+            None => resolver.lot_of(candidate)?.as_ref() == Some(goods),
         };
-        found.extend(is_it.then_some(named));
+        if is_match {
+            found.push(named);
+        }
     }
     Ok(found)
 }
 
 fn add_events(workspace: &Workspace, log: &EventLog, named: &[&Named], offset: u32, page: &mut EpcPage) -> Result<()> {
-    // An event may name an amount of a lot and also its units, so the two are summed apart.
+    // An event may name an amount of a lot and also its units. Both are summed apart, by `is_instance`, and the amount
+    // is shown if there is one.
     let mut amounts = BTreeMap::<usize, BTreeMap<bool, Option<Quantity>>>::new();
     for one in named {
         for mention in &one.mentions {
@@ -135,24 +140,18 @@ fn add_contents(
     page: &mut EpcPage,
 ) -> Result<()> {
     let mut lines = BTreeMap::<String, usize>::new();
-    for content in log
-        .replay
-        .contents
-        .get(container)
-        .into_iter()
-        .flat_map(BTreeMap::values)
-    {
+    let Some(contents) = log.replay.contents.get(container) else {
+        return Ok(());
+    };
+    for content in contents.values() {
         if page.contents.len() > MAX_LINES || depth >= MAX_DEPTH {
             page.contents_cut = true;
             break;
         }
         let goods = &content.goods;
         let lot = resolver.lot_of(goods)?;
-        let is_container = log
-            .replay
-            .contents
-            .get(&goods.id)
-            .is_some_and(|inside| !inside.is_empty());
+        let inside = log.replay.contents.get(&goods.id);
+        let is_container = inside.is_some_and(|inside| !inside.is_empty());
         let serial = goods.serial.as_ref().filter(|_| !is_container);
         let id = if serial.is_some() {
             class_id(goods)
@@ -162,8 +161,9 @@ fn add_contents(
         let key = serial.map(|_| lot.as_ref().map_or(id.clone(), Subject::to_string));
         if let Some(line) = key.as_ref().and_then(|key| page.contents.get_mut(*lines.get(key)?)) {
             line.quantity = combine(line.quantity.as_ref(), goods.quantity.as_ref(), 1);
-            let is_listed = line.serials.len() < MAX_SERIALS;
-            line.serials.extend(serial.filter(|_| is_listed).cloned());
+            if line.serials.len() < MAX_SERIALS {
+                line.serials.extend(serial.cloned());
+            }
             continue;
         }
         lines.extend(key.map(|key| (key, page.contents.len())));

@@ -75,7 +75,8 @@ impl Replay {
             self.mention(index, goods, Role::Used, None);
         }
         let is_delete = event.action == "DELETE";
-        for (goods, container) in self.reached(event, is_active && !(is_delete && event.is_containment())) {
+        let is_unpacking = is_delete && event.is_containment();
+        for (goods, container) in self.reached(event, is_active && !is_unpacking) {
             let role = if container.is_none() { role } else { Role::Seen };
             self.mention(index, &goods, role, container.clone());
             if is_active {
@@ -87,7 +88,8 @@ impl Replay {
         }
     }
 
-    /// The goods of an event, each with its container; with `is_nested` also all that is inside them.
+    /// The goods that an event concerns, each with its container. With `is_nested`, that includes all that is inside
+    /// them.
     fn reached(&self, event: &Event, is_nested: bool) -> Vec<(Goods, Option<String>)> {
         let is_packed = is_nested && event.is_containment() && event.parent.is_some();
         let listed = event.parent.iter().chain(event.goods.iter().filter(|_| !is_packed));
@@ -100,7 +102,7 @@ impl Replay {
             reached.extend(open.drain(..).map(|(goods, _)| (goods.clone(), None)));
             open.extend(event.goods.iter().map(|goods| (goods, parent)));
         }
-        // An event may list both a container and what is in it.
+        // An event may list both a container and an amount that is in it. The amount then counts once, as contents.
         let mut loose = Vec::new();
         let mut nested = BTreeSet::new();
         while let Some((goods, container)) = open.pop() {
@@ -145,6 +147,7 @@ impl Replay {
         std::iter::successors(self.parents.get(id), |inner| self.parents.get(*inner))
     }
 
+    /// Puts an event's goods into its parent. `ADD` adds to an amount that is already there, and `OBSERVE` restates it.
     fn pack(&mut self, event: &Event) {
         let Some(parent) = &event.parent else { return };
         let mut around: BTreeSet<String> = self.containers_of(&parent.id).cloned().collect();
@@ -213,8 +216,8 @@ impl Replay {
         }
     }
 
-    /// Moves goods to the destination of a shipping event. Their receipt repeats that, so it counts only if the shipping
-    /// is unknown or named no destination.
+    /// Moves goods to the destination of a shipping event. A receipt repeats the shipping, so it counts only if no
+    /// shipping is known or the shipping named no destination.
     fn ship(&mut self, index: usize, event: &Event, goods: &Goods, container: Option<&String>) {
         let Some(Named { shipped, changes, .. }) = self.named.get_mut(&goods.id) else {
             return;
@@ -226,26 +229,25 @@ impl Replay {
             None => None,
         };
         let is_loose = !goods.is_instance && content.is_none();
-        let is_unnamed = last == Some(None) || (is_loose && shipped.contains_key(&None));
+        let was_sent_without_destination = last == Some(None) || (is_loose && shipped.contains_key(&None));
         let is_unshipped = last.is_none() && (!is_loose || shipped.is_empty());
         let source = event.source.clone().map(Some);
         let destination = event.destination.clone();
+        // On either side, `None` moves nothing, whereas `Some(None)` is the destination that no event has named.
         let (from, to) = match event.step.as_str() {
             "shipping" => (last.or(source), Some(destination)),
             "departing" if !is_loose && (destination.is_some() || is_unshipped) => (last.or(source), Some(destination)),
             "void_shipping" => (last.or(Some(destination)), None),
-            "receiving" if is_unnamed => (Some(None), Some(destination.or(event.place.clone()))),
+            "receiving" if was_sent_without_destination => (Some(None), Some(destination.or(event.place.clone()))),
             "receiving" if is_unshipped && destination.is_some() => (source, Some(destination)),
             _ => return,
         };
         let quantity = goods.quantity.as_ref();
         let time = event.at.time;
         let mut note = |place: &Destination, moved: Option<&Quantity>, sign: i64| {
-            changes.extend(
-                moved
-                    .cloned()
-                    .map(|quantity| (place.clone(), ShippedChange { time, quantity, sign })),
-            );
+            if let Some(quantity) = moved.cloned() {
+                changes.push((place.clone(), ShippedChange { time, quantity, sign }));
+            }
         };
         if let Some((from, (had, event))) = from.and_then(|from| shipped.remove_entry(&from)) {
             let left = combine(had.as_ref(), quantity, -1);

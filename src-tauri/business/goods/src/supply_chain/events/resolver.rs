@@ -21,7 +21,7 @@ use workspace::reads::Lookups;
 /// A series with its lot, and its list if that is here.
 type LotSeries = (Subject, SerialSeries, Option<Arc<SerialList>>);
 
-/// Looks goods up, each lot and each product's series once.
+/// Looks goods up, and caches each lot and each product's series.
 pub struct Resolver<'a> {
     pub pending: PendingView<'a>,
     /// By GTIN, ours first.
@@ -89,12 +89,11 @@ impl<'a> Resolver<'a> {
     }
 
     pub fn lot_state(&self, lot: &Subject) -> Result<Option<LotState>> {
-        Ok(
-            match self.pending.state(lot)?.as_deref().filter(|state| !state.is_vacant()) {
-                Some(State::Lot(state)) => Some(state.clone()),
-                _ => None,
-            },
-        )
+        let state = self.pending.state(lot)?;
+        Ok(match state.as_deref().filter(|state| !state.is_vacant()) {
+            Some(State::Lot(state)) => Some(state.clone()),
+            _ => None,
+        })
     }
 
     /// The lot with this name, even a withdrawn one; none if its number is free again.
@@ -110,6 +109,7 @@ impl<'a> Resolver<'a> {
         Ok(found)
     }
 
+    /// Our lot of the named product whose carton bears the number, whatever the number in its subject is.
     fn find_by_carton(&mut self, name: &LotName) -> Result<Option<Subject>> {
         let index = match &mut self.index {
             Some(index) => index,
@@ -124,6 +124,8 @@ impl<'a> Resolver<'a> {
         Ok(None)
     }
 
+    /// The lot whose subject follows from the name. A lot whose number was taken is stored with the GTIN or article
+    /// number added, so those numbers are tried too: first as ours, then as lots of the product's owner.
     fn find_lot(&self, lookups: &Lookups, name: &LotName) -> Option<Subject> {
         let links_of = |lot: &Subject| match lookups
             .value(self.pending.state(lot))
@@ -135,8 +137,8 @@ impl<'a> Resolver<'a> {
         };
         let key = name.product_key().map_or("", String::as_str);
         let of_product = |(product, row): &(Subject, Row)| {
-            let [by_key, by_article] =
-                [key, row.number.as_str()].map(|product| qualified_number(&name.number, product));
+            let by_key = qualified_number(&name.number, key);
+            let by_article = qualified_number(&name.number, &row.number);
             let numbers = [name.number.clone(), by_key, by_article];
             let owners = [self.pending.workspace.party()].into_iter().chain(product.owner());
             let mut lots =
@@ -171,13 +173,8 @@ impl<'a> Resolver<'a> {
                 Some(range) => range.position(serial, series.count).is_some(),
                 None => list.as_ref().is_some_and(|list| list.contains(serial)),
             };
-            let found = self
-                .series_of(&product)?
-                .iter()
-                .find(has_it)
-                .map(|(lot, ..)| lot.clone());
-            if found.is_some() {
-                return Ok(found);
+            if let Some((lot, ..)) = self.series_of(&product)?.iter().find(has_it) {
+                return Ok(Some(lot.clone()));
             }
             if let Some(lot) = self.lot_of_item(links::item_subject(&product, &product, serial))? {
                 return Ok(Some(lot));

@@ -1,5 +1,7 @@
-//! Tells how much of the lots' stock has left according to EPCIS events. An event may repeat a packing, so there is an
-//! upper and a lower bound.
+//! Tells how much of the lots' stock has left according to EPCIS events.
+//!
+//! An event may report goods that a packing has already deducted, so the answer has two bounds. If events ship 100
+//! pieces and 60 were packed for the same customer, at least 40 and at most 100 more have left.
 
 use crate::supply_chain::events::event::amount_in;
 use crate::supply_chain::events::links::EventLinks;
@@ -31,7 +33,8 @@ pub struct ShippedByEvents {
     pub left: i64,
 }
 
-/// The days and millionths of a lot's packings for the firms that its events may mean.
+/// The day and amount (in millionths) of each packing that an event may repeat: events have shipped the lot to the
+/// packing's consignee, or to an unknown firm.
 fn repeated_packings(pending: &PendingView<'_>, events: &EventLinks, lot: &Subject) -> Result<Vec<(NaiveDate, i64)>> {
     let mut found = Vec::new();
     for moved in stock_model(pending.workspace)?.stock_moves(lot, 0, u32::MAX)?.rows {
@@ -46,7 +49,8 @@ fn repeated_packings(pending: &PendingView<'_>, events: &EventLinks, lot: &Subje
     Ok(found)
 }
 
-/// What transformations have used since a count, beyond the processings. Inputs that are reported late get none.
+/// What transformation events have used of a lot since its last count, less what processing records have deducted. An
+/// input that is reported late has an event but no such record.
 fn unprocessed(
     workspace: &Workspace,
     events: &EventLinks,
@@ -69,7 +73,8 @@ fn unprocessed(
     Ok(used.max(0))
 }
 
-/// `loose` is the balance of the stock's lot at the end of the day.
+/// The bounds for one lot at the end of `day`. `loose` is the lot's balance then, without its serialised items. Only
+/// what left since the last count matters, because the count has already missed the rest.
 fn of_lot(
     pending: &PendingView<'_>,
     events: &EventLinks,
@@ -85,15 +90,15 @@ fn of_lot(
         .map(|(_, entry)| entry.at.time)
         .filter(|time| day_of(*time) <= day)
         .max();
-    let mut before = 0_i64;
-    let mut since = 0_i64;
+    let mut shipped_before = 0_i64;
+    let mut shipped_since = 0_i64;
     let changes = events.changes.get(lot).into_iter().flatten();
     for change in changes.filter(|change| day_of(change.time) <= day) {
         if let Some(amount) = amount_in(&change.quantity, stock.unit) {
             let sum = if Some(change.time) > counted {
-                &mut since
+                &mut shipped_since
             } else {
-                &mut before
+                &mut shipped_before
             };
             *sum = sum.saturating_add(amount * change.sign);
         }
@@ -101,7 +106,7 @@ fn of_lot(
     let (items_held, mut packed_since) = items::held_and_sent(model, lot, day)?;
     let held = loose.saturating_add(items_held);
     let mut packed_before = 0_i64;
-    if since > 0 && held > 0 {
+    if shipped_since > 0 && held > 0 {
         if let Some(eve) = counted.and_then(|time| day_of(time).pred_opt()) {
             packed_before = items::held_and_sent(model, lot, eve)?.1.min(packed_since);
             packed_since -= packed_before;
@@ -115,25 +120,25 @@ fn of_lot(
         }
     }
     // A count leaves out packed goods, which an event may ship later.
-    let explained = packed_since + (packed_before - before).max(0);
+    let explained = packed_since + (packed_before - shipped_before).max(0);
     let used = if held > 0 {
         unprocessed(pending.workspace, events, stock, counted, day)?
     } else {
         0
     };
-    let gone = (since - explained).max(0) + used;
+    let gone = (shipped_since - explained).max(0) + used;
     let quantity = |amount: i64| Quantity::from_millionths(amount.min(held).max(0), stock.unit);
     Ok(ShippedByEvents {
         lot: lot.clone(),
         product: stock.product.clone(),
-        at_most: quantity(since.max(0) + used),
+        at_most: quantity(shipped_since.max(0) + used),
         at_least: quantity(gone),
         used: used.min(held),
         left: (held - gone).max(0),
     })
 }
 
-/// For one product or lot or else for all, now or at the end of a past day.
+/// What events have shipped of one product or lot, or without `goods` of all: now, or at the end of a past day.
 pub fn read(
     workspace: &Workspace,
     goods: Option<&Subject>,

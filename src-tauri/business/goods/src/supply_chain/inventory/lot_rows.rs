@@ -1,4 +1,4 @@
-//! Gives the rows of lots the quantities that we hold.
+//! Fills in the quantities that we hold in the list rows of lots.
 
 use crate::supply_chain::stock_books::stock::{OWN, RECEIVED, packable_amount};
 use base::convert::parse_subject;
@@ -29,12 +29,11 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     }
     if !received.is_empty() {
         let own = OWN.subjects(workspace, kind.name())?;
-        let wanted = query.among.take().map(BTreeSet::from_iter);
-        let all = own.into_iter().chain(received);
-        query.among = Some(
-            all.filter(|one| wanted.as_ref().is_none_or(|wanted| wanted.contains(one)))
-                .collect(),
-        );
+        let mut among: Vec<Subject> = own.into_iter().chain(received).collect();
+        if let Some(wanted) = query.among.take().map(BTreeSet::from_iter) {
+            among.retain(|goods| wanted.contains(goods));
+        }
+        query.among = Some(among);
         query.by.clear();
     }
     Ok(())
@@ -46,17 +45,14 @@ fn current_stocks(workspace: &Workspace) -> Result<ReadModel<'_>> {
 
 /// Gives a row the sum of our stocks of its lot, if there are any.
 fn set_quantity(stocks: &[StockBalance], row: &mut Row) {
-    // What we have kept of a delivery is not where a later shipment has taken the rest.
+    // The row shows where the lot's last shipment is, but stock that we kept from another delivery is not there.
     let is_kept = stocks
         .iter()
         .any(|stock| stock.received_in.is_some() && stock.millionths > 0);
     let mut deliveries = stocks.iter().filter_map(|stock| stock.received_in.as_ref());
     if is_kept
-        && row
-            .shipment
-            .as_ref()
-            .map(Subject::as_str)
-            .is_some_and(|last| deliveries.all(|came| came.as_str() != last))
+        && let Some(last) = &row.shipment
+        && deliveries.all(|delivery| delivery != last)
     {
         row.place = None;
     }
@@ -66,7 +62,7 @@ fn set_quantity(stocks: &[StockBalance], row: &mut Row) {
     }
 }
 
-/// Gives the row on the page of one of our lots its own stock. The page names deliveries apart.
+/// Sets the quantity on the page of our lot. Deliveries of the lot to us are left out, since the page lists them apart.
 pub fn show_own_stock(workspace: &Workspace, subject: &Subject, row: &mut Row) -> Result<()> {
     if subject.is_a(SubjectType::Lot) && subject.owner() == Some(workspace.party()) {
         let mut stocks = current_stocks(workspace)?.stock_balances(subject, true)?;

@@ -1,4 +1,4 @@
-//! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
+//! Reports what is on hand of a product or lot and the movements that led to it, as pages and as a spreadsheet.
 
 use super::stock_totals::{OtherSums, sum_by_unit};
 use crate::supply_chain::lot_identity::carton_number;
@@ -141,14 +141,14 @@ struct Totals {
 
 impl Totals {
     fn of(workspace: &Workspace, goods: &Subject, stocks: &[StockBalance]) -> Result<Self> {
-        let own = workspace
+        let product_unit = workspace
             .pending()
             .state(goods)?
             .and_then(|state| Some(state.product()?.unit));
-        let mut units = own.into_iter().chain(stocks.iter().map(|stock| stock.unit));
+        let mut units = product_unit.into_iter().chain(stocks.iter().map(|stock| stock.unit));
         let mut totals = Self {
             mass_unit: units.find(|unit| unit.grams().is_some()).unwrap_or(Unit::KGM),
-            sums: BTreeMap::from_iter(own.map(|unit| (unit, 0))),
+            sums: BTreeMap::from_iter(product_unit.map(|unit| (unit, 0))),
         };
         for stock in stocks {
             totals.add(stock.millionths, stock.unit);
@@ -163,7 +163,7 @@ impl Totals {
             .collect()
     }
 
-    /// The sums of another amount of the stocks, in the same units; none if there is nothing.
+    /// Sums another figure of the stocks, such as what is blocked, in the same units. `None` if no stock has any.
     fn beside(&self, stocks: &[StockBalance], amount: impl Fn(&StockBalance) -> i64) -> Option<Vec<Quantity>> {
         let mut other = Self {
             mass_unit: self.mass_unit,
@@ -175,7 +175,7 @@ impl Totals {
         (!other.sums.is_empty()).then(|| other.quantities())
     }
 
-    /// Returns the sum before it.
+    /// Adds an amount, and returns the sum as it was before.
     fn add(&mut self, millionths: i64, unit: Unit) -> Quantity {
         let common = if unit.grams().is_some() { self.mass_unit } else { unit };
         let amount = Quantity::from_millionths(millionths.saturating_abs(), unit).millionths_in(common);
@@ -228,7 +228,8 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
 
 pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
-    let found = model(workspace)?.stock_balances(goods, goods.is_a(SubjectType::Lot) || !search.is_empty())?;
+    let with_spent = goods.is_a(SubjectType::Lot) || !search.is_empty();
+    let found = model(workspace)?.stock_balances(goods, with_spent)?;
     let pending = workspace.pending();
     let here = Totals::of(workspace, goods, &found)?;
     let held = found.iter().filter(|stock| stock.millionths > 0);
@@ -236,10 +237,8 @@ pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     let matches = |number: String| number.to_lowercase().contains(&search);
     let mut listed = Vec::new();
     // What another firm has packed can be neither taken nor counted while it is in transit.
-    for stock in found
-        .iter()
-        .filter(|stock| stock.received_in.is_none() || stock.in_transit == 0)
-    {
+    let is_listable = |stock: &&StockBalance| stock.received_in.is_none() || stock.in_transit == 0;
+    for stock in found.iter().filter(is_listable) {
         if matches(number_of(&stock.lot)) || matches(carton_number(&pending, &stock.lot)?) {
             listed.push(stock);
         }
@@ -269,26 +268,19 @@ pub(crate) fn page(workspace: &Workspace, goods: &Subject, offset: u32) -> Resul
     movements(workspace, goods, offset, PAGE_SIZE)
 }
 
-/// The balances are counted back from what is on hand.
+/// A page of movements, newest first. Each balance is found by undoing the newer movements from what is on hand.
 fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) -> Result<StockMovements> {
     let model = model(workspace)?;
-    let mut totals = Totals::of(
-        workspace,
-        goods,
-        &model.stock_balances(goods, goods.is_a(SubjectType::Lot))?,
-    )?;
+    let balances = model.stock_balances(goods, goods.is_a(SubjectType::Lot))?;
+    let mut totals = Totals::of(workspace, goods, &balances)?;
     let page = model.stock_moves(goods, offset, limit)?;
     for (unit, millionths) in page.skipped {
         totals.add(-millionths, unit);
     }
     let pending = workspace.pending();
     let mut numbers = BTreeMap::new();
-    for subject in page
-        .rows
-        .iter()
-        .flat_map(|moved| [&moved.lot, &moved.source])
-        .collect::<BTreeSet<_>>()
-    {
+    let subjects = BTreeSet::from_iter(page.rows.iter().flat_map(|moved| [&moved.lot, &moved.source]));
+    for subject in subjects {
         numbers.insert(subject.clone(), carton_number(&pending, subject)?);
     }
     let number = |subject: &Subject| numbers.get(subject).cloned().unwrap_or_default();
@@ -343,11 +335,8 @@ fn workbook(rows: &[StockMovement], language: Language) -> Result<Vec<u8>, XlsxE
         sheet.write_datetime_with_format(row, 0, ExcelDateTime::parse_from_str(&moved.day)?, &day)?;
         sheet.write_string(row, 1, text(&format!("stock.moves.{}", moved.kind)))?;
         sheet.write_string(row, 2, &moved.number)?;
-        sheet.write_string(
-            row,
-            3,
-            moved.document.as_ref().map_or("", |(_, number)| number.as_str()),
-        )?;
+        let document = moved.document.as_ref().map_or("", |(_, number)| number.as_str());
+        sheet.write_string(row, 3, document)?;
         let place = match moved.place {
             Some(StockPlace::InTransit) => "stock.places.in-transit",
             Some(StockPlace::AwaitingDelivery) => "stock.places.awaiting-delivery",

@@ -1,4 +1,8 @@
-//! Says which stocks an order, a parcel or a processing may take, and in which order.
+//! Answers which stocks an order, a parcel or a processing may take, and which first.
+//!
+//! - Goods on hand come before goods in transit. Then the earliest expiry date goes first, and then the oldest lot.
+//! - A stock with an [`Obstacle`] is listed, but never picked automatically.
+//! - For a backdated movement, what matters first is where the goods were on that day: see `Source`.
 
 use crate::supply_chain::expiry;
 use crate::supply_chain::late_entries::lot_counts::LotCounts;
@@ -40,10 +44,10 @@ pub enum Obstacle {
 /// Where goods were on the day of a movement, in the order in which they are taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Source {
-    /// The next count missed them, which shows that they did leave.
+    /// The next count found them missing, which shows that they did leave.
     MissedNext,
     OnHand,
-    /// They came later, but stand in for goods of their lot that were on hand and have been used since.
+    /// They arrived later, but stand in for goods of the same lot that were on hand then and have been used since.
     SameLot,
     /// A count after the next one missed them.
     MissedLater,
@@ -55,13 +59,13 @@ enum Source {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Priority {
     source: Source,
-    /// The last of all days for a lot without an expiry date.
+    /// `NaiveDate::MAX` for a lot without an expiry date.
     expires: NaiveDate,
     pub made: Time,
 }
 
 impl Priority {
-    /// That of a lot on hand without an expiry date.
+    /// The priority of a lot on hand without an expiry date.
     pub const fn of_lot(made: Time) -> Self {
         Self {
             source: Source::OnHand,
@@ -75,14 +79,14 @@ impl Priority {
 #[derive(Clone)]
 pub struct Candidate {
     pub stock: Stock,
-    /// That of its lot.
+    /// The state of the stock's lot.
     pub state: Arc<State>,
     pub unit: Unit,
-    /// In millionths of `unit`; it may be none.
+    /// In millionths of `unit`; it may be zero.
     pub left: i64,
     pub priority: Priority,
     pub obstacle: Option<Obstacle>,
-    /// The later count that missed some of it. Whoever needs the product asks about that.
+    /// The later count that found some of the stock missing. The caller asks the user about it if it needs the product.
     pub short_count: Option<LaterCount>,
 }
 
@@ -97,7 +101,8 @@ fn state_of(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Arc<State
     pending.state(&stock.lot)
 }
 
-/// The recalled lots among the stocks, also through their inputs. Removes the stocks of which that is not known.
+/// The obstacle of each lot that is recalled, itself or through its inputs. Drops from `stocks` those whose recall
+/// status is unknown.
 fn check_recalls(
     workspace: &Workspace,
     stocks: &mut BTreeMap<Stock, i64>,
@@ -115,7 +120,7 @@ fn check_recalls(
         Ok(known)
     })?;
     stocks.retain(|stock, _| known.contains_key(&stock.lot));
-    // A supplier's notice, and our own recall of its goods, are in no row.
+    // A lot's row shows neither a supplier's recall notice nor our own recall of a supplier's goods.
     let in_force = recalled_at(workspace, known.keys(), time)?;
     let mut obstacles = BTreeMap::new();
     for (lot, is_recalled) in known {
@@ -128,7 +133,8 @@ fn check_recalls(
     Ok(obstacles)
 }
 
-fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDate) -> Result<Option<Candidate>> {
+/// A stock as a candidate, without regard to recalls. `None` if its lot is void or we may not take it.
+fn read_candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDate) -> Result<Option<Candidate>> {
     let Some(state) = state_of(pending, &stock)? else {
         return Ok(None);
     };
@@ -141,20 +147,22 @@ fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDat
         Some(inspection) if inspection.outcome == Outcome::Failed => Some(Obstacle::FailedInspection),
         _ => expires.filter(|expires| *expires < day).map(Obstacle::Expired),
     };
-    let left = match stock.received_in {
-        Some(_) => booked,
-        // Unlike the read model, the state has back what a planned correction frees.
-        None => {
-            lot.left
-                - if_here(receipts::withheld(pending, &stock))?
-                    .unwrap_or_default()
-                    .total()
-        }
+    let left = if stock.received_in.is_some() {
+        booked
+    } else {
+        // Unlike the read model, the state already includes the goods that a planned correction frees.
+        let withheld = if_here(receipts::withheld(pending, &stock))?.unwrap_or_default();
+        lot.left - withheld.total()
     };
+    let is_in_transit = awaited_in(pending, &stock.lot)?.is_some();
     let priority = Priority {
-        source: awaited_in(pending, &stock.lot)?.map_or(Source::OnHand, |_| Source::InTransit),
+        source: if is_in_transit {
+            Source::InTransit
+        } else {
+            Source::OnHand
+        },
         expires: expires.unwrap_or(NaiveDate::MAX),
-        ..Priority::of_lot(lot.at)
+        made: lot.at,
     };
     Ok(Some(Candidate {
         stock,
@@ -180,27 +188,30 @@ impl Candidate {
     }
 }
 
-/// The parts of a stock that counts have missed since a day, if those included the movement. Notes the count to ask about.
+/// The parts of a stock that counts since `day` found missing. They may be taken only if the user has answered that
+/// those counts included the movement. Also sets `short_count`, so that the question can be asked.
 fn missed_parts(
     workspace: &Workspace,
     counts: &mut LotCounts,
-    one: &mut Candidate,
+    candidate: &mut Candidate,
     day: NaiveDate,
 ) -> Result<Vec<Candidate>> {
-    let short = late_entries::short_counts(workspace, &one.stock, day)?;
+    let short = late_entries::short_counts(workspace, &candidate.stock, day)?;
     let mut parts = Vec::new();
     if !short.is_empty()
-        && let Some(next) = counts.of(workspace, &one.stock)?.first()
+        && let Some(next) = counts.of(workspace, &candidate.stock)?.first()
     {
-        for stored in short.iter().filter(|_| late_entry::answer(workspace) == Some(true)) {
-            let source = if stored.record == next.record {
-                Source::MissedNext
-            } else {
-                Source::MissedLater
-            };
-            parts.push(one.part(stored.entry.taken(), source));
+        if late_entry::answer(workspace) == Some(true) {
+            for stored in &short {
+                let source = if stored.record == next.record {
+                    Source::MissedNext
+                } else {
+                    Source::MissedLater
+                };
+                parts.push(candidate.part(stored.entry.taken(), source));
+            }
         }
-        one.short_count = Some(next.describe_whole_lot(workspace)?);
+        candidate.short_count = Some(next.describe_whole_lot(workspace)?);
     }
     Ok(parts)
 }
@@ -223,37 +234,40 @@ fn divide_by_day(
     let mut held = BTreeMap::new();
     for product in products {
         for balance in shelves::balances(workspace, product, Some(day))? {
-            held.insert(
-                Stock::new(&balance.lot, balance.received_in.as_ref()),
-                balance.millionths,
-            );
+            let stock = Stock::new(&balance.lot, balance.received_in.as_ref());
+            held.insert(stock, balance.millionths);
         }
     }
-    let (mut parts, later): (Vec<_>, Vec<_>) = stocks
-        .into_iter()
-        .partition(|one| one.priority.source != Source::OnHand || held.get(&one.stock).is_some_and(|held| *held > 0));
+    let came_later = |candidate: &Candidate| {
+        candidate.priority.source == Source::OnHand && held.get(&candidate.stock).is_none_or(|held| *held <= 0)
+    };
+    let (later, mut parts): (Vec<_>, Vec<_>) = stocks.into_iter().partition(came_later);
     if later.is_empty() {
         return Ok(parts);
     }
-    for one in &parts {
-        held.entry(one.stock.clone()).and_modify(|held| *held -= one.left);
+    // What was held on that day, less what is left, has been used since. Later deliveries of the lot stand in for it.
+    for candidate in &parts {
+        held.entry(candidate.stock.clone())
+            .and_modify(|held| *held -= candidate.left);
     }
     let mut used_since = BTreeMap::<_, i64>::new();
     for (stock, amount) in held.into_iter().filter(|(_, amount)| *amount != 0) {
         *used_since.entry(shelf_of(&stock)?).or_default() += amount;
     }
-    for one in later {
-        let used = used_since.entry(shelf_of(&one.stock)?).or_default();
-        let share = one.left.min(*used).max(0);
+    for candidate in later {
+        let used = used_since.entry(shelf_of(&candidate.stock)?).or_default();
+        let share = candidate.left.min(*used).max(0);
         *used -= share;
-        parts.extend((share > 0).then(|| one.part(share, Source::SameLot)));
-        parts.push(one.part(one.left - share, Source::CameLater));
+        if share > 0 {
+            parts.push(candidate.part(share, Source::SameLot));
+        }
+        parts.push(candidate.part(candidate.left - share, Source::CameLater));
     }
     Ok(parts)
 }
 
-/// The stocks of these products that were made by `time`, for a movement of `day`: by expiry date, then oldest first.
-/// A later delivery of a lot that was on hand then may need a [`making_day::correction`].
+/// The stocks of these products that were made by `time`, in the order in which a movement of `day` takes them. A later
+/// delivery of a lot that was on hand then may need a [`making_day::correction`].
 pub fn candidates(
     workspace: &Workspace,
     products: &BTreeSet<Subject>,
@@ -266,11 +280,14 @@ pub fn candidates(
     }
     let mut counted = BTreeSet::new();
     let is_backdated = day < today(workspace);
-    for product in products.iter().filter(|_| is_backdated) {
-        for (lot, received_in) in stock_model(workspace)?.counted_since(Some(product), day)? {
-            let stock = Stock { lot, received_in };
-            stocks.entry(stock.clone()).or_default();
-            counted.insert(stock);
+    if is_backdated {
+        // A stock that a later count has emptied may still have had goods on that day.
+        for product in products {
+            for (lot, received_in) in stock_model(workspace)?.counted_since(Some(product), day)? {
+                let stock = Stock { lot, received_in };
+                stocks.entry(stock.clone()).or_default();
+                counted.insert(stock);
+            }
         }
     }
     let mut counts = LotCounts::since(day);
@@ -279,29 +296,29 @@ pub fn candidates(
     let pending = workspace.pending();
     let mut found = Vec::new();
     for (stock, booked) in stocks {
-        let Some(mut one) = candidate(&pending, stock, booked, day)? else {
+        let Some(mut candidate) = read_candidate(&pending, stock, booked, day)? else {
             continue;
         };
-        one.obstacle = recalled.get(&one.stock.lot).copied().or(one.obstacle);
-        if matches!(one.obstacle, None | Some(Obstacle::Expired(_))) && suspected.contains(&one.stock.lot) {
-            one.obstacle = Some(Obstacle::Suspected);
+        candidate.obstacle = recalled.get(&candidate.stock.lot).copied().or(candidate.obstacle);
+        if matches!(candidate.obstacle, None | Some(Obstacle::Expired(_))) && suspected.contains(&candidate.stock.lot) {
+            candidate.obstacle = Some(Obstacle::Suspected);
         }
-        if counted.contains(&one.stock) {
-            found.extend(missed_parts(workspace, &mut counts, &mut one, day)?);
+        if counted.contains(&candidate.stock) {
+            found.extend(missed_parts(workspace, &mut counts, &mut candidate, day)?);
         }
-        found.push(one);
+        found.push(candidate);
     }
     if is_backdated {
         found = divide_by_day(workspace, products, found, day)?;
     }
     let mut usable = Vec::new();
-    for one in found {
-        if one.priority.made <= time
-            || (one.priority.source == Source::SameLot && making_day::can_correct(&pending, &one.stock)?)
+    for candidate in found {
+        if candidate.priority.made <= time
+            || (candidate.priority.source == Source::SameLot && making_day::can_correct(&pending, &candidate.stock)?)
         {
-            usable.push(one);
+            usable.push(candidate);
         }
     }
-    usable.order_by_key(|one| one.priority);
+    usable.order_by_key(|candidate| candidate.priority);
     Ok(usable)
 }

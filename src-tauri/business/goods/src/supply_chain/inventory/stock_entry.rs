@@ -1,4 +1,4 @@
-//! Reviews a stock count or scrap, of now or of the end of a past day.
+//! Plans and reviews a stock count or a scrapping, dated now or at the end of a past day.
 
 use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::late_entries::lot_counts::LotCounts;
@@ -76,7 +76,7 @@ fn bad_lines() -> UserError {
     ErrorCode::StockLines.at("lines").with("most", MAX_LINES)
 }
 
-/// An entry whose lines are being added.
+/// A count or scrapping while its lines are being turned into records.
 struct Sheet<'a> {
     model: ReadModel<'a>,
     steps: Plan,
@@ -86,7 +86,7 @@ struct Sheet<'a> {
     private: PrivateValues,
     /// The stocks that a line covers.
     covered: BTreeSet<Stock>,
-    /// By product.
+    /// A cache of each product's shelves.
     shelves: BTreeMap<Subject, Vec<Shelf>>,
     later_counts: LotCounts,
 }
@@ -109,7 +109,7 @@ impl Sheet<'_> {
             let number = carton_number(&workspace.pending(), &stock.lot)?;
             return Err(ErrorCode::StockNotYetHeld.with("value", number).with("day", day));
         }
-        // The model still has the count that this replaces.
+        // The read model still includes the count that this entry replaces.
         let replaced: BTreeSet<NaiveDate> = self.replaced(stock).map(|entry| booking_day(&entry.at)).collect();
         let later = moves.iter().filter(|moved| moved.day > day);
         let later = later.filter(|moved| !(replaced.contains(&moved.day) && recount::is_count_move(&moved.kind)));
@@ -163,7 +163,8 @@ impl Sheet<'_> {
         Ok(counts.find(|next| next.count.day() > day && (is_whole_lot || next.stock() == *stock)))
     }
 
-    /// Takes a shortage off any delivery of the lot, since later entries have used those that were counted. Returns the rest.
+    /// Books a shortage (a negative `difference`) on any delivery of the lot, because later entries have used up the
+    /// deliveries that were counted. Returns the part that no delivery could take.
     fn take_from_later_deliveries(&mut self, stock: &Stock, mut difference: i64) -> Result<i64> {
         for other in shelves::deliveries(self.steps.after(), stock)? {
             let at = self.time(&other)?;
@@ -181,7 +182,8 @@ impl Sheet<'_> {
         Ok(difference)
     }
 
-    /// Divides what was counted among the stocks. The first takes a surplus; a shortage goes where goods are left.
+    /// Divides a counted amount among the deliveries of a lot. The first delivery with goods takes a surplus, and a
+    /// shortage is taken from those that still have goods.
     fn count(&mut self, stocks: &[Stock], amount: i64, is_whole_lot: bool) -> Result<()> {
         let Some(first) = stocks.first() else { return Ok(()) };
         let day = self.past_day.unwrap_or_else(|| today(self.steps.after()));
@@ -191,25 +193,19 @@ impl Sheet<'_> {
             let booked = self.booked(stock)?;
             let at = self.time(stock)?;
             difference -= booked;
-            // What was booked on a delivery before it came has left the others.
+            // A negative balance means goods that were booked on this delivery before it came. They left the others.
             if booked >= 0 {
-                counts.push((
-                    stock,
-                    Count {
-                        counted: booked,
-                        booked,
-                        at,
-                    },
-                ));
+                let count = Count {
+                    counted: booked,
+                    booked,
+                    at,
+                };
+                counts.push((stock, count));
             }
         }
-        recount::require_stock(
-            self.steps.after(),
-            ErrorCode::StockShortBefore,
-            first,
-            day,
-            amount - difference,
-        )?;
+        let workspace = self.steps.after();
+        let total_booked = amount - difference;
+        recount::require_stock(workspace, ErrorCode::StockShortBefore, first, day, total_booked)?;
         if let Some(next) = self.next_count(first, is_whole_lot)? {
             next.require_cover(self.steps.after(), first, difference)?;
         }
@@ -240,7 +236,7 @@ impl Sheet<'_> {
         let stock = line.stock();
         if self.reason == AdjustmentReason::Scrap {
             if self.past_day.is_some() {
-                // It refuses a day before the goods came.
+                // Called only to refuse a day before the goods came.
                 self.booked(&stock)?;
             }
             return self.scrap(&stock, amount, &self.time(&stock)?);
@@ -249,10 +245,9 @@ impl Sheet<'_> {
         let pending = self.steps.after().pending();
         if line.whole_lot == Some(true) {
             stocks.insert(0, stock.counted_with(&pending)?);
-            if !stocks
-                .iter()
-                .all(|one| *one == stock || self.covered.insert(one.clone()))
-            {
+            let is_new = |other: &Stock| *other == stock || self.covered.insert(other.clone());
+            // No stock may be counted by two lines.
+            if !stocks.iter().all(is_new) {
                 return Err(bad_lines());
             }
             return self.count(&stocks, amount, true);
@@ -265,7 +260,8 @@ impl Sheet<'_> {
         self.count(&[stock], amount, false)
     }
 
-    /// Unless it names another day, a replacement has the time of its original, and is compared with the books of then.
+    /// Adds the line that corrects `original`. Unless another day is given, it keeps the original's time and is
+    /// compared with the books of that time.
     fn replace(&mut self, line: &StockEntryLine, original: &StockAdjusted, day: Option<NaiveDate>) -> Result<()> {
         let stock = line.stock();
         let former_day = booking_day(&original.at);

@@ -29,6 +29,7 @@ use workspace::reads::if_here;
 
 /// Products of a page.
 const PAGE_SIZE: usize = 20;
+const COMMON_COLUMNS: [&str; 5] = ["day", "product", "name", "on_hand", "unit"];
 /// The columns that only the sheet by lot has.
 const LOT_COLUMNS: [&str; 6] = [
     "lot",
@@ -154,6 +155,7 @@ impl Selection {
         for product in BTreeSet::from_iter(all.iter().map(|balance| &balance.product)) {
             found.extend(shelves::balances(workspace, product, past_day)?);
         }
+        // A stock without a balance above is listed with zeros.
         let mut seen = BTreeSet::new();
         found.extend(all.into_iter().map(|spent| StockBalance {
             millionths: 0,
@@ -175,24 +177,29 @@ fn product_name(pending: &PendingView<'_>, product: &Subject) -> Result<LocalTex
     })
 }
 
-/// Empty unless the shelf has several suppliers, and all are known.
+/// Divides a shelf by supplier. Empty unless it has several suppliers, all of them known.
 fn by_supplier(
     pending: &PendingView<'_>,
     shelf: &Shelf,
     blocked: &BTreeSet<Subject>,
     recalled: &BTreeSet<Subject>,
 ) -> Result<Vec<SupplierStock>> {
+    if shelf.balances.len() < 2 {
+        return Ok(Vec::new());
+    }
     let mut parts = BTreeMap::<_, Vec<StockBalance>>::new();
-    for balance in shelf.balances.iter().filter(|_| shelf.balances.len() > 1) {
+    for balance in &shelf.balances {
         let lot = shelves::labelled_lot(pending, &balance.lot)?;
         let Some(identity) = if_here(Identity::read(pending, &lot))?.flatten() else {
             return Ok(Vec::new());
         };
         parts.entry(identity.supplier).or_default().push(balance.clone());
     }
-    let has_several = parts.len() > 1;
+    if parts.len() < 2 {
+        return Ok(Vec::new());
+    }
     let mut found = Vec::new();
-    for (supplier, balances) in parts.into_iter().filter(|_| has_several) {
+    for (supplier, balances) in parts {
         for part in shelves::group(pending, balances)? {
             if let Some(row) = listed_lot(pending, &part, blocked, recalled)? {
                 found.push(SupplierStock {
@@ -207,6 +214,7 @@ fn by_supplier(
     Ok(found)
 }
 
+/// The row of a shelf. `blocked` has the lots that are recalled or suspected, and `recalled` only the former.
 fn listed_lot(
     pending: &PendingView<'_>,
     shelf: &Shelf,
@@ -346,30 +354,48 @@ fn lot_rows(list: &StockList) -> Vec<(&ProductStock, &ListedLot, Option<&LocalTe
     let mut rows = Vec::new();
     for product in &list.products {
         for lot in &product.lots {
-            rows.extend(lot.suppliers.is_empty().then_some((product, lot, None)));
+            if lot.suppliers.is_empty() {
+                rows.push((product, lot, None));
+            }
             rows.extend(lot.suppliers.iter().map(|part| (product, &part.row, Some(&part.name))));
         }
     }
     rows
 }
 
-/// One sheet by lot, and one with the sums by product.
 fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> {
-    let text = |key: &str| translate(language, &format!("stock.list.{key}"), &[]);
-    let begin_row = |sheet: &mut Worksheet, row, product: &ProductStock, quantity: &Quantity| {
-        write_day(sheet, row, 0, &list.day)?;
-        sheet.write_string(row, 1, &product.number)?;
-        sheet.write_string(row, 2, LocaleFormat::new(language).localize(&product.name))?;
-        sheet.write_number(row, 3, number(quantity))?;
-        sheet
-            .write_string(row, 4, translate(language, &format!("units.{:?}", quantity.unit), &[]))
-            .map(drop)
-    };
-    let bold = Format::new().set_bold();
-    let headings = ["day", "product", "name", "on_hand", "unit"].map(text);
     let mut book = Workbook::new();
+    write_by_lot(book.add_worksheet(), list, language)?;
+    write_by_product(book.add_worksheet(), list, language)?;
+    book.save_to_buffer()
+}
 
-    let sheet = book.add_worksheet().set_name(text("by-lot"))?;
+fn list_text(language: Language, key: &str) -> String {
+    translate(language, &format!("stock.list.{key}"), &[])
+}
+
+/// Writes the [`COMMON_COLUMNS`] of a row.
+fn begin_row(
+    sheet: &mut Worksheet,
+    row: u32,
+    day: &str,
+    product: &ProductStock,
+    quantity: &Quantity,
+    language: Language,
+) -> Result<(), XlsxError> {
+    write_day(sheet, row, 0, day)?;
+    sheet.write_string(row, 1, &product.number)?;
+    sheet.write_string(row, 2, LocaleFormat::new(language).localize(&product.name))?;
+    sheet.write_number(row, 3, number(quantity))?;
+    sheet.write_string(row, 4, translate(language, &format!("units.{:?}", quantity.unit), &[]))?;
+    Ok(())
+}
+
+fn write_by_lot(sheet: &mut Worksheet, list: &StockList, language: Language) -> Result<(), XlsxError> {
+    let text = |key: &str| list_text(language, key);
+    let bold = Format::new().set_bold();
+    let headings = COMMON_COLUMNS.map(text);
+    sheet.set_name(text("by-lot"))?;
     let more = LOT_COLUMNS.map(text);
     sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
     let mut rows = 1_u32..;
@@ -378,7 +404,7 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
             sheet.write_string_with_format(0, 11, text("supplier"), &bold)?;
             sheet.write_string(row, 11, LocaleFormat::new(language).localize(name))?;
         }
-        begin_row(sheet, row, product, &lot.on_hand)?;
+        begin_row(sheet, row, &list.day, product, &lot.on_hand, language)?;
         sheet.write_string(row, 5, &lot.number)?;
         if let Some(day) = &lot.expires {
             write_day(sheet, row, 6, day)?;
@@ -401,12 +427,19 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
         others.extend(gone.map(|gone| (product, gone, "lot-unknown")));
     }
     for ((product, quantity, label), row) in others.into_iter().zip(rows) {
-        begin_row(sheet, row, product, &quantity)?;
+        begin_row(sheet, row, &list.day, product, &quantity, language)?;
         sheet.write_string(row, 5, text(label))?;
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
 
-    let sheet = book.add_worksheet().set_name(text("by-product"))?;
+    Ok(())
+}
+
+fn write_by_product(sheet: &mut Worksheet, list: &StockList, language: Language) -> Result<(), XlsxError> {
+    let text = |key: &str| list_text(language, key);
+    let bold = Format::new().set_bold();
+    let headings = COMMON_COLUMNS.map(text);
+    sheet.set_name(text("by-product"))?;
     let more = ["lot-unknown", "remaining"].map(text);
     sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
     let sums = list
@@ -414,7 +447,7 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
         .iter()
         .flat_map(|product| product.on_hand.iter().map(move |sum| (product, sum)));
     for (row, (product, sum)) in (1_u32..).zip(sums) {
-        begin_row(sheet, row, product, sum)?;
+        begin_row(sheet, row, &list.day, product, sum, language)?;
         let figures = [product.gone.as_slice(), &product.remaining];
         sheet.write_row(row, 5, figures.map(|all| number_in(all, sum.unit)))?;
         // These columns appear only if a product needs them.
@@ -425,5 +458,5 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
         }
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
-    book.save_to_buffer()
+    Ok(())
 }

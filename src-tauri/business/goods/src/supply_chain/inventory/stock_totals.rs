@@ -1,5 +1,7 @@
-//! Adds up what is on the shelf of whole products: the loose goods of their lots and their single items, less what has
-//! left without being taken from a lot.
+//! Answers what is on the shelf of a product, today or at the end of a past day.
+//!
+//! It is the loose goods of the product's lots, plus its single items, less what has left without being taken from a
+//! lot (see [`super::without_lot`]). Masses are converted into one unit; every other unit gets a sum of its own.
 
 use super::event_shipments;
 use super::without_lot::Departures;
@@ -17,9 +19,10 @@ use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::without_collecting;
 
-/// The sums of a product's or lot's moves apart from its stocks of loose goods.
+/// What counts towards the stock of a product or lot besides its loose goods.
 #[derive(Default)]
 pub(crate) struct OtherSums {
+    /// The single items that are with us.
     pub items: Option<Quantity>,
     /// What has certainly left, and is still included in the stocks and items.
     pub gone: Option<Quantity>,
@@ -28,7 +31,8 @@ pub(crate) struct OtherSums {
 }
 
 impl OtherSums {
-    /// By product, for one product or lot or else for all. `gone` is read only for those that are wanted.
+    /// The sums by product, for one product or lot or else for all. `gone` is read only for the products that
+    /// `is_wanted` accepts.
     pub(crate) fn read(
         workspace: &Workspace,
         goods: Option<&Subject>,
@@ -50,7 +54,8 @@ impl OtherSums {
         for shipped in by_events {
             let sums = found.entry(shipped.product).or_default();
             sums.shipped_by_events.push(shipped.at_most);
-            // What was sold without a lot is missing from no lot in particular.
+            // Only events count against a single lot, because a sale without a lot is missing from no lot in
+            // particular.
             if is_lot && shipped.at_least.value > 0 {
                 sums.gone = Some(shipped.at_least);
             }
@@ -63,6 +68,7 @@ impl OtherSums {
 
     /// What is on the shelf, given the loose goods. It is negative if more was sold than the books had.
     pub(crate) fn remaining(&self, loose: &[Quantity]) -> Vec<Quantity> {
+        // The zero makes sure that there is a sum from which to deduct.
         let zero = self.gone.iter().map(|gone| Quantity::from_millionths(0, gone.unit));
         let mut sums = sum_by_unit(loose.iter().cloned().chain(self.items.clone()).chain(zero));
         if let Some(gone) = &self.gone
@@ -105,14 +111,15 @@ pub fn sum_by_unit(quantities: impl IntoIterator<Item = Quantity>) -> Vec<Quanti
         .collect()
 }
 
-fn total(balances: &[StockBalance], part: impl Fn(&StockBalance) -> i64) -> Vec<Quantity> {
+fn sum_positive(balances: &[StockBalance], part: impl Fn(&StockBalance) -> i64) -> Vec<Quantity> {
     let parts = balances
         .iter()
         .map(|balance| Quantity::from_millionths(part(balance), balance.unit));
     sum_by_unit(parts.filter(|quantity| quantity.value > 0))
 }
 
-/// The totals of each product. A member's product that is one of our articles counts only as that.
+/// The totals of each product. The stock of a member's product that is linked to our article counts only under the
+/// article.
 pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<ProductTotals>> {
     let model = whole_model(workspace)?;
     let mut stocks = Vec::new();
@@ -130,23 +137,25 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
         }
     };
     let workspace = &without_collecting(workspace);
-    let mut others = OtherSums::read(workspace, None, None, |one| products.contains(one))?;
+    let mut others = OtherSums::read(workspace, None, None, |product| products.contains(product))?;
     let mut totals = Vec::new();
     for (product, balances) in products.iter().zip(&stocks) {
         let others = others.remove(product).unwrap_or_default();
-        let mut under_recall = total(balances, recalled);
+        let mut under_recall = sum_positive(balances, recalled);
         if let Some(held) = &others.items {
-            // In doubt, the recalled items are the accepted ones.
+            // Recalled items are assumed to be among those that we hold, as far as we hold that many.
             let amount = items::recalled(workspace, product)?.min(held.millionths_in(held.unit));
-            under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, held.unit)));
+            if amount > 0 {
+                under_recall.push(Quantity::from_millionths(amount, held.unit));
+            }
         }
-        let loose = total(balances, |balance| balance.millionths);
+        let loose = sum_positive(balances, |balance| balance.millionths);
         totals.push(ProductTotals {
             remaining: others.remaining(&loose),
             booked: sum_by_unit(loose.into_iter().chain(others.items)),
             gone: others.gone,
             recalled: sum_by_unit(under_recall),
-            in_transit: total(balances, |balance| balance.in_transit),
+            in_transit: sum_positive(balances, |balance| balance.in_transit),
         });
     }
     Ok(totals)

@@ -1,4 +1,6 @@
-//! Sums the moves whose lot is unknown. The stocks of the lots include these goods until a count has missed them.
+//! Sums the goods that have left without a lot being named, as with an invoice that has no packing.
+//!
+//! No lot's stock is reduced by such a move, so the lots' stocks are too high by this sum until a count corrects them.
 
 use super::event_shipments::{self, ShippedByEvents};
 use crate::supply_chain::products::articles::{our_product, units_fit};
@@ -16,10 +18,10 @@ use workspace::query::days::{day_of, today};
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Role, without_collecting};
 
-/// By shipment: the invoice that bills it without an order, or the shipment itself if it was booked for one.
+/// By shipment: the invoice that bills it without an order, or the shipment itself if it was booked for an invoice.
 pub const INVOICED: Role = Role::new("shipment-invoiced", &[SubjectType::Invoice, SubjectType::Shipment]);
 
-/// The place of a move in the book: its business day, and its order within that.
+/// Where a move lies in the stock book: its business day, and its order within that day.
 pub type Position = (NaiveDate, Time);
 
 /// The position of what happened at a time.
@@ -37,7 +39,8 @@ fn taken(moved: &StockMove, unit: Unit) -> i64 {
     Quantity::from_millionths(-moved.millionths, moved.unit.unwrap_or(unit)).millionths_in(unit)
 }
 
-/// Reduces what was invoiced to a firm without an order by what was then packed for it without an order or invoice.
+/// Reduces what was invoiced to a customer without an order by what was later packed for that customer without an order
+/// or invoice. The packing has taken those goods from a lot.
 fn deduct_packed(model: ReadModel<'_>, product: &Subject, customer: &Subject, all: &mut [StoredMove]) -> Result<()> {
     for StoredMove {
         source,
@@ -81,8 +84,8 @@ pub fn moves(model: ReadModel<'_>, product: &Subject) -> Result<Vec<StoredMove>>
     Ok(all)
 }
 
-/// The stocks include nothing that left before their first move, or before a count of all that is on hand. `None` if
-/// the product had no stock by the end of the day.
+/// The position from which the lots' stocks include goods that left without a lot: the product's first move, or the
+/// time by which every stock on hand had been counted. `None` if the product had no stock by the end of the day.
 fn start_of_books(
     model: ReadModel<'_>,
     product: &Subject,
@@ -125,7 +128,7 @@ fn counts_until(model: ReadModel<'_>, product: &Subject, day: NaiveDate) -> Resu
     Ok(counts.filter(|count| count.day <= day).collect())
 }
 
-/// From where on the stocks of one of our products include what has left without a lot.
+/// The position from which the stocks of one of our products still include goods that left without a lot.
 pub fn included_since(model: ReadModel<'_>, product: &Subject) -> Result<Option<Position>> {
     start_of_books(model, product, &counts_until(model, product, NaiveDate::MAX)?, None)
 }
@@ -169,7 +172,8 @@ impl<'a> Departures<'a> {
         Ok(all)
     }
 
-    /// When goods have left our stock, with their millionths. A packing of more than was usable took other goods.
+    /// The position and millionths of each certain departure. What a packing took beyond a stock's usable quantity
+    /// counts too, because it must have come from other stocks.
     fn certain(&self, product: &Subject, unit: Unit, except: Option<&Subject>) -> Result<Vec<(Position, i64)>> {
         let mut found = Vec::new();
         for StoredMove { source, moved } in moves(self.model, product)? {
@@ -201,7 +205,7 @@ impl<'a> Departures<'a> {
             let counts = counts_until(self.model, product, day)?;
             let since = start_of_books(self.model, product, &counts, self.past_day)?;
             changes.retain(|(at, _)| since.is_some_and(|since| *at >= since) && at.0 <= day);
-            // What a count of only some lots has missed is taken to be the goods that had left by then.
+            // A shortage in a count of only some lots is taken to be goods that had left, so it reduces the sum.
             let short = counts.iter().filter(|count| count.millionths < 0);
             let missed = short.map(|count| ((count.day, count.signed), -taken(count, unit)));
             changes.extend(missed.filter(|(at, _)| Some(*at) > since));
@@ -216,7 +220,7 @@ impl<'a> Departures<'a> {
             .filter(|shipped| shipped.product == *product && units_fit(shipped.at_least.unit, unit))
             .map(|shipped| shipped.at_least.millionths_in(unit))
             .fold(0, i64::saturating_add);
-        // A warehouse's events may report the very same goods.
+        // A warehouse's events may report the very same goods, so the larger figure counts, not the sum.
         Ok(Quantity::from_millionths(gone.max(reported), unit))
     }
 
@@ -227,7 +231,9 @@ impl<'a> Departures<'a> {
             // The SKU of an unexplained line may be that of a gift card.
             if is_wanted(&product) && self.pending.state(&product)?.is_some() {
                 let quantity = self.of_product(&product, None)?;
-                found.extend((quantity.value > 0).then_some((product, quantity)));
+                if quantity.value > 0 {
+                    found.insert(product, quantity);
+                }
             }
         }
         Ok(found)

@@ -1,4 +1,4 @@
-//! Finds what planned records change in the movements of stock, by deriving those with and without them.
+//! Finds how planned records change the stock moves, by deriving the moves with and without the plan.
 
 use super::recount::is_count_move;
 use crate::supply_chain::booking::entry_order;
@@ -41,12 +41,12 @@ impl MoveChange {
 #[derive(Default)]
 pub(super) struct StockChanges {
     pub moves: Vec<MoveChange>,
-    /// Its product, if the stock was not on hand before.
+    /// The stock's product, if the stock is new to the books.
     pub new_of: Option<Subject>,
 }
 
 impl StockChanges {
-    /// What they add to the books at the time of a count.
+    /// What the changes add to the books at the time of a count.
     pub(super) fn before(&self, count: &Count) -> i64 {
         self.moves
             .iter()
@@ -97,19 +97,14 @@ fn received_lots(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<
     let mut lots = Vec::new();
     for shipment in subjects.iter().filter(|subject| subject.is_a(SubjectType::Shipment)) {
         for receipt in if_here(receipts::read(&pending, shipment))?.unwrap_or_default() {
-            lots.extend(
-                receipt
-                    .lines
-                    .into_iter()
-                    .filter(|line| line.received_in.is_none())
-                    .map(|line| line.lot),
-            );
+            let own_lines = receipt.lines.into_iter().filter(|line| line.received_in.is_none());
+            lots.extend(own_lines.map(|line| line.lot));
         }
     }
     Ok(lots)
 }
 
-/// The differences between two derivations.
+/// The changes from the `old` moves to the `new` ones, by stock. Only moves of goods on hand count, and no counts.
 fn compare(
     pending: &PendingView<'_>,
     mut old: Vec<(Stock, StockMove)>,
@@ -119,7 +114,7 @@ fn compare(
     let opened = new
         .iter()
         .filter_map(|(stock, moved)| Some((stock.clone(), moved.product.clone()?)));
-    let mut products: BTreeMap<Stock, Subject> = opened.collect();
+    let mut new_stock_products: BTreeMap<Stock, Subject> = opened.collect();
     for moves in [&mut old, &mut new] {
         moves.retain(|(_, moved)| moved.place == StockPlace::OnHand && !is_count_move(&moved.kind));
     }
@@ -132,8 +127,9 @@ fn compare(
             moved.millionths,
         )
     };
-    let [old_ones, new_ones] = [&old, &new].map(|moves| BTreeSet::from_iter(moves.iter().map(identity)));
-    let mut places = BTreeMap::new();
+    let old_moves = BTreeSet::from_iter(old.iter().map(identity));
+    let new_moves = BTreeSet::from_iter(new.iter().map(identity));
+    let mut freed_orders = BTreeMap::new();
     let mut add = |stock: &Stock, moved: &StockMove, order, millionths, new_of: Option<Subject>| -> Result<()> {
         let entry = changes.entry(stock.clone().counted_with(pending)?).or_default();
         entry.moves.push(MoveChange {
@@ -145,17 +141,17 @@ fn compare(
         Ok(())
     };
     for entry @ (stock, moved) in &old {
-        products.remove(stock);
-        if !new_ones.contains(&identity(entry)) {
+        new_stock_products.remove(stock);
+        if !new_moves.contains(&identity(entry)) {
             let order = (day_of(moved.signed) <= moved.day).then_some(moved.signed);
             // A replacement of the same day takes the place of its original, whichever lots it names.
-            places.insert((moved.kind.clone(), moved.day), order);
+            freed_orders.insert((moved.kind.clone(), moved.day), order);
             add(stock, moved, order, -moved.millionths, None)?;
         }
     }
     let today = today(pending.workspace);
-    for (stock, moved) in new.iter().filter(|entry| !old_ones.contains(&identity(entry))) {
-        let order = match places.get(&(moved.kind.clone(), moved.day)) {
+    for (stock, moved) in new.iter().filter(|entry| !old_moves.contains(&identity(entry))) {
+        let order = match freed_orders.get(&(moved.kind.clone(), moved.day)) {
             Some(order) => *order,
             None if moved.day < today => None,
             // The findings of a corrected receipt keep the place of its first version.
@@ -163,7 +159,7 @@ fn compare(
             // What happens today follows the counts that are entered already.
             None => continue,
         };
-        add(stock, moved, order, moved.millionths, products.remove(stock))?;
+        add(stock, moved, order, moved.millionths, new_stock_products.remove(stock))?;
     }
     Ok(changes)
 }

@@ -27,6 +27,7 @@ impl LotCounts {
         }
     }
 
+    /// The counted stocks with the same product and carton number as `stock`. Empty if `stock` has not arrived.
     fn counted_deliveries(&mut self, workspace: &Workspace, stock: &Stock) -> Result<Vec<Stock>> {
         let model = stock_model(workspace)?;
         let pending = workspace.pending();
@@ -50,7 +51,8 @@ impl LotCounts {
         Ok(by_number.get(&number).cloned().unwrap_or_default())
     }
 
-    /// The counts of a stock, and one of another delivery for each further day on which its lot was counted. Oldest first.
+    /// The counts that cover a stock, oldest first: its own, and for each other day on which its lot was counted, the
+    /// count of one other delivery.
     pub(crate) fn of(&mut self, workspace: &Workspace, stock: &Stock) -> Result<Vec<StoredCount>> {
         let mut counts = StoredCount::all(workspace, stock)?;
         let mut days = BTreeSet::from_iter(counts.iter().map(|stored| stored.count.day()));

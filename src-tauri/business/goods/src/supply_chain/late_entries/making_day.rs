@@ -1,5 +1,7 @@
-//! Lets an entry take a delivery that came after it. The rules let nothing precede the making of a lot, and a receipt
-//! without a day of making is booked on its own day. An earlier delivery of the same lot shows that the goods are older.
+//! Backdates the making of a delivery, so that an entry dated before the delivery can take its goods.
+//!
+//! The rules let nothing precede the making of a lot, and a receipt that states no day of making uses its own day. An
+//! earlier delivery of the same lot shows that the goods are older than that.
 
 use crate::supply_chain::lots::correction::blank;
 use crate::supply_chain::lots::stocktaking::dated;
@@ -15,12 +17,13 @@ use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
-/// Whether a stock is a bought-in lot of ours, which enters the books on the day of its arrival whenever it was made.
+/// Whether a stock is a bought-in lot of ours. Such a lot enters the books on arrival, so backdating it moves no stock.
 pub(crate) fn can_correct(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
     Ok(stock.received_in.is_none() && if_here(receipts::delivery_of(pending, stock))?.flatten().is_some())
 }
 
-/// The record that gives a delivery the earliest making of its lot, if an entry of this time needs that and can have it.
+/// The record that backdates a delivery's making to `at`, or to the earliest making among the lot's deliveries if that
+/// is earlier. `None` if the delivery is old enough already or cannot be backdated.
 pub fn correction(workspace: &Workspace, stock: &Stock, at: &EventTime) -> Result<Option<Change>> {
     let state = lot_state(workspace, &stock.lot)?;
     if state.at <= at.time || !can_correct(&workspace.pending(), stock)? {

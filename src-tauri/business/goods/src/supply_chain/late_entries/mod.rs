@@ -50,9 +50,9 @@ impl ReviewHooks for LateEntries {
             return Ok(Vec::new());
         };
         let taken = uses(signing.payload);
-        let lots = taken.iter().filter(|one| one.goods.is_a(SubjectType::Lot));
+        let lots = taken.iter().filter(|used| used.goods.is_a(SubjectType::Lot));
         let mut warnings = Vec::new();
-        for stock in BTreeSet::from_iter(lots.map(|one| Stock::new(one.goods, one.received_in))) {
+        for stock in BTreeSet::from_iter(lots.map(|used| Stock::new(used.goods, used.received_in))) {
             let model = stock_model(workspace)?;
             let later = model.moves_since(&stock.lot, stock.received_in.as_ref(), day)?;
             if let Some(arrival) = later
@@ -70,7 +70,7 @@ impl ReviewHooks for LateEntries {
     fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
         if is_valid {
             let affected = affected_counts(workspace, &Vec::from_iter(payloads), &[])?;
-            return affected.iter().try_for_each(|one| one.ask(workspace));
+            return affected.iter().try_for_each(|change| change.ask(workspace));
         }
         counts_in_the_way(workspace, payloads).map(drop)
     }
@@ -90,20 +90,20 @@ impl CorrectionHooks for LateEntries {
     fn close_correction(&self, correction: &mut Plan) -> Result<()> {
         let payloads = Vec::from_iter(correction.added.iter().map(|step| &step.payload));
         let mut affected = affected_counts(correction.after(), &payloads, &correction.displaced_counts)?;
-        // A new stock takes from counts that the same entry may change first.
-        affected.order_by_key(|one| one.is_new);
-        for one in affected {
+        // New stocks come last, because they take goods from counts that the same entry may change first.
+        affected.order_by_key(|change| change.is_new);
+        for change in affected {
             match late_entry::answer(correction.after()) {
-                Some(true) => one.include(correction)?,
-                Some(false) => one.exclude(correction)?,
-                None => one.ask(correction.after())?,
+                Some(true) => change.include(correction)?,
+                Some(false) => change.exclude(correction)?,
+                None => change.ask(correction.after())?,
             }
         }
         Ok(())
     }
 }
 
-/// The day of the first count about which a review of these records would ask, for a caller that opens none.
+/// The day of the first count about which a review of these records would ask, for a caller that opens no review.
 pub fn next_count_day(
     workspace: &Workspace,
     build: impl FnOnce(&Workspace) -> Result<Vec<Change>>,
@@ -138,7 +138,8 @@ fn stated_day(payload: &Payload) -> Option<NaiveDate> {
     }))
 }
 
-/// The counts of a stock since a past day that missed goods, which a movement of that day may have taken. Oldest first.
+/// The counts of a stock on or after `day` that found a shortage and can still be voided, oldest first. A movement of
+/// that day that is entered late may explain the shortage.
 pub(super) fn short_counts(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<Vec<StoredCount>> {
     let mut found = Vec::new();
     for stored in StoredCount::all(workspace, stock)? {
@@ -157,8 +158,8 @@ fn ask_about_next(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Resul
     Ok(())
 }
 
-/// What a movement of a past day may take beyond what is left, because later counts missed that much and included it.
-/// Without an answer it is nothing, and the caller is asked.
+/// How much a backdated movement may take beyond what is left: the shortages of later counts, if the user says that
+/// those counts included the movement. Asks that question, and returns zero unless the answer is yes.
 pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<i64> {
     let counts = short_counts(workspace, stock, day)?;
     if counts.is_empty() || day >= today(workspace) {
@@ -172,10 +173,13 @@ pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Res
     })
 }
 
-/// The later counts that have left too little for these records. The caller is asked about their lots.
+/// The later counts whose shortages leave too little stock for these backdated records. Asks the user about their lots.
 fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<StoredCount>> {
+    if !late_entry::can_ask(workspace) {
+        return Ok(Vec::new());
+    }
     let mut wanted = BTreeMap::new();
-    for payload in payloads.iter().filter(|_| late_entry::can_ask(workspace)) {
+    for payload in payloads {
         let Some(day) = stated_day(payload).filter(|day| *day < today(workspace)) else {
             continue;
         };
@@ -204,16 +208,16 @@ fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<
     Ok(counts)
 }
 
-/// A change of the books before a count.
+/// A stock whose book quantity at the time of a count is changed by a late entry.
 struct Affected {
     stock: Stock,
     /// Whether the stock was unknown at the count, so that `counts` are those of other stocks.
     is_new: bool,
-    /// Otherwise the next count of its lot.
+    /// For a known stock, the next count of its lot. For a new stock, the counts that may have seen its goods.
     counts: Vec<StoredCount>,
-    /// That of a new stock, if the counts are those of other lots.
+    /// The arrival of a new stock, if `counts` are of other lots.
     arrival: Option<Arrival>,
-    /// What is added to the books since the count before.
+    /// What the entry adds to the books between the previous count and this one.
     added: i64,
     /// The balance of the stock after the count, unless that is entered again.
     balance: i64,
@@ -227,6 +231,7 @@ impl Affected {
         Ok(())
     }
 
+    /// Acts on the answer that the counts included the movement: what they found stays true.
     fn include(&self, steps: &mut Plan) -> Result<()> {
         if self.is_new {
             return new_stock::include(steps, &self.stock, self.added, &self.counts);
@@ -238,6 +243,7 @@ impl Affected {
         Ok(())
     }
 
+    /// Acts on the answer that the counts did not include the movement: the new book quantity is confirmed.
     fn exclude(&self, steps: &mut Plan) -> Result<()> {
         let Some(first) = self.counts.first() else {
             return Ok(());
@@ -267,7 +273,7 @@ impl Affected {
     }
 }
 
-/// The counts of a stock whose books change.
+/// The counts whose book quantity the changes alter, for a stock that the books already had.
 fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, displaced: &[Hash]) -> Vec<Affected> {
     let mut affected = Vec::new();
     let mut absorbed = 0;
@@ -286,11 +292,11 @@ fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, d
         absorbed = sum;
     }
     // What adds to the stock comes first, so that no step finds too little.
-    affected.order_by_key(|one| one.added);
+    affected.order_by_key(|change| change.added);
     affected
 }
 
-/// The counts that planned records overturn. Stocks whose counts they enter again or remove have been seen to.
+/// The counts that planned records overturn. A stock is skipped if the plan itself enters or voids a count of it.
 fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Hash]) -> Result<Vec<Affected>> {
     let today = today(workspace);
     let sources = |payload: &&Payload| changes::sources(workspace, payload);
@@ -358,18 +364,19 @@ fn of_new_stock(
     }))
 }
 
-/// A lot's surplus goes to its own deliveries first. Only the rest can be goods of another lot.
+/// Drops the new stocks that counts of other lots cannot have included. A counted lot's surplus is explained by its own
+/// late deliveries first, and only the rest can be goods of another lot.
 fn without_explained(workspace: &Workspace, affected: Vec<Affected>) -> Result<Vec<Affected>> {
-    let (mut kept, of_other_lots): (Vec<_>, Vec<_>) = affected.into_iter().partition(|one| one.arrival.is_none());
-    for one in of_other_lots {
+    let (mut kept, of_other_lots): (Vec<_>, Vec<_>) = affected.into_iter().partition(|change| change.arrival.is_none());
+    for change in of_other_lots {
         let explained = |stored: &StoredCount| -> i64 {
             let takers = kept
                 .iter()
-                .filter(|other| other.counts.iter().any(|its| its.record == stored.record));
+                .filter(|other| other.counts.iter().any(|count| count.record == stored.record));
             takers.map(|other| other.added).sum()
         };
-        if new_stock::may_include(workspace, &one.stock, one.added, &one.counts, explained)? {
-            kept.push(one);
+        if new_stock::may_include(workspace, &change.stock, change.added, &change.counts, explained)? {
+            kept.push(change);
         }
     }
     Ok(kept)

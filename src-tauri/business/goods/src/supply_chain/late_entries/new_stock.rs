@@ -1,4 +1,6 @@
-//! Goods that were entered after a count has seen them. It could book them only under another lot or delivery.
+//! Handles a stock that is entered only after a count has seen its goods.
+//!
+//! The count could book those goods only as a surplus of another lot or delivery, so the books would have them twice.
 
 use super::recount::{self, StoredCount};
 use crate::supply_chain::stock_books::counts::Count;
@@ -14,7 +16,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::Plan;
 
-/// The first day of a stock, and its balance at the end of that.
+/// The first day of a stock, and its balance at the end of that day.
 #[derive(Clone, Copy)]
 pub(super) struct Arrival {
     pub day: NaiveDate,
@@ -30,7 +32,8 @@ impl Arrival {
     }
 }
 
-/// The first counts since a day that may have seen a stock: of its lot number, or else with a surplus of its product.
+/// The earliest counts since `day` that may have seen a stock: those of the same lot number, or else those that found a
+/// surplus of the same product.
 pub(super) fn counts_of(
     workspace: &Workspace,
     model: ReadModel<'_>,
@@ -69,8 +72,8 @@ pub(super) fn is_of_same_lot(workspace: &Workspace, stock: &Stock, stored: &Stor
     Ok(shelf_number(&pending, &stored.entry.lot)? == shelf_number(&pending, &stock.lot)?)
 }
 
-/// Whether counts of other lots can have included a stock that had `booked` then. A small surplus is a miscount.
-/// `explained` gives what the same entry adds to the counted lot itself.
+/// Whether counts of other lots can have included a stock that had `booked` then. A surplus of less than half of that
+/// is taken for a miscount. `explained` gives what the same entry adds to the counted lot itself.
 pub(super) fn may_include(
     workspace: &Workspace,
     stock: &Stock,
@@ -97,7 +100,8 @@ pub(super) fn exclude(steps: &mut Plan, stock: &Stock, arrival: Arrival, other: 
     dated.confirm(steps, stock, arrival.balance)
 }
 
-/// Moves what these counts found too much to a stock that had `booked` then. The rest of that was not there.
+/// Moves the surplus of these counts to the new stock, up to the `booked` quantity that it had then. Whatever the
+/// surplus does not cover is counted as missing.
 pub(super) fn include(steps: &mut Plan, stock: &Stock, booked: i64, counts: &[StoredCount]) -> Result<()> {
     let Some(first) = counts.first() else { return Ok(()) };
     let unit = lot_state(steps.after(), &stock.lot)?.unit;
@@ -108,12 +112,12 @@ pub(super) fn include(steps: &mut Plan, stock: &Stock, booked: i64, counts: &[St
         let Some(stored) = current.find(|stored| stored.count.at == former.count.at) else {
             continue;
         };
-        // Its later counts state totals with these goods, and the lot has them under either delivery.
+        // Later counts of that delivery include these goods too, and within one lot it does not matter which has them.
         if current.next().is_some() && is_of_same_lot(steps.after(), stock, &stored)? {
             continue;
         }
-        let its_unit = stored.entry.change.unit;
-        let open = Quantity::from_millionths(booked - counted, unit).millionths_in(its_unit);
+        let count_unit = stored.entry.change.unit;
+        let open = Quantity::from_millionths(booked - counted, unit).millionths_in(count_unit);
         let moved = stored
             .count
             .difference()
@@ -121,7 +125,7 @@ pub(super) fn include(steps: &mut Plan, stock: &Stock, booked: i64, counts: &[St
             .min(open);
         if moved > 0 {
             stored.restate(steps, 0, moved)?;
-            counted += Quantity::from_millionths(moved, its_unit).millionths_in(unit);
+            counted += Quantity::from_millionths(moved, count_unit).millionths_in(unit);
         }
     }
     let at = first.count.at.clone();

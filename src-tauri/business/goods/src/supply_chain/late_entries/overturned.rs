@@ -1,4 +1,4 @@
-//! Finds the stored counts that later paperwork has overturned, lists them on Home, and settles them when told how.
+//! Finds the counts that later paperwork has overturned, lists them on Home, and settles them as the user decides.
 
 use super::new_stock::{self, Arrival};
 use super::recount::{StoredCount, is_count_move};
@@ -38,7 +38,7 @@ const ENTERED_LATE: Role = Role::new("stock-entered-late", &[SubjectType::Lot, S
 struct Addition {
     lot: Subject,
     received_in: Option<Subject>,
-    /// Its business day, counted from the beginning of the era.
+    /// The business day, as `num_days_from_ce` counts it.
     day: i32,
     entered: Time,
     millionths: i64,
@@ -97,7 +97,8 @@ fn additions(model: ReadModel<'_>, role: Role, product: &str) -> Result<Vec<Addi
         .collect()
 }
 
-/// The stocks that were entered after a count had found at least half as much too many of their product.
+/// The stocks that a count may have seen before they were entered: it found a surplus of the same product, of at least
+/// half their quantity.
 fn perhaps_counted(model: ReadModel<'_>) -> Result<BTreeSet<Stock>> {
     let mut stocks = BTreeSet::new();
     for (product, _) in model.targets(SURPLUS.name, "")? {
@@ -114,10 +115,10 @@ fn perhaps_counted(model: ReadModel<'_>) -> Result<BTreeSet<Stock>> {
     Ok(stocks)
 }
 
-/// How much more the books have after a count than it found.
+/// By how much the books at the time of a count exceed what it found.
 ///
-/// What was entered after it for the same day may have happened before it, and items leave their lot without a date.
-/// A difference that these explain is none.
+/// A move that was entered after the count for the same day may have happened before it, and single items leave their
+/// lot without a date. A difference that these can explain counts as zero.
 fn excess(workspace: &Workspace, model: ReadModel<'_>, stored: &StoredCount) -> Result<i64> {
     let stock = stored.stock();
     let count = &stored.count;
@@ -131,33 +132,34 @@ fn excess(workspace: &Workspace, model: ReadModel<'_>, stored: &StoredCount) -> 
         return Ok(0);
     }
     let mut excess = stock.total(workspace)? - count.counted;
-    let mut lowest = match stock.received_in {
+    let mut lowest_explained = match stock.received_in {
         Some(_) => 0,
         None => -lot_state(workspace, &stock.lot)?.singled,
     };
-    let mut highest = 0;
+    let mut highest_explained = 0;
     for moved in moves
         .iter()
         .filter(|moved| (moved.day, moved.signed) > (count.day(), order))
     {
         excess -= moved.millionths;
         if moved.day == count.day() && !is_count_move(&moved.kind) {
-            lowest -= moved.millionths.max(0);
-            highest -= moved.millionths.min(0);
+            lowest_explained -= moved.millionths.max(0);
+            highest_explained -= moved.millionths.min(0);
         }
     }
-    Ok(if (lowest..=highest).contains(&excess) {
+    Ok(if (lowest_explained..=highest_explained).contains(&excess) {
         0
     } else {
         excess
     })
 }
 
-/// What stands against the books of a stock.
+/// Why the books of a stock are in doubt.
 enum Finding {
-    /// Its last counts, oldest first, each with what the books have more.
+    /// The stock's last counts disagree with the books. They are listed oldest first, each with its [`excess`].
     Differs(Vec<(StoredCount, i64)>),
-    /// Counts of other stocks that may have seen it, and what the books have of it then.
+    /// The stock was never counted, but these counts of other stocks may have seen it. The number is its book quantity
+    /// then.
     Uncounted(Vec<StoredCount>, i64),
 }
 
@@ -221,12 +223,9 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         };
         let count = stored.describe(workspace)?;
         let mut values = vec![("date", count.day), ("lot", count.lot)];
-        values.extend(
-            stock
-                .received_in
-                .as_ref()
-                .map(|shipment| ("received_in", shipment.to_string())),
-        );
+        if let Some(shipment) = &stock.received_in {
+            values.push(("received_in", shipment.to_string()));
+        }
         let code = match &finding {
             Finding::Differs(_) => "count-overturned",
             Finding::Uncounted(..) => "count-doubled",

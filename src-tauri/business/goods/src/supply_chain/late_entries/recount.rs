@@ -1,4 +1,4 @@
-//! Enters a count again when the books before it have changed. What was on the shelf stays; its difference follows.
+//! Enters a count again after the books before it have changed. The counted quantity stays, and the difference changes.
 
 use crate::supply_chain::booking::{entry_order, shifted};
 use crate::supply_chain::lot_identity::{carton_number, same_lots};
@@ -52,7 +52,8 @@ impl StoredCount {
         })
     }
 
-    /// With the other deliveries of its lot that were counted on that day, as the clerk has typed it.
+    /// Describes the count as the clerk typed it: added up with the lot's other deliveries that were counted on that
+    /// day.
     pub(crate) fn describe_whole_lot(&self, workspace: &Workspace) -> Result<LaterCount> {
         let model = stock_model(workspace)?;
         let day = self.count.day();
@@ -73,7 +74,8 @@ impl StoredCount {
         whole.describe(workspace)
     }
 
-    /// False once what it found has been used, or what it missed of a processed lot has been found again.
+    /// A count cannot be voided once its surplus has been used, or its shortage of a processed lot has been found
+    /// again.
     pub(super) fn can_be_voided(&self, workspace: &Workspace) -> Result<bool> {
         if let Some(surplus) = &self.entry.surplus
             && (!lot_state(workspace, surplus)?.is_untouched()
@@ -89,8 +91,8 @@ impl StoredCount {
         Ok(lot.left + taken >= 0 && (lot.missing >= taken || !lot.has_inputs()))
     }
 
-    /// Enters it again with `added` more in the books, and without the goods that have `moved` to another stock. One
-    /// that cannot be voided gets a second count for the change.
+    /// Enters the count again, with `added` more in the books and without the goods that have `moved` to another stock.
+    /// If it cannot be voided, a second count books the change.
     pub(super) fn restate(&self, steps: &mut Plan, added: i64, moved: i64) -> Result<()> {
         let stock = self.stock();
         let mut count = self.count.clone();
@@ -112,7 +114,8 @@ impl StoredCount {
         Ok(())
     }
 
-    /// Keeps what was counted of a lot, although the books had `added` more of this delivery before.
+    /// Keeps the counted total of a lot true, although the delivery `stock` had `added` more in the books before the
+    /// count.
     pub(super) fn absorb(&self, steps: &mut Plan, stock: &Stock, added: i64) -> Result<()> {
         if self.stock() == *stock {
             return self.restate(steps, added, 0);
@@ -129,7 +132,7 @@ impl StoredCount {
         Ok(())
     }
 
-    /// Refuses a change of the books with which the whole lot had less than nothing before this count.
+    /// Refuses a change of the books that would make the whole lot's balance negative before this count.
     pub(crate) fn require_cover(&self, workspace: &Workspace, stock: &Stock, added: i64) -> Result<()> {
         if added >= 0 || self.count.booked + added >= 0 {
             return Ok(());
@@ -151,21 +154,16 @@ impl StoredCount {
         require_stock(workspace, ErrorCode::StockShortBefore, stock, self.count.day(), booked)
     }
 
-    /// States that the books' `balance` of a stock was right at the time of this count, whatever that has found.
+    /// Records that the books' `balance` of a stock was right at the time of this count, whatever the count found.
     pub(super) fn confirm(&self, steps: &mut Plan, stock: &Stock, balance: i64) -> Result<()> {
-        require_stock(
-            steps.after(),
-            ErrorCode::StockShortBefore,
-            stock,
-            self.count.day(),
-            balance,
-        )?;
+        let day = self.count.day();
+        require_stock(steps.after(), ErrorCode::StockShortBefore, stock, day, balance)?;
         let count = Count {
             counted: balance,
             booked: balance,
             at: shifted(&self.count.at, 1),
         };
-        // The record keeps the note, whatever language its reader has.
+        // The note is stored as text, so it is written in every language.
         let notes =
             [Language::En, Language::Zh, Language::De].map(|language| translate(language, "stock.not-in-count", &[]));
         let private = PrivateValues::from([("note".to_owned(), notes.join(" / ").into())]);
@@ -206,7 +204,7 @@ pub(super) fn enter(steps: &mut Plan, stock: &Stock, count: &Count, private: &Pr
     stock.count(steps, &count, private)
 }
 
-/// Adds a count. The `next` one had found its difference too, and gives it up.
+/// Adds a count before the `next` one. That count had booked the same difference, so it is restated without it.
 pub(crate) fn insert(
     steps: &mut Plan,
     stock: &Stock,

@@ -1,4 +1,7 @@
-//! Reads what identifies the goods of a lot, and compares two lots.
+//! Decides whether two lots of the ledger hold the same goods.
+//!
+//! They certainly do if supplier, product and carton number agree, or if both come from one lot of the supplier's own
+//! ledger. They may if supplier and product agree, and they share a possible number or one came without a number.
 
 use super::numbers::{self, LotNumber, split_suffix};
 use super::supplier_lots;
@@ -17,9 +20,9 @@ use workspace::query::pending::PendingView;
 /// Whose goods a lot holds, and under which numbers.
 #[derive(Clone)]
 pub(crate) struct Identity {
-    /// Resolved; our own firm for what we have made.
+    /// The supplier after merges of partners, or our own firm for goods that we made.
     pub(crate) supplier: PartyRef,
-    /// Ours, if we have one for a member's. None if a supplier's notice does not name it.
+    /// Our own article, if a member's product is linked to one. `None` if a supplier's notice names no product.
     pub(crate) product: Option<Subject>,
     /// The supplier's carton number.
     pub(crate) number: String,
@@ -27,7 +30,7 @@ pub(crate) struct Identity {
     pub(crate) stored_by_supplier: Option<String>,
     /// Other numbers that its cartons may show.
     pub(crate) possible: BTreeSet<String>,
-    /// It came without a lot number.
+    /// Whether the goods came without a lot number.
     pub(crate) is_unnumbered: bool,
 }
 
@@ -64,11 +67,13 @@ impl Identity {
         Ok(Some(identity))
     }
 
-    /// Adds what files and receipts have left about a bought-in lot.
+    /// Adds what goods receipts and the supplier's files say about the numbers of a bought-in lot.
     fn add_purchase(&mut self, pending: &PendingView<'_>, lot: &Subject, product: &Subject) -> Result<()> {
         let is_renumbered = !self.possible.is_empty();
         let stated = supplier_lots::stated(pending, lot)?;
-        if let Some(several) = stated.as_ref().filter(|numbers| numbers.len() > 1) {
+        if let Some(several) = &stated
+            && several.len() > 1
+        {
             self.possible.extend(several.iter().cloned());
             return Ok(());
         }
@@ -93,14 +98,16 @@ impl Identity {
                 self.possible.insert(stem.to_owned());
             }
         }
-        let lacks_number = (stated.is_some() && !is_renumbered)
+        let is_stated_unknown = stated.is_some() && !is_renumbered;
+        let lacks_number = is_stated_unknown
             || self.is_shipment_number(pending, &self.number)?
             || self.is_shipment_number(pending, stem)?;
         self.is_unnumbered = lacks_number && self.stored_by_supplier.is_none();
         Ok(())
     }
 
-    /// A receipt without a lot number gives its lot that of the shipment.
+    /// Whether the number is that of a shipment from this supplier, which a lot gets if its receipt names no lot
+    /// number.
     fn is_shipment_number(&self, pending: &PendingView<'_>, number: &str) -> Result<bool> {
         let Ok(shipment) = SubjectType::Shipment.subject(&pending.workspace.party(), number) else {
             return Ok(false);
@@ -115,27 +122,28 @@ impl Identity {
         self.possible.iter().chain([&self.number])
     }
 
-    /// The targets under which the index lists it.
+    /// The search keys of all its numbers, under which the index lists the lot.
     pub(super) fn keys(&self) -> BTreeSet<String> {
         let all = self.numbers().chain(&self.stored_by_supplier);
         all.map(|number| number_key(number)).collect()
     }
 
-    fn is_same_kind(&self, other: &Self) -> bool {
+    fn has_same_supplier_and_product(&self, other: &Self) -> bool {
         self.supplier == other.supplier && (self.product.is_none() || self.product == other.product)
     }
 
+    /// Whether both lots certainly hold the same goods.
     pub(super) fn is_same(&self, other: &Self) -> bool {
         let is_same_source = self.supplier == other.supplier
             && self.stored_by_supplier.is_some()
             && self.stored_by_supplier == other.stored_by_supplier;
-        is_same_source || (self.is_same_kind(other) && self.number == other.number)
+        is_same_source || (self.has_same_supplier_and_product(other) && self.number == other.number)
     }
 
-    /// Whether the other lot may hold goods of this one. Case and punctuation are easily mistyped.
+    /// Whether `other` may hold goods of this lot. Case and punctuation are ignored, because they are easily mistyped.
     pub(crate) fn may_be_in(&self, other: &Self) -> bool {
         let is_shared = |ours: &String| other.numbers().any(|theirs| number_key(theirs) == number_key(ours));
-        self.is_same_kind(other) && (other.is_unnumbered || self.numbers().any(is_shared))
+        self.has_same_supplier_and_product(other) && (other.is_unnumbered || self.numbers().any(is_shared))
     }
 }
 

@@ -1,4 +1,6 @@
-//! Finds lots by their carton numbers, in the read model.
+//! Finds all deliveries of a lot, and the lots that bear a carton number, through an index in the read model.
+//!
+//! The index only narrows the search. [`Identity`] decides whether a candidate holds the same goods, or may hold them.
 
 use super::identity::Identity;
 use super::{numbers, replaced, sent};
@@ -21,10 +23,10 @@ const IDENTITY: Role = Role::new("lot-identity", &[SubjectType::Lot]);
 const BOUGHT: Role = Role::new("lot-bought", &[SubjectType::Lot]);
 /// Lots that came without a number, by supplier. The data is the product.
 const UNNUMBERED: Role = Role::new("lot-unnumbered", &[SubjectType::Lot]);
-/// Lots by the key of each present or former carton number that is not their stored one, the first to bear it first.
-/// The data is the number.
+/// Lots by the key of each present or former carton number that differs from the stored number. The rank is the time at
+/// which the lot got the number, and the data is the number.
 const CARTON_NUMBER: Role = Role::new("carton-number", &[SubjectType::Lot]);
-/// Lots by those that they replace.
+/// Lots by the void lots that they replace.
 const REPLACES: Role = Role::new("replaces-lot", &[SubjectType::Lot]);
 
 /// Lets a table of lots be searched by carton number.
@@ -35,13 +37,15 @@ pub(super) const SEARCH_INDEX: SealedIndex = SealedIndex {
     sort_keys: &[],
 };
 
+/// Enters a lot in the index.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { pending, subject, .. } = *derivation;
     let all = numbers::all_numbers(pending, subject)?;
     let stored = number_of(subject);
-    for number in all.former.iter().chain([&all.number]).filter(|one| **one != stored) {
+    let carton_numbers = all.former.iter().chain([&all.number]);
+    for number in carton_numbers.filter(|number| **number != stored) {
         let mut versions = numbers::versions(pending, subject)?.into_iter();
-        let first = versions.find(|version| version.value.as_ref().is_some_and(|one| one.number == *number));
+        let first = versions.find(|version| version.value.as_ref().is_some_and(|stated| stated.number == *number));
         let rank = first.map_or(0, |version| version.signed.millis());
         derivation.relate_ranked(CARTON_NUMBER, &number_key(number), rank, Some(number.clone()));
     }
@@ -71,7 +75,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
 #[derive(Clone, Debug, Default)]
 pub struct Matches {
     pub same: BTreeSet<Subject>,
-    /// Only a person can tell whether these do.
+    /// The lots that may hold the goods. Only a person can tell whether they do.
     pub possible: BTreeSet<Subject>,
 }
 
@@ -109,13 +113,13 @@ impl<'a> LotIndex<'a> {
         Ok(self.identity(lot)?.is_some_and(|identity| identity.is_unnumbered))
     }
 
-    /// The lots that have or had this carton number under another stored one, the first to bear it first.
+    /// The lots that have or had this carton number but are stored under another, in the order in which they got it.
     pub fn numbered(&self, number: &str) -> Result<Vec<Subject>> {
         let mut found = self.related(CARTON_NUMBER, &number_key(number))?;
-        found.retain(|one| one.data.as_deref() == Some(number));
+        found.retain(|row| row.data.as_deref() == Some(number));
         // All computers must agree on the first.
         found.order_by(|one, other| (one.rank, &one.subject).cmp(&(other.rank, &other.subject)));
-        Ok(found.into_iter().map(|one| one.subject).collect())
+        Ok(found.into_iter().map(|row| row.subject).collect())
     }
 
     /// The lot that has taken the place of a void one, or else the lot itself.
@@ -124,6 +128,7 @@ impl<'a> LotIndex<'a> {
         Ok(next.map_or_else(|| lot.clone(), |next| next.subject))
     }
 
+    /// The supplier's lots that share a number with these goods, or came without one.
     fn candidates(&self, identity: &Identity) -> Result<BTreeSet<Subject>> {
         let supplier = names::id_of(&identity.supplier);
         let product = identity.product.as_ref().map(Subject::to_string);
@@ -134,10 +139,10 @@ impl<'a> LotIndex<'a> {
             let numbered = self.related(IDENTITY, &format!("{supplier} {key}"))?.into_iter();
             found.extend(numbered.filter(|one| identity.stored_by_supplier.is_some() || is_of_product(one)));
         }
-        Ok(found.into_iter().map(|one| one.subject).collect())
+        Ok(found.into_iter().map(|row| row.subject).collect())
     }
 
-    /// Adds the lots that hold these goods, and in turn those that are the same as one of them.
+    /// Adds the lots that hold, or may hold, the goods in `open`. Each certain match is searched for in turn.
     pub(crate) fn extend(&mut self, matches: &mut Matches, mut open: Vec<Identity>) -> Result<()> {
         while let Some(identity) = open.pop() {
             for lot in self.candidates(&identity)? {
@@ -157,20 +162,20 @@ impl<'a> LotIndex<'a> {
         Ok(())
     }
 
-    /// Whether a lot, also one that is only planned, may hold goods of one of these.
+    /// Whether a lot, which may be only planned, may hold goods of any lot among `goods`.
     pub fn may_hold_any(&mut self, lot: &Subject, goods: &BTreeSet<Subject>) -> Result<bool> {
         let Some(identity) = self.identity(lot)? else {
             return Ok(false);
         };
-        for one in goods.iter().filter(|one| one.is_a(SubjectType::Lot)) {
-            if self.identity(one)?.is_some_and(|other| other.may_be_in(&identity)) {
+        for subject in goods.iter().filter(|subject| subject.is_a(SubjectType::Lot)) {
+            if self.identity(subject)?.is_some_and(|other| other.may_be_in(&identity)) {
                 return Ok(true);
             }
         }
         Ok(false)
     }
 
-    /// The lots that we have bought under the number of this one, from a firm to which we had shipped it.
+    /// The lots that we bought under a number of `lot` from a firm to which we had shipped `lot`.
     fn bought_back(&mut self, lot: &Subject) -> Result<Vec<Subject>> {
         let mut found = Vec::new();
         let Some(identity) = self.identity(lot)? else {
@@ -198,7 +203,9 @@ impl<'a> LotIndex<'a> {
         lots.extend(self.numbered(number)?);
         let mut found = Vec::new();
         for lot in lots {
-            found.extend(sent::is_sold_to(&self.pending, &lot, customer)?.then_some(lot));
+            if sent::is_sold_to(&self.pending, &lot, customer)? {
+                found.push(lot);
+            }
         }
         Ok(found)
     }
@@ -206,21 +213,21 @@ impl<'a> LotIndex<'a> {
     /// These goods with all other deliveries of the lots among them, and the lots that may hold some of them.
     pub fn matches<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
         let mut matches = self.deliveries(goods)?;
-        for lot in matches.same.iter().filter(|one| one.is_a(SubjectType::Lot)) {
+        for lot in matches.same.iter().filter(|subject| subject.is_a(SubjectType::Lot)) {
             matches.possible.extend(self.bought_back(lot)?);
         }
         matches.possible.retain(|lot| !matches.same.contains(lot));
         Ok(matches)
     }
 
-    /// Like [`Self::matches`], among the lots of the same supplier.
+    /// Like [`Self::matches`], but without the lots that we may have bought back from a customer.
     pub(super) fn deliveries<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
         let mut matches = Matches::default();
         let mut open = Vec::new();
-        for one in goods {
-            matches.same.insert(one.clone());
-            if one.is_a(SubjectType::Lot) {
-                let lot = self.successor(one)?;
+        for subject in goods {
+            matches.same.insert(subject.clone());
+            if subject.is_a(SubjectType::Lot) {
+                let lot = self.successor(subject)?;
                 open.extend(self.identity(&lot)?);
                 matches.same.insert(lot);
             }
@@ -230,7 +237,7 @@ impl<'a> LotIndex<'a> {
     }
 }
 
-/// These goods with all other deliveries of the lots among them. A derivation cannot ask.
+/// These goods with all other deliveries of the lots among them. It reads the read model, so no derivation may call it.
 pub fn same_lots<'s>(workspace: &Workspace, goods: impl IntoIterator<Item = &'s Subject>) -> Result<BTreeSet<Subject>> {
     Ok(LotIndex::open(workspace)?.deliveries(goods)?.same)
 }

@@ -1,4 +1,7 @@
-//! Finds the lots that a person means by a number.
+//! Finds the lots that a person means by a typed number.
+//!
+//! Several lots can bear one carton number: the deliveries of one lot, and lots of other products or suppliers. The
+//! number alone means the first lot that bore it.
 
 use super::index::{LotIndex, SEARCH_INDEX};
 use super::numbers::{carton_number, has_number, new_delivery};
@@ -20,7 +23,8 @@ use workspace::read_model;
 use workspace::records::details::Change;
 
 impl LotIndex<'_> {
-    /// Our lots, of one product or any, that go by this number now, the one that is stored under it first.
+    /// Our lots that bear this number today, of one product or of any. The lot that is stored under the number comes
+    /// first.
     pub fn own_lots(&self, number: &str, product: Option<&Subject>) -> Result<Vec<Subject>> {
         let pending = &self.pending;
         let us = pending.workspace.party();
@@ -46,11 +50,8 @@ pub(crate) fn own_lot(workspace: &Workspace, text: &str) -> Result<Option<Subjec
     if text.parse::<Subject>().is_ok() {
         return Ok(stored);
     }
-    Ok(LotIndex::open(workspace)?
-        .own_lots(text, None)?
-        .into_iter()
-        .next()
-        .or(stored))
+    let lots = LotIndex::open(workspace)?.own_lots(text, None)?;
+    Ok(lots.into_iter().next().or(stored))
 }
 
 /// One of our lots with all its deliveries.
@@ -64,7 +65,7 @@ pub struct NumberedLot {
     pub deliveries: Vec<Subject>,
 }
 
-/// Our lots that go by a number. The number alone means the first.
+/// Our lots that bear a number, each with its deliveries.
 pub fn lots_numbered(workspace: &Workspace, number: &str) -> Result<Vec<NumberedLot>> {
     let mut found = Vec::new();
     if number.parse::<Subject>().is_ok() {
@@ -87,15 +88,18 @@ pub fn lots_numbered(workspace: &Workspace, number: &str) -> Result<Vec<Numbered
     Ok(found)
 }
 
-/// The stored number for a lot that a person enters, and the records to sign after its making. If that lot exists, the
-/// number is its own, so that the rules refuse the double entry. Another supplier's, or a renumbered one, is another lot.
+/// The stored number for a lot that a person enters, and the records to sign after the one that makes it.
+///
+/// If we already have this lot, its own stored number is returned, so that the rules refuse the double entry. If the
+/// number belongs to another supplier's lot, or to one that was renumbered, the new lot gets a free stored number.
 pub(crate) fn entered_lot(workspace: &Workspace, lot: &LotMade) -> Result<(String, Vec<Change>)> {
     let index = LotIndex::open(workspace)?;
     let resolve = |maker: Option<PartyRef>| maker.map(|maker| names::resolve(workspace, &maker)).transpose();
     let maker = resolve(lot.maker.clone())?;
     for other in index.own_lots(&lot.number, Some(&lot.product))? {
         let known = resolve(LotRecords::read(&index.pending, &other)?.and_then(|records| records.maker))?;
-        if known == maker || known.is_none() || maker.is_none() {
+        let may_be_same_maker = known == maker || known.is_none() || maker.is_none();
+        if may_be_same_maker {
             return Ok((names::number_of(&other), Vec::new()));
         }
     }
@@ -109,14 +113,14 @@ pub(crate) fn entered_lot(workspace: &Workspace, lot: &LotMade) -> Result<(Strin
     Ok((stored, Vec::new()))
 }
 
-/// Lets a query of lots that has a text or numbers find carton numbers too, present and former.
+/// Makes a query by text or by number also match present and former carton numbers.
 pub fn search_cartons(query: &mut RowQuery) {
     if !query.text.is_empty() || query.filter.numbers.is_some() {
         query.documents.sealed = Some(SEARCH_INDEX);
     }
 }
 
-/// The lots that have the text in a carton number which the tables lack.
+/// The lots with the text in a present or former carton number. The ordinary search knows only stored numbers.
 pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>> {
     let mut query = RowQuery {
         type_filter: vec![SubjectType::Lot],
@@ -132,7 +136,7 @@ pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>>
     for mut row in read_model::rows(workspace, &query)?.rows {
         let numbers = super::all_numbers(&pending, &row.subject)?;
         let mut all = numbers.former.iter().chain([&numbers.number]);
-        if all.any(|one| *one != row.number && node::number_key(one).contains(&key)) {
+        if all.any(|number| *number != row.number && node::number_key(number).contains(&key)) {
             row.number.clone_from(&numbers.number);
             found.push(row);
         }
@@ -140,7 +144,7 @@ pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>>
     Ok(found)
 }
 
-/// Leaves one row for the deliveries of each lot that have one number, with their quantities added up.
+/// Merges the rows of a lot's deliveries that bear the same carton number, and adds up their quantities.
 pub fn join_deliveries(workspace: &Workspace, rows: Vec<Row>) -> Result<Vec<Row>> {
     let mut index = LotIndex::open(workspace)?;
     let mut joined: Vec<(Row, BTreeSet<Subject>)> = Vec::new();

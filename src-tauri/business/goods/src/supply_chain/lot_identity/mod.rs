@@ -1,7 +1,10 @@
-//! Tells which lots of the ledger are one lot of goods: those of one product, supplier and number on the carton.
+//! Answers which lots of the ledger are one lot of goods, and what number is on the carton.
 //!
-//! The rules know a lot by its stored number, which is unique in a firm and never changes. Where the carton has another,
-//! that is a publication on the lot.
+//! - Each delivery is a lot of its own on the ledger. Deliveries are the same lot of goods if they share product,
+//!   supplier and carton number.
+//! - The *stored number* is the one in a lot's subject. It is unique within a firm and never changes.
+//! - The *carton number* is the one that people read. Where it differs, it is published on the lot: a second delivery
+//!   of lot `A7` is stored as `A7/2`, with the carton number `A7`.
 
 mod identity;
 mod index;

@@ -1,4 +1,7 @@
-//! Reads and writes the number on a lot's cartons.
+//! Answers what number is on a lot's cartons, and builds the records that change it.
+//!
+//! The carton number is the newest [`LotNumber`] published on the lot. Without a publication it is the stored number,
+//! less any article number that was added to make that unique. Former numbers are kept, because old labels show them.
 
 use super::{replaced, supplier_lots};
 use crate::history;
@@ -18,7 +21,6 @@ use workspace::query::pending::PendingView;
 use workspace::records::details::{Change, Merge};
 use workspace::records::shape::Shape;
 
-/// Code points of a lot number.
 const MAX_NUMBER_CHARS: usize = 60;
 
 /// The number on a lot's cartons.
@@ -63,8 +65,8 @@ fn parse(value: &serde_json::Value) -> Option<LotNumber> {
 }
 
 fn attested(lot: &AttestedGoods) -> Option<LotNumber> {
-    let mut own = lot.publications.iter().filter(|one| one.material.is_none());
-    let publication = own.find(|one| one.topic == LotNumber::TOPIC)?;
+    let mut own = lot.publications.iter().filter(|entry| entry.material.is_none());
+    let publication = own.find(|publication| publication.topic == LotNumber::TOPIC)?;
     parse(&publication.value)
 }
 
@@ -95,7 +97,7 @@ pub(super) struct Version {
     pub(super) value: Option<LotNumber>,
 }
 
-/// Oldest first. A disclosure has only the newest.
+/// All publications of a lot's number, oldest first. Of a lot that was only disclosed to us, we know just the newest.
 pub(super) fn versions(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Version>> {
     if lot.owner() != Some(pending.workspace.party())
         && let Some(goods) = pending.workspace.node.disclosed_goods(lot)?
@@ -124,7 +126,7 @@ fn published(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<LotNumbe
     Ok(versions(pending, lot)?.pop().and_then(|newest| newest.value))
 }
 
-/// The stored number, without the article number that tells it from another product's.
+/// The stored number without the article number that may have been added in brackets to make it unique.
 pub(crate) fn stored_plain(workspace: &Workspace, lot: &Subject) -> Result<String> {
     let stored = number_of(lot);
     if !stored.ends_with(')') {
@@ -133,7 +135,7 @@ pub(crate) fn stored_plain(workspace: &Workspace, lot: &Subject) -> Result<Strin
     Ok(product_of(workspace, lot)?.map_or(stored, |product| plain_number(lot, &number_of(&product))))
 }
 
-/// The stored number of a further delivery.
+/// The stored number of a further delivery, such as `A7/2`. A long number is cut to leave room for the suffix.
 pub(super) fn suffixed(number: &str, delivery: u32) -> String {
     format!("{number:.55}/{delivery}")
 }
@@ -145,30 +147,31 @@ pub(super) fn split_suffix(number: &str) -> Option<(&str, u32)> {
     (delivery >= 2 && delivery.to_string() == suffix).then_some((stem, delivery))
 }
 
-/// The carton number of a lot without a publication. Earlier releases published none for a file's further delivery.
+/// The carton number of a lot without a publication. Earlier releases published none for a further delivery that came
+/// by a partner's file, so the number is then taken from the link to that file.
 fn unpublished_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
     let stored = stored_plain(pending.workspace, lot)?;
     let Some((_, delivery)) = split_suffix(&stored) else {
         return Ok(stored);
     };
-    let mut filed = supplier_lots::filed(pending, lot)?
-        .into_iter()
-        .map(|(_, number)| number);
-    Ok(filed
-        .find(|theirs| suffixed(theirs, delivery) == stored)
-        .unwrap_or(stored))
+    for (_, supplier_number) in supplier_lots::filed(pending, lot)? {
+        if suffixed(&supplier_number, delivery) == stored {
+            return Ok(supplier_number);
+        }
+    }
+    Ok(stored)
 }
 
 fn current_number(pending: &PendingView<'_>, lot: &Subject, versions: &[Version]) -> Result<String> {
     let mut stated = versions.last().and_then(|newest| newest.value.as_ref());
-    // The void of a lot withdraws its number, since other goods may get the subject.
+    // A void lot shows its last number, although that was withdrawn so that other goods can reuse the subject.
     if stated.is_none() && versions.len() > 1 && replaced::is_void(pending, lot)? {
         stated = versions.iter().rev().find_map(|version| version.value.as_ref());
     }
     stated.map_or_else(|| unpublished_number(pending, lot), |stated| Ok(stated.number.clone()))
 }
 
-/// The number that a lot's cartons and papers show; of any other subject, its own number. A derivation may ask.
+/// The number on a lot's cartons and papers, or the own number of any other subject. A derivation may call it.
 pub fn carton_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
     if !lot.is_a(SubjectType::Lot) {
         return Ok(number_of(lot));
@@ -188,7 +191,7 @@ pub fn all_numbers(pending: &PendingView<'_>, lot: &Subject) -> Result<LotNumber
             stored_plain(pending.workspace, predecessor)?
         });
     }
-    // Every version, so that neither of two computers that renumber at once loses its labels.
+    // All versions count: if two computers renumber the lot at once, the labels of both must still be found.
     for stated in versions.into_iter().filter_map(|version| version.value) {
         former.extend(stated.former);
         former.push(stated.number);
@@ -198,7 +201,7 @@ pub fn all_numbers(pending: &PendingView<'_>, lot: &Subject) -> Result<LotNumber
     Ok(LotNumber { number, former })
 }
 
-/// Whether a typed number names a lot: its carton number, or the stored form of that.
+/// Whether a typed number names a lot: its carton number (`A7`), or a stored number that extends it (`A7/2`).
 pub fn has_number(pending: &PendingView<'_>, lot: &Subject, typed: &str) -> Result<bool> {
     let number = carton_number(pending, lot)?;
     let addition = typed.strip_prefix(&number);
@@ -211,11 +214,12 @@ pub struct NewDelivery {
     pub lot: Subject,
     /// The stored number, for the record that makes it.
     pub number: String,
-    /// To be signed after that record.
+    /// The records to sign after the one that makes the lot.
     pub changes: Vec<Change>,
 }
 
-/// Finds a free stored number for goods with this carton number. `taken` collects those that are not planned yet.
+/// Finds a free stored number for goods with this carton number, and adds it to `taken`, which holds the numbers that
+/// the caller has chosen but not yet planned.
 pub fn new_delivery(
     workspace: &Workspace,
     product: &Subject,
@@ -241,8 +245,8 @@ pub fn new_delivery(
     taken.insert(number.clone());
     let lot = own_subject(workspace, SubjectType::Lot, &number)?;
     let mut changes = Vec::from_iter(supplier_lots::forget(workspace, &lot)?);
-    let is_evident = number == carton || number == qualified_number(carton, &number_of(product));
-    if !is_evident {
+    let shows_carton_number = number == carton || number == qualified_number(carton, &number_of(product));
+    if !shows_carton_number {
         let stated = LotNumber {
             number: carton.to_owned(),
             former: Vec::new(),
@@ -263,7 +267,7 @@ pub fn renumber(workspace: &Workspace, lot: &Subject, number: &str) -> Result<Ve
     Ok(vec![publications::change(lot, "", Some(&stated))])
 }
 
-/// The record that lets a lot's evidence show these numbers; none if it does already, or cannot.
+/// The record that publishes these numbers on a lot. `None` if its evidence already shows them, or the lot is void.
 pub(crate) fn publish(workspace: &Workspace, lot: &Subject, numbers: &LotNumber) -> Result<Option<Change>> {
     let pending = workspace.pending();
     if replaced::is_void(&pending, lot)? {

@@ -1,7 +1,7 @@
-//! Finds what a lot was before a correction replaced it.
+//! Finds the lots that a lot has replaced through corrections: its *predecessors*.
 //!
-//! No record states that link. The steps of a correction refer to each other, so a successor's making follows the void
-//! of its predecessor's.
+//! No record states that link. Each step of a correction refers to the step before it, so the record that makes the new
+//! lot refers to the void of the record that made the old one.
 
 use crate::history;
 use base::error::Result;
@@ -28,6 +28,7 @@ fn payload_of(record: &Record) -> Result<Payload> {
     Ok(Payload::parse(record.kind(), record.body_json())?)
 }
 
+/// The lots that a record makes, in the record's order.
 fn made_lots(workspace: &Workspace, payload: Payload) -> Vec<MadeLot> {
     let lots = made_goods(&payload, &workspace.party());
     let goods = match payload {
@@ -35,7 +36,7 @@ fn made_lots(workspace: &Workspace, payload: Payload) -> Vec<MadeLot> {
         Payload::Processed(step) => step
             .outputs
             .into_iter()
-            .map(|one| (one.product, one.quantity))
+            .map(|output| (output.product, output.quantity))
             .collect(),
         _ => Vec::new(),
     };
@@ -66,7 +67,7 @@ fn makings(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Record>> {
     Ok(found)
 }
 
-/// The lots whose void is the step before a making.
+/// The lots that a correction voided in the step before `making`.
 fn voided_before(workspace: &Workspace, making: &Record) -> Result<Vec<MadeLot>> {
     let mut earlier = making.refers().to_vec();
     while let Some(id) = earlier.pop() {
@@ -83,26 +84,30 @@ fn voided_before(workspace: &Workspace, making: &Record) -> Result<Vec<MadeLot>>
     Ok(Vec::new())
 }
 
-fn replaced_by(workspace: &Workspace, making: &Record, lot: &Subject) -> Result<Option<Subject>> {
+/// The lot that `lot` replaces through `making`. The lots that the correction drops are paired in order with those that
+/// it adds. A pair that shares neither product nor quantity is taken to be different goods.
+fn direct_predecessor(workspace: &Workspace, making: &Record, lot: &Subject) -> Result<Option<Subject>> {
     let old = voided_before(workspace, making)?;
     if old.is_empty() {
         return Ok(None);
     }
     let new = made_lots(workspace, payload_of(making)?);
-    let gone = old.iter().filter(|one| new.iter().all(|other| other.lot != one.lot));
-    let added = new.iter().filter(|one| old.iter().all(|other| other.lot != one.lot));
-    let pair = gone.zip(added).find(|(_, new)| new.lot == *lot);
-    let pair = pair.filter(|(old, new)| old.product == new.product || old.quantity == new.quantity);
-    Ok(pair.map(|(old, _)| old.lot.clone()))
+    let dropped = old.iter().filter(|made| new.iter().all(|other| other.lot != made.lot));
+    let added = new.iter().filter(|made| old.iter().all(|other| other.lot != made.lot));
+    let Some((before, after)) = dropped.zip(added).find(|(_, after)| after.lot == *lot) else {
+        return Ok(None);
+    };
+    let is_same_goods = before.product == after.product || before.quantity == after.quantity;
+    Ok(is_same_goods.then(|| before.lot.clone()))
 }
 
-/// The lots that one of ours has replaced, the latest first. Their subjects may have gone to other goods since.
+/// The lots that one of our lots has replaced, the latest first. Other goods may have reused their subjects since.
 pub(crate) fn predecessors(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Subject>> {
     let mut found = Vec::new();
     let mut open = vec![lot.clone()];
     while let Some(successor) = open.pop() {
         for making in makings(pending, &successor)? {
-            if let Some(old) = replaced_by(pending.workspace, &making, &successor)?
+            if let Some(old) = direct_predecessor(pending.workspace, &making, &successor)?
                 && old != *lot
                 && !found.contains(&old)
             {
@@ -126,7 +131,7 @@ pub(crate) fn former_products(pending: &PendingView<'_>, lot: &Subject) -> Resul
     Ok(products)
 }
 
-/// The [`predecessors`] whose labels the lot answers for.
+/// The [`predecessors`] that are still void. Their old labels lead to `lot`.
 pub(crate) fn void_predecessors(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Subject>> {
     let mut found = Vec::new();
     for old in predecessors(pending, lot)? {

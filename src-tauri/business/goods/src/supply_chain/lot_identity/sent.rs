@@ -1,4 +1,4 @@
-//! Tells where a lot has gone, so that its number is recognised when it comes back from there.
+//! Tells to whom we have shipped a lot, so that its number is recognised if we buy the goods back from that firm.
 
 use super::identity::Identity;
 use super::numbers::suffixed;
@@ -47,8 +47,9 @@ pub(super) fn is_sold_to(pending: &PendingView<'_>, lot: &Subject, firm: &PartyR
     Ok(!is_supplied_by(pending, lot, firm)? && !shipments_between(pending, lot, &us, firm)?.is_empty())
 }
 
-/// Whether a bought-in lot came with the number of an earlier lot that we had shipped to its supplier. It goes by stored
-/// numbers, so that a derivation may ask.
+/// Whether a bought-in lot bears the number of an earlier lot that we had shipped to the firm that supplied it.
+///
+/// A derivation cannot use the index, so this tries each stored number that [`super::new_delivery`] can give, in order.
 pub fn may_have_come_back(
     pending: &PendingView<'_>,
     bought: &Subject,
@@ -57,22 +58,22 @@ pub fn may_have_come_back(
 ) -> Result<bool> {
     let workspace = pending.workspace;
     let article = product_of(workspace, bought)?.as_ref().map(number_of);
-    let first = [
+    let unsuffixed = [
         number.to_owned(),
         qualified_number(number, &article.unwrap_or_default()),
     ];
     let further = (2..u32::MAX).map(|delivery| suffixed(number, delivery));
-    for stored in first.iter().cloned().chain(further) {
-        let lot = SubjectType::Lot.subject(&workspace.party(), &stored).ok();
-        match lot {
+    for stored in unsuffixed.iter().cloned().chain(further) {
+        match SubjectType::Lot.subject(&workspace.party(), &stored).ok() {
+            // Only lots from before this supplier's first delivery can have come back.
             Some(lot) if lot == *bought || is_supplied_by(pending, &lot, supplier)? => break,
-            Some(lot) if pending.state(&lot)?.is_some() => {
-                if is_sold_to(pending, &lot, supplier)? {
+            Some(lot) if pending.state(&lot)?.is_some()
+                && is_sold_to(pending, &lot, supplier)? => {
                     return Ok(true);
                 }
-            }
-            _ if first.contains(&stored) => {}
-            _ => break,
+            // Suffixes are given in order, so the first unused one ends the search.
+            _ if !unsuffixed.contains(&stored) => break,
+            _ => {}
         }
     }
     Ok(false)

@@ -1,4 +1,6 @@
-//! Sealed details that say which of its supplier's lots a lot of ours holds, where its own number does not.
+//! Answers which of a supplier's lots one of our lots holds, where our lot's own number does not tell.
+//!
+//! There are two sources, both sealed details: what our staff have stated, and the links to the supplier's files.
 
 use base::convert::parse_subject;
 use base::error::Result;
@@ -29,39 +31,37 @@ impl Details for SupplierLots {
 
 /// If two people state different numbers, the lot may hold any of them, so that no recall misses it.
 fn either_statement([_, ours, theirs]: Sides<'_>) -> Value {
-    let stated = [ours, theirs].map(|side| side["numbers"].as_array());
-    let [Some(our_numbers), Some(their_numbers)] = stated else {
+    let (Some(our_numbers), Some(their_numbers)) = (ours["numbers"].as_array(), theirs["numbers"].as_array()) else {
         return ours.clone();
     };
     let mut numbers = BTreeSet::new();
+    // An empty list means any lot, which includes whatever the other side states.
     if !our_numbers.is_empty() && !their_numbers.is_empty() {
         numbers.extend(our_numbers.iter().chain(their_numbers).filter_map(Value::as_str));
     }
     json!({ "numbers": numbers })
 }
 
-/// States the supplier's carton numbers for a lot of ours. With one, it is that lot. With several it may hold any of
-/// them, and with none any lot of the product; a recall of such a lot then asks about ours.
+/// States the supplier's carton numbers for one of our lots. One number identifies the supplier's lot. With several,
+/// ours may hold any of them, and with none, any lot of the product; a recall of such a lot then asks about ours.
 pub fn may_hold(workspace: &Workspace, lot: &Subject, numbers: BTreeSet<String>) -> Result<Change> {
     details::change(workspace, lot, &SupplierLots { numbers: Some(numbers) })
 }
 
-/// What [`may_hold`] has stated. Until that reaches this computer, the lot may hold anything.
+/// The numbers stated with [`may_hold`]. Until their sealed value reaches this computer, the lot may hold any lot.
 pub(super) fn stated(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<BTreeSet<String>>> {
-    Ok(
-        match if_here(DetailsReader::sharing(pending)?.read::<SupplierLots>(lot))? {
-            Some(stated) => stated.and_then(|stated| stated.numbers),
-            None => Some(BTreeSet::new()),
-        },
-    )
+    let Some(statement) = if_here(DetailsReader::sharing(pending)?.read::<SupplierLots>(lot))? else {
+        return Ok(Some(BTreeSet::new()));
+    };
+    Ok(statement.and_then(|statement| statement.numbers))
 }
 
 /// Takes back what was stated of a void lot whose subject goes to other goods.
 pub(super) fn forget(workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
-    let earlier = stated(&workspace.pending(), lot)?;
-    earlier
-        .map(|_| details::change(workspace, lot, &SupplierLots { numbers: None }))
-        .transpose()
+    if stated(&workspace.pending(), lot)?.is_none() {
+        return Ok(None);
+    }
+    details::change(workspace, lot, &SupplierLots { numbers: None }).map(Some)
 }
 
 /// The part of a lot's links to partners' files that names their lots and serial numbers. Only `partner_files` writes them.

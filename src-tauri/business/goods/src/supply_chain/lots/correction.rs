@@ -4,7 +4,7 @@ use base::i18n::{Language, translate};
 use ledger::{Hash, Subject};
 use systems::supply_chain::records::{Corrected, CorrectionReason};
 
-/// A correction without values. The record keeps its note, whatever language its reader has.
+/// A correction that changes no value yet. The default note is stored as text, so it is written in every language.
 pub(crate) fn blank(about: &Subject, record: Hash, reason: Option<&str>) -> Corrected {
     let notes =
         || [Language::En, Language::Zh, Language::De].map(|language| translate(language, "stock.entered-wrongly", &[]));

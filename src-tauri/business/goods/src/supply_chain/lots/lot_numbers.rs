@@ -1,6 +1,7 @@
 //! Lets several products have a lot of the same number.
 //!
-//! The rules know a lot by its firm and number, so a later one is stored as `261214 (PC-200)`. It goes by `261214`.
+//! The rules know a lot by its firm and number. If another product already has lot `261214`, that of article `PC-200`
+//! is stored as `261214 (PC-200)`. People still see `261214`.
 
 use crate::supply_chain::links::product_of;
 use base::error::Result;
@@ -9,12 +10,12 @@ use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 
-/// The stored number of a lot whose own is taken by another product.
+/// The stored number of a lot whose plain number is taken by another product. `product` is the article number.
 pub fn qualified_number(number: &str, product: &str) -> String {
     format!("{number} ({product})")
 }
 
-/// A lot's number among those of the product with this article number.
+/// A lot's stored number without the article number that [`qualified_number`] may have added.
 pub fn plain_number(lot: &Subject, product: &str) -> String {
     let number = number_of(lot);
     number
@@ -33,7 +34,8 @@ fn holder(workspace: &Workspace, number: &str) -> Result<Option<Subject>> {
     }
 }
 
-/// The number under which a product's lot is or will be stored. `is_promised`: a free one is going to another product.
+/// The number under which a product's lot is or will be stored. `is_promised` says that the plain number, although
+/// still free, is about to go to another product.
 pub fn stored_number(workspace: &Workspace, product: &Subject, number: &str, is_promised: bool) -> Result<String> {
     let qualified = qualified_number(number, &number_of(product));
     let is_qualified = match holder(workspace, number)? {

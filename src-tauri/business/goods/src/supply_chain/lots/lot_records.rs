@@ -1,4 +1,4 @@
-//! Reads the records that describe a lot. Unlike its view, they do not grow with each packing.
+//! Reads the records that describe a lot. Unlike the lot's view, they do not grow with each packing.
 
 use crate::history;
 use base::error::Result;
@@ -12,8 +12,8 @@ use systems::{KindId, Payload, State};
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::{self, DecodedRecord};
 
-/// When the processing of an output first entered the books. A replacement keeps the place of its original among the
-/// counts, unless it is dated later.
+/// When the processing that made `output` first entered the books. A corrected processing keeps its original's position
+/// relative to the stock counts, unless it is dated later.
 pub(crate) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: Time, at: Time) -> Result<Time> {
     let waiting = pending.unconfirmed(output)?.into_iter();
     let waiting = waiting.filter(|decoded| matches!(decoded.payload, Payload::Processed(_)));
@@ -29,10 +29,11 @@ pub(crate) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: 
 pub struct LotRecords {
     /// When and where it was made, as far as anybody has said.
     pub making: Making,
-    /// The same as its record has it after corrections, whatever a mark says of that.
+    /// The making as the corrected record states it, before a stocktaking mark hides the day or the place.
     pub(crate) recorded: Making,
     /// The supplier that made it, after corrections.
     pub maker: Option<PartyRef>,
+    /// The record that made the lot.
     pub(crate) founding: DecodedRecord,
     /// Its corrections, inspections, counts, scrap and publications, oldest first.
     pub(crate) later: Vec<DecodedRecord>,

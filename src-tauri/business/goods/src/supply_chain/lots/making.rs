@@ -21,8 +21,8 @@ pub fn local_day(event: Option<&EventTime>, time: Time) -> NaiveDate {
     day_of_event(&EventTime { time, zone })
 }
 
-/// When and where a lot was made, as far as anybody has said; from its disclosure if its records are withheld. None for
-/// other subjects, and for a lot of which nothing has arrived.
+/// When and where a lot was made, as far as anybody has said. If the lot's records are withheld, its disclosure is
+/// read. `None` for other subjects, and for a lot of which we have neither.
 pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Making>> {
     if !lot.is_a(SubjectType::Lot) {
         return Ok(None);
@@ -30,7 +30,7 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Making>> {
     let Some(mut goods) = pending.workspace.node.disclosed_goods(lot)? else {
         return Ok(LotRecords::read(pending, lot)?.map(|records| records.making));
     };
-    // Releases up to 0.4.0 have stored disclosures without regard to the mark.
+    // Releases up to 0.4.0 stored disclosures without applying the stocktaking mark.
     goods.facts.iter_mut().for_each(AttestedGoods::apply_mark);
     Ok(goods.facts.as_ref().and_then(|facts| {
         Some(Making {
@@ -56,7 +56,7 @@ pub fn maker(goods: &Subject, founding: Option<&Payload>) -> Option<PartyRef> {
     named.or_else(|| goods.owner().map(PartyRef::Party))
 }
 
-/// The country of a place, in which goods that were processed there originate.
+/// The country of a place: that of its UN/LOCODE, or else the stated one.
 pub(crate) fn country_of(place: &Place) -> Option<String> {
     let coded = place.locode.as_deref().and_then(|locode| locode.get(..2));
     coded.or(place.country.as_deref()).map(str::to_owned)

@@ -1,4 +1,5 @@
-//! Decides the country of origin of a new lot: the stated one, else its product's, else a question.
+//! Decides the country of origin of a new lot: the stated country, or else the product's. The user is asked if neither
+//! is known, or if the two differ.
 
 use super::lot_records::LotRecords;
 use base::error::Result;
@@ -24,7 +25,7 @@ use workspace::signing::types::SigningEffect;
 pub enum Origin {
     Stated(String),
     OfProduct(String),
-    /// Nobody has said yet that lots of the product may come from the stated country.
+    /// The stated country is not the product's, and nobody has confirmed that its lots may come from there.
     Contradicted {
         stated: String,
         of_product: String,
@@ -60,7 +61,8 @@ impl Origin {
     }
 }
 
-/// A lot's country of origin. The state of a processed one has it only if its place has a code.
+/// A lot's country of origin. The state of a processed lot has it only if the place of processing has a code; otherwise
+/// it is read from the lot's records.
 pub fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Result<Option<String>> {
     Ok(match state.goods() {
         Some(GoodsFacts::Lot {
@@ -82,7 +84,7 @@ pub fn of_product(pending: &PendingView<'_>, product: &Subject) -> Result<Option
     Ok(stated.and_then(|value| formats::countries::parse_exact(value.as_str()?)))
 }
 
-/// The countries beside its own from which, as the firm has confirmed, lots of a product come.
+/// The further countries from which the firm has confirmed that lots of a product may come.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct OtherOrigins(BTreeSet<String>);
 

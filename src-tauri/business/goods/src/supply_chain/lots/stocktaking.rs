@@ -1,7 +1,8 @@
-//! Signs lots of whose making nobody knows the day or the place, such as goods that were found in stock or received.
+//! Signs lots whose day or place of making is unknown, such as goods that were found in stock or received.
 //!
-//! From rule set 6 on, the lot's record leaves out what nobody has stated. Under rule set 5 it must have both, so it takes
-//! those of the count, and a mark says so. The mark is a publication, so that passports and buyers read it too.
+//! From rule set 6 on, the lot's record leaves out what nobody has stated. Rule set 5 requires both, so the record has
+//! the day and place of the count, and a *mark* says so. The mark is a publication, so that passports and buyers see
+//! it.
 
 use super::lot_records::LotRecords;
 use super::making;
@@ -44,11 +45,13 @@ impl From<&Making> for Stocktaking {
     }
 }
 
-/// Until a lot is shipped, its row has the place of its record. Removes that unless it is known to have been stated.
+/// Until a lot is shipped, its row shows the place in its record. Removes that place unless somebody has stated it.
 pub fn hide_unstated_place(pending: &PendingView<'_>, row: &mut Row) {
     if row.is_a(SubjectType::Lot) && row.shipment.is_none() && row.place.is_some() {
-        let unstated = Stocktaking::of(pending, &row.subject);
-        row.place = row.place.take().filter(|_| unstated.is_ok_and(|one| !one.place));
+        let is_stated = Stocktaking::of(pending, &row.subject).is_ok_and(|unstated| !unstated.place);
+        if !is_stated {
+            row.place = None;
+        }
     }
 }
 
@@ -56,7 +59,8 @@ fn can_leave_out(workspace: &Workspace) -> bool {
     workspace.node.rule_status().current >= RuleSet::Six
 }
 
-/// Gives the correction of a lot the time of its making, or else that of its count.
+/// Sets the time in a lot's correction: as the time of making if `is_dated` or the rules require one, else as that of
+/// the count.
 pub(crate) fn dated(workspace: &Workspace, mut corrected: Corrected, booked: EventTime, is_dated: bool) -> Corrected {
     if is_dated || !can_leave_out(workspace) {
         corrected.at = Some(booked);
@@ -67,10 +71,10 @@ pub(crate) fn dated(workspace: &Workspace, mut corrected: Corrected, booked: Eve
 }
 
 impl Stocktaking {
-    /// That of goods of whose making nothing is known.
+    /// Neither the day nor the place is known.
     pub const WHOLE: Self = Self { day: true, place: true };
 
-    /// That of a lot, with unconfirmed records applied. Other subjects lack nothing.
+    /// What is unstated of a lot, with unconfirmed records applied. Other subjects lack nothing.
     pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Self> {
         Ok(making::of(pending, lot)?.as_ref().map(Self::from).unwrap_or_default())
     }
@@ -86,8 +90,12 @@ impl Stocktaking {
     pub fn lot_records(self, workspace: &Workspace, mut made: LotMade) -> Result<Vec<Change>> {
         let mut mark = self;
         if can_leave_out(workspace) {
-            made.counted = made.at.take_if(|_| self.day).or(made.counted);
-            made.place.take_if(|_| self.place);
+            if self.day {
+                made.counted = made.at.take().or(made.counted);
+            }
+            if self.place {
+                made.place = None;
+            }
             mark = Self::default();
         }
         // The rules refuse a number that makes no subject.
@@ -97,10 +105,11 @@ impl Stocktaking {
         Ok([record].into_iter().chain(mark).collect())
     }
 
-    /// The mark that one of our lots needs beside its corrected record, so that this is what it leaves unstated.
+    /// The record that marks as unstated whatever `self` names and the lot's corrected record does not already leave
+    /// out.
     pub fn change(self, workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
         let records = LotRecords::read(&workspace.pending(), lot)?;
-        let left_out = records.map(|one| Self::from(&one.recorded)).unwrap_or_default();
+        let left_out = records.map(|records| Self::from(&records.recorded)).unwrap_or_default();
         let mark = Self {
             day: self.day && !left_out.day,
             place: self.place && !left_out.place,
@@ -108,7 +117,8 @@ impl Stocktaking {
         mark.publish(workspace, lot)
     }
 
-    /// The record that gives a lot this mark. None if it has that, or if our mandate allows none.
+    /// The record that gives a lot this mark. `None` if the lot has it already, or if our mandate allows no
+    /// publications.
     fn publish(self, workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
         // The subject of a new lot may have been that of a void one with a mark.
         let present: Self = publications::of_lot(&workspace.pending(), lot)?.unwrap_or_default();

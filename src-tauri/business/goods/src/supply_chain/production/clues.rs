@@ -1,4 +1,4 @@
-//! Compares what a row of materials states with the lots that we have, so that none is taken or invented in silence.
+//! Checks a row of materials against the lots that we have, so that no wrong lot is taken or created unnoticed.
 
 use super::{Batch, LotMaterial, typed};
 use crate::supply_chain::links::product_of;
@@ -42,17 +42,18 @@ impl Batch<'_> {
         Ok(())
     }
 
-    /// Refuses an unknown lot of a material that is in stock, unless the row describes a delivery. A mistyped number
-    /// would become a lot of its own, which a recall of the real one misses.
+    /// Refuses an unknown lot number for a material that is in stock, unless the row describes a new delivery. A
+    /// mistyped number would become a lot of its own, which a recall of the real lot would miss.
     pub(super) fn check_is_delivery(&self, material: &LotMaterial, number: &str) -> Result<()> {
         let any_lot = LotMaterial {
             number: None,
             ..material.clone()
         };
         let pending = self.workspace.pending();
+        // A row that names a supplier or a received quantity is a delivery, and has no candidates.
         let stocks = self.candidates(&any_lot, self.at.time)?;
-        let in_stock = stocks.iter().filter(|one| one.left > 0).take(MAX_LISTED_LOTS);
-        let numbers = in_stock.map(|one| carton_number(&pending, &one.stock.lot));
+        let in_stock = stocks.iter().filter(|stock| stock.left > 0).take(MAX_LISTED_LOTS);
+        let numbers = in_stock.map(|candidate| carton_number(&pending, &candidate.stock.lot));
         let numbers = Vec::from_iter(numbers.collect::<Result<BTreeSet<_>>>()?);
         if numbers.is_empty() {
             return Ok(());

@@ -1,4 +1,5 @@
-//! Takes a material from stock: from all deliveries of the lot that it names, or else in picking order.
+//! Takes a material from stock: from the deliveries of the lot that its row names, or else from any lot in picking
+//! order.
 
 use super::{Batch, LotMaterial, typed};
 use crate::supply_chain::booking::booking_day;
@@ -22,7 +23,8 @@ use workspace::signing::late_entry;
 const MINUTE_MILLIS: i64 = 60_000;
 
 impl Batch<'_> {
-    /// The time of the lot, not before that of the materials that came in its minute. A form states no seconds.
+    /// The time of the new lot, moved so that it does not precede materials made in the same minute. A form states no
+    /// seconds, and the rules let no lot precede its inputs.
     pub(super) fn after_materials(&self, materials: &[LotMaterial]) -> Result<EventTime> {
         let mut at = self.at.clone();
         if at.time.millis() % MINUTE_MILLIS != 0 {
@@ -31,16 +33,17 @@ impl Batch<'_> {
         let end = at.time.plus_millis(MINUTE_MILLIS - 1);
         for (row, material) in materials.iter().enumerate() {
             let found = self.candidates(material, end);
-            for one in found.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
-                if one.priority.made <= end {
-                    at.time = at.time.max(one.priority.made);
+            for candidate in found.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
+                if candidate.priority.made <= end {
+                    at.time = at.time.max(candidate.priority.made);
                 }
             }
         }
         Ok(at)
     }
 
-    /// The stocks that a row may mean. None if it describes a purchase, or a product that we do not have.
+    /// The stocks that a row may mean, without recalled ones. Empty if the row describes a purchase or an unknown
+    /// product.
     pub(super) fn candidates(&self, material: &LotMaterial, time: Time) -> Result<Vec<Candidate>> {
         let number = typed(material.number.as_ref());
         let product = match (typed(material.material.as_ref()), number) {
@@ -53,66 +56,68 @@ impl Batch<'_> {
         let pending = self.workspace.pending();
         let at = &self.at;
         let mut found = Vec::new();
-        for one in picking::candidates(self.workspace, &[product].into(), time, booking_day(at))? {
+        for candidate in picking::candidates(self.workspace, &[product].into(), time, booking_day(at))? {
             let is_meant = match number {
                 Some(number) => {
-                    has_number(&pending, &one.stock.lot, number)?
-                        || has_number(&pending, &labelled_lot(&pending, &one.stock.lot)?, number)?
+                    has_number(&pending, &candidate.stock.lot, number)?
+                        || has_number(&pending, &labelled_lot(&pending, &candidate.stock.lot)?, number)?
                 }
                 None => true,
             };
-            if is_meant && !one.is_recalled() {
-                found.push(one);
+            if is_meant && !candidate.is_recalled() {
+                found.push(candidate);
             }
         }
         Ok(found)
     }
 
-    /// The inputs for a row, unless it is left to [`Self::input_lot`].
+    /// The inputs that a row takes from stock. `None` if there is no choice of stocks, which leaves the row to
+    /// [`Self::input_lot`].
     pub(super) fn pick(&mut self, material: &LotMaterial, quantity: &Quantity) -> Result<Option<Vec<Value>>> {
         let number = typed(material.number.as_ref());
         let wanted = quantity.millionths().unwrap_or_default();
         let mut candidates = self.candidates(material, self.at.time)?;
-        candidates.retain(|one| units_fit(one.unit, quantity.unit));
+        candidates.retain(|candidate| units_fit(candidate.unit, quantity.unit));
         let named = number
             .map(|number| self.own(SubjectType::Lot, number))
             .transpose()?
             .map(|lot| Stock::new(&lot, None));
-        if wanted == 0 || candidates.iter().all(|one| Some(&one.stock) == named.as_ref()) {
+        let is_named_lot = |candidate: &Candidate| Some(&candidate.stock) == named.as_ref();
+        if wanted == 0 || candidates.iter().all(is_named_lot) {
             return Ok(None);
         }
         let pending = self.workspace.pending();
-        let mut gone = self.taken.clone();
+        // A stock may be listed in several parts. What earlier rows took comes off its first parts.
+        let mut taken_earlier = self.taken.clone();
         let mut needed = wanted;
         let mut picked = BTreeMap::<(Stock, Unit), i64>::new();
-        for one in candidates {
-            if let Some(count) = one.short_count {
+        for candidate in candidates {
+            if let Some(count) = candidate.short_count {
                 late_entry::ask(self.workspace, count);
             }
-            let gone = gone.entry(one.stock.clone()).or_default();
-            let left = (one.left - *gone).max(0);
-            *gone = (*gone - one.left).max(0);
+            let gone = taken_earlier.entry(candidate.stock.clone()).or_default();
+            let left = (candidate.left - *gone).max(0);
+            *gone = (*gone - candidate.left).max(0);
             let amount = Quantity::from_millionths(needed, quantity.unit)
-                .millionths_in(one.unit)
+                .millionths_in(candidate.unit)
                 .min(left);
-            match one.obstacle.filter(|_| number.is_none()) {
+            // A lot that the row names is taken despite an obstacle.
+            let obstacle = if number.is_some() { None } else { candidate.obstacle };
+            match obstacle {
                 Some(Obstacle::Expired(day)) if left > 0 => {
-                    self.warnings.push(expiry::effect(
-                        &pending,
-                        "consequence.stock-expired-left",
-                        &one.stock.lot,
-                        day,
-                    )?);
+                    let warning =
+                        expiry::effect(&pending, "consequence.stock-expired-left", &candidate.stock.lot, day)?;
+                    self.warnings.push(warning);
                 }
                 Some(Obstacle::Suspected) if left > 0 => {
                     let warning = effect_message("consequence.stock-suspected-left", []);
                     self.warnings
-                        .push(warning.with_value("lot", carton_number(&pending, &one.stock.lot)?));
+                        .push(warning.with_value("lot", carton_number(&pending, &candidate.stock.lot)?));
                 }
                 None if amount > 0 => {
-                    needed -= Quantity::from_millionths(amount, one.unit).millionths_in(quantity.unit);
-                    *self.taken.entry(one.stock.clone()).or_default() += amount;
-                    *picked.entry((one.stock, one.unit)).or_default() += amount;
+                    needed -= Quantity::from_millionths(amount, candidate.unit).millionths_in(quantity.unit);
+                    *self.taken.entry(candidate.stock.clone()).or_default() += amount;
+                    *picked.entry((candidate.stock, candidate.unit)).or_default() += amount;
                 }
                 _ => {}
             }

@@ -1,4 +1,4 @@
-//! Finds what the next lot of a product can take over from the last one that the firm has made.
+//! Finds the last lot that we made of a product, so that the form of the next lot can copy its place and materials.
 
 use crate::supply_chain::links::product_of;
 use crate::supply_chain::lot_identity::carton_number;
@@ -18,7 +18,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
-/// Bought and counted lots have nothing to take over, and only so many are passed over.
+/// How many of the newest lots are tried. Bought and counted lots have nothing to copy, and are skipped.
 const MAX_TRIED: usize = 20;
 
 /// The last lot of a product that we have made.

@@ -1,4 +1,5 @@
-//! Enters a lot with its materials and files in one signature, and creates what the materials need.
+//! Enters a lot with its materials and attachments in one review, and creates any products, suppliers and lots that the
+//! materials need.
 
 mod clues;
 mod from_stock;
@@ -51,7 +52,7 @@ pub struct LotMaterial {
     pub origin: Option<String>,
 }
 
-/// The records that precede the lot.
+/// Collects the records that enter a lot, beginning with those that its materials need.
 struct Batch<'a> {
     workspace: &'a Workspace,
     /// When the lot enters the books.
@@ -66,7 +67,7 @@ struct Batch<'a> {
     warnings: Vec<SigningEffect>,
 }
 
-/// Reviews a lot. With materials it is made from them; `attached` become an internal note on it.
+/// Reviews a new lot. With materials it is recorded as a processing of them. `attached` files become an internal note.
 pub(crate) fn review_lot(
     workspace: &Workspace,
     lot: &LotMade,
@@ -89,23 +90,10 @@ pub(crate) fn review_lot(
     batch.at = batch.after_materials(materials)?;
     lot.at = lot.at.map(|_| batch.at.clone());
     let mut inputs = Vec::new();
-    // The row of each input.
-    let mut rows = Vec::new();
+    let mut row_of_input = Vec::new();
     for (row, material) in materials.iter().enumerate() {
-        let missing = |field: &str| {
-            let error = ErrorCode::MaterialIncomplete.at(&format!("materials.{row}.{field}"));
-            error.with("row", row + 1)
-        };
-        let quantity = material.quantity.as_ref().ok_or_else(|| missing("quantity"))?;
-        quantity.check_positive(&format!("materials.{row}.quantity"))?;
-        let at_number = |error: UserError| error.at(&format!("materials.{row}.number"));
-        batch.check_source(material).map_err(at_number)?;
-        let picked = batch.pick(material, quantity);
-        match picked.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
-            Some(picked) => inputs.extend(picked),
-            None => inputs.push(json!({ "lot": batch.input_lot(material, quantity, missing)?, "quantity": quantity })),
-        }
-        rows.resize(inputs.len(), row);
+        inputs.extend(batch.inputs_of(row, material)?);
+        row_of_input.resize(inputs.len(), row);
     }
     if inputs.is_empty() {
         batch.add("supply-chain.lot-made.1", json!(lot))?;
@@ -137,7 +125,7 @@ pub(crate) fn review_lot(
     let shortage = review
         .problems
         .iter()
-        .find_map(|problem| shortage(problem, materials, &rows));
+        .find_map(|problem| shortage(problem, materials, &row_of_input));
     shortage.map_or(Ok(review), Err)
 }
 
@@ -171,18 +159,14 @@ pub(crate) fn review_processing(
         let lot = SubjectType::Lot
             .subject(&workspace.party(), number)
             .map_err(|_| unknown())?;
-        changes.extend(expiry::restate(
-            workspace,
-            &lot,
-            typed,
-            &format!("outputs.{row}.expires"),
-        )?);
+        let field = format!("outputs.{row}.expires");
+        changes.extend(expiry::restate(workspace, &lot, typed, &field)?);
     }
     changes.insert(0, (Payload::Processed(processing), PrivateValues::new()));
     Plan::replacing(workspace, corrects)?.review_with(changes)
 }
 
-/// Names the material of which the rules found too little.
+/// Turns the rules' refusal of an input's quantity into an error at the row of the material that is short.
 fn shortage(problem: &UserError, materials: &[LotMaterial], rows: &[usize]) -> Option<UserError> {
     let input = problem
         .field
@@ -212,7 +196,23 @@ impl Batch<'_> {
             .map_err(|_| ErrorCode::BadSubject.with("value", number))
     }
 
-    /// The lot of a material: ours of that number, or else a new one of the quantity received or used.
+    /// The inputs of the processing for one row of materials.
+    fn inputs_of(&mut self, row: usize, material: &LotMaterial) -> Result<Vec<Value>> {
+        let field = |name: &str| format!("materials.{row}.{name}");
+        let missing = |name: &str| ErrorCode::MaterialIncomplete.at(&field(name)).with("row", row + 1);
+        let quantity = material.quantity.as_ref().ok_or_else(|| missing("quantity"))?;
+        quantity.check_positive(&field("quantity"))?;
+        self.check_source(material)
+            .map_err(|error| error.at(&field("number")))?;
+        let picked = self.pick(material, quantity);
+        if let Some(inputs) = picked.map_err(|error| error.at(&field("quantity")))? {
+            return Ok(inputs);
+        }
+        let lot = self.input_lot(material, quantity, missing)?;
+        Ok(vec![json!({ "lot": lot, "quantity": quantity })])
+    }
+
+    /// The lot of a material: our lot with that number, or else a new lot of the quantity received or used.
     fn input_lot(
         &mut self,
         material: &LotMaterial,
@@ -274,7 +274,7 @@ impl Batch<'_> {
             Ordering::Less => Err(ErrorCode::MaterialReceived.with("expected", recorded)),
             Ordering::Equal => Ok(()),
             Ordering::Greater => {
-                // The record keeps the note, whatever language its reader has.
+                // The note is stored as text, so it is written in every language.
                 let notes =
                     [Language::En, Language::Zh, Language::De].map(|one| translate(one, "materials.raised", &[]));
                 let body = json!({ "about": lot, "record": state.founded, "reason": CorrectionReason::IncorrectEntry,
@@ -284,7 +284,7 @@ impl Batch<'_> {
         }
     }
 
-    /// Our product or partner with this number, or with this name and no other country.
+    /// Our product or partner with this number, or else with this name. A namesake in another country does not count.
     fn find(&self, subject_type: SubjectType, name: &str, country: Option<&str>) -> Result<Option<Subject>> {
         let key = spelling_key(name);
         if let Some(created) = self
@@ -317,6 +317,7 @@ impl Batch<'_> {
         }
     }
 
+    /// Finds our product by number or name, or creates it.
     fn product(&mut self, name: &str, quantity: &Quantity) -> Result<Subject> {
         if let Some(product) = self.find(SubjectType::Product, name, None)? {
             return Ok(product);
@@ -330,6 +331,7 @@ impl Batch<'_> {
         Ok(product)
     }
 
+    /// Finds our partner by number or name, or creates it as a manufacturer.
     fn supplier(&mut self, name: &str, country: &str) -> Result<Subject> {
         if let Some(partner) = self.find(SubjectType::Partner, name, Some(country))? {
             return Ok(partner);

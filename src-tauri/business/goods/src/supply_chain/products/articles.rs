@@ -1,6 +1,6 @@
-//! Ties suppliers' articles to ours, and says under which product goods are held and shipped.
+//! Links suppliers' articles to ours, and says under which product goods are held and shipped.
 //!
-//! A member's lot names the member's product for good, so whoever groups goods by product asks here.
+//! A member's lot names the member's product forever, so any code that groups goods by product must ask here.
 
 use crate::supply_chain::foreign_keys::{as_first_known, foreign_key, own_subject};
 use base::error::Result;
@@ -19,8 +19,8 @@ use workspace::reads::if_here;
 use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;
 
-/// Our article number for one product of a member; none if the tie was removed. It overrides what the member's files
-/// have left. Each product has details of its own, so that two computers keep each other's entries.
+/// Our article number for one product of a member, or none if the link was removed. It overrides any link made from the
+/// member's files. Each product has details of its own, so that two computers do not overwrite each other's links.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct OurArticle {
     /// Names the member's product in the notice of a conflict.
@@ -69,7 +69,7 @@ fn order_key(workspace: &Workspace, member: &Party, ours: &str) -> Result<Subjec
     foreign_key(workspace, &format!("article {member} {ours}"))
 }
 
-/// Our article numbers by a member's, as they were tied while it sent files.
+/// Our article numbers by the member's, as they were linked while we traded with that firm by file.
 fn from_files(workspace: &Workspace, member: &Party) -> Result<BTreeMap<String, String>> {
     let mut partners = BTreeSet::from_iter(parties::our_partners_linked_to(workspace, member)?);
     partners.extend(twins::partner_of(workspace, member)?);
@@ -103,7 +103,7 @@ pub fn our_product(pending: &PendingView<'_>, product: &Subject) -> Result<Subje
     }
 }
 
-/// The product to order from a member for our article number, if there is just one.
+/// The member's product to order for our article: the one that we last ordered, or else the only one linked by files.
 pub fn their_product(pending: &PendingView<'_>, member: &Party, ours: &str) -> Result<Option<Subject>> {
     let workspace = pending.workspace;
     let last = DetailsReader::sharing(pending)?.read::<OrderedAs>(&order_key(workspace, member, ours)?)?;
@@ -121,7 +121,7 @@ pub fn their_product(pending: &PendingView<'_>, member: &Party, ours: &str) -> R
             found.push(theirs);
         }
     }
-    Ok(found.pop().filter(|_| found.is_empty()))
+    Ok(if found.len() == 1 { found.pop() } else { None })
 }
 
 /// The records that tie a product which a member supplies to our article number, or untie it.
@@ -156,7 +156,8 @@ fn packed_as(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> 
     Ok(found.map(|(_, product)| product))
 }
 
-/// The product whose stock the goods are that a shipment has brought us. `product` is the one that they name.
+/// The product under which we keep goods that the shipment `received_in` brought. `product` is the one that the goods
+/// name. Our own article is preferred, then the product as which the consignor sold them.
 pub fn stock_product(
     pending: &PendingView<'_>,
     received_in: &Subject,
@@ -174,7 +175,7 @@ pub fn stock_product(
             return Ok(ours);
         }
     }
-    // What a customer sends back is what we had bought.
+    // Goods that a customer returns go back to the product as which we had bought them.
     if sold_as.is_none()
         && received_in.owner() != goods.owner()
         && let Some(sale) = taken_from(pending, received_in, goods)?.filter(|sale| sale.owner() == us)
@@ -186,7 +187,7 @@ pub fn stock_product(
     Ok(sold_as.unwrap_or_else(|| product.clone()))
 }
 
-/// The shipment that had brought the goods which this one takes on.
+/// The earlier shipment that had brought the goods which are packed in `shipment`.
 fn taken_from(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> Result<Option<Subject>> {
     let records = pending.find(shipment)?.map(|found| found.records);
     Ok(records.into_iter().flatten().find_map(|decoded| match decoded.payload {
@@ -198,6 +199,7 @@ fn taken_from(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) ->
     }))
 }
 
+/// Whether an order of the shipment has a line for the product.
 fn is_ordered(pending: &PendingView<'_>, shipment: &Subject, product: &Subject) -> Result<bool> {
     let state = pending.state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
@@ -211,7 +213,7 @@ fn is_ordered(pending: &PendingView<'_>, shipment: &Subject, product: &Subject) 
     Ok(false)
 }
 
-/// The product under which a shipment's orders and papers have its goods. `product` is the one that the goods name.
+/// The product under which goods appear in a shipment's orders and papers. `product` is the one that the goods name.
 pub fn shipped_product(
     pending: &PendingView<'_>,
     shipment: &Subject,
@@ -227,7 +229,7 @@ pub fn shipped_product(
     if shipment.owner() != Some(pending.workspace.party()) {
         return Ok(product.clone());
     }
-    // Our parcels and packings entered as plain records state nothing.
+    // Parcels, and packings entered as plain records, have no `PackedAs`, so the orders decide.
     let held = stock_product(pending, received_in, &content.subject, product)?;
     if held != *product && is_ordered(pending, shipment, &held)? && !is_ordered(pending, shipment, product)? {
         return Ok(held);

@@ -38,15 +38,17 @@ pub(crate) fn is_shared(workspace: &Workspace, gtin: &str) -> Result<bool> {
     Gtin::parse(gtin).map_or(Ok(false), |gtin| Ok(holders(workspace, &gtin)?.len() > 1))
 }
 
-/// The number of another of our products that has the GTIN which this one is to get.
+/// The number of another of our products that already has the GTIN which `product` is to get.
 pub fn other_holder(workspace: &Workspace, product: &ProductDefined) -> Result<Option<String>> {
     let Some(gtin) = gtin_of(product) else {
         return Ok(None);
     };
     let numbers = Vec::from_iter(holders(workspace, &gtin)?.iter().map(number_of));
-    // Two that share it already can still be edited.
-    let has_it = numbers.contains(&product.number);
-    Ok(numbers.into_iter().next().filter(|_| !has_it))
+    // Products that already share a GTIN must remain editable.
+    if numbers.contains(&product.number) {
+        return Ok(None);
+    }
+    Ok(numbers.into_iter().next())
 }
 
 /// The problem, if a payload gives a product the GTIN of a stored one or of one among the `earlier` records.
@@ -65,6 +67,7 @@ pub(crate) fn find_taken(workspace: &Workspace, payload: &Payload, earlier: &[Re
         let Some(other) = earlier.product().filter(|other| other.number != product.number) else {
             continue;
         };
+        // An earlier record of the same review may take the GTIN, or free it.
         if gtin_of(other) == gtin_of(product) {
             holder = Some(other.number.clone());
         } else if holder.as_ref() == Some(&other.number) {

@@ -1,4 +1,4 @@
-//! The products that an order's lines can name.
+//! Lists the products that an order's lines can name, and finds them by code.
 
 use super::product_index::ProductIndex;
 use base::error::Result;

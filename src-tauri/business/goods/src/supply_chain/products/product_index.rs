@@ -1,4 +1,7 @@
-//! Finds products by number, GTIN or name, and tells an exact match from a similar one.
+//! Answers which product a number, GTIN or name means.
+//!
+//! A text is tried as an article number, then as a GTIN, and then as a name; the first kind that matches decides. A
+//! match that ignores punctuation, spaces or accents is only *similar*, because it may be another product.
 
 use formats::spelling::{article_key, spelling_key, tokenize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,27 +10,28 @@ use systems::shared::goods::LocalText;
 /// What a text names.
 pub enum Match<'a, T> {
     Exact(&'a T),
-    /// These differ from the text in punctuation, spaces or accents, which may well mean another product.
+    /// The products that match only if punctuation, spaces or accents are ignored.
     Similar(Vec<&'a T>),
     Ambiguous,
     Unknown,
 }
 
+/// A way to normalise a text before it is compared.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
+    /// The article number exactly as it is stored.
     Verbatim,
     Number,
     Gtin,
     Name,
     SimilarNumber,
     SimilarName,
-    /// Only for proposals.
+    /// The article number without leading zeros. Only [`ProductIndex::completions`] uses it.
     Unpadded,
 }
 
 impl Key {
-    /// In the order in which they are tried.
-    const ALL: [Self; 6] = [
+    const SEARCH_ORDER: [Self; 6] = [
         Self::Verbatim,
         Self::Number,
         Self::Gtin,
@@ -40,6 +44,7 @@ impl Key {
         let key = match self {
             Self::Verbatim => text.to_owned(),
             Self::Number => article_key(text),
+            // Zeros pad a shorter GTIN to a GTIN-14.
             Self::Gtin => format!("{:0>14}", spelling_key(text)),
             Self::Unpadded => unpadded_key(text),
             Self::Name => name_key(text),
@@ -73,7 +78,7 @@ fn unpadded_key(number: &str) -> String {
     key
 }
 
-/// Products under all that may name them. Results are in the order in which they were added.
+/// Products by every text that may name them. Results are in the order in which the products were added.
 pub struct ProductIndex<T> {
     products: Vec<T>,
     positions: BTreeMap<(Key, String), BTreeSet<usize>>,
@@ -90,8 +95,8 @@ impl<T> Default for ProductIndex<T> {
 
 impl<T> ProductIndex<T> {
     pub fn add(&mut self, product: T, number: &str, gtin: Option<&str>, name: &LocalText) {
-        let mut keys =
-            Vec::from([Key::Verbatim, Key::Number, Key::SimilarNumber, Key::Unpadded].map(|key| key.of(number)));
+        let number_keys = [Key::Verbatim, Key::Number, Key::SimilarNumber, Key::Unpadded];
+        let mut keys = Vec::from(number_keys.map(|key| key.of(number)));
         keys.extend(gtin.map(|gtin| Key::Gtin.of(gtin)));
         for text in name.texts() {
             keys.extend([Key::Name.of(text), Key::SimilarName.of(text)]);
@@ -102,6 +107,7 @@ impl<T> ProductIndex<T> {
         self.products.push(product);
     }
 
+    /// The first of `keys` under which the text is found, with the positions of its products.
     fn look_up(&self, keys: &[Key], text: &str) -> Option<(Key, &BTreeSet<usize>)> {
         keys.iter()
             .find_map(|key| Some((*key, self.positions.get(&key.of(text))?)))
@@ -110,11 +116,11 @@ impl<T> ProductIndex<T> {
     /// `[CODE] name` is found by its code, and `CODE name` if both agree.
     fn look_up_labelled(&self, text: &str) -> Option<(Key, &BTreeSet<usize>)> {
         if let Some(rest) = text.strip_prefix(['[', '【']) {
-            return self.look_up(&Key::ALL, rest.split_once([']', '】'])?.0);
+            return self.look_up(&Key::SEARCH_ORDER, rest.split_once([']', '】'])?.0);
         }
         let (code, name) = text.split_once([' ', ':'])?;
-        let (_, named) = self.look_up(&Key::ALL, name)?;
-        self.look_up(&Key::ALL, code)
+        let (_, named) = self.look_up(&Key::SEARCH_ORDER, name)?;
+        self.look_up(&Key::SEARCH_ORDER, code)
             .filter(|(_, coded)| coded.is_subset(named))
     }
 
@@ -128,7 +134,8 @@ impl<T> ProductIndex<T> {
     }
 
     pub fn find(&self, text: &str) -> Match<'_, T> {
-        let Some((key, positions)) = self.look_up(&Key::ALL, text).or_else(|| self.look_up_labelled(text)) else {
+        let by_label = || self.look_up_labelled(text);
+        let Some((key, positions)) = self.look_up(&Key::SEARCH_ORDER, text).or_else(by_label) else {
             return Match::Unknown;
         };
         let found = self.products_at(positions);
@@ -148,11 +155,14 @@ impl<T> ProductIndex<T> {
 
     /// The products that an unknown number may be short for: `HB-07` for `HB-7`, `CB-100-BK` for `CB-100`.
     pub fn completions(&self, number: &str, limit: usize) -> Vec<&T> {
-        let start = Key::Unpadded.of(number);
+        let prefix = unpadded_key(number);
+        if prefix.is_empty() {
+            return Vec::new();
+        }
         let longer = self
             .positions
-            .range(start.clone()..)
-            .take_while(|(key, _)| key.0 == start.0 && !start.1.is_empty() && key.1.starts_with(&start.1));
+            .range((Key::Unpadded, prefix.clone())..)
+            .take_while(|((key, text), _)| *key == Key::Unpadded && text.starts_with(&prefix));
         longer
             .flat_map(|(_, positions)| self.products_at(positions))
             .take(limit)

@@ -24,8 +24,19 @@ use workspace::query::view_types::View;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::subjects::parse_payload;
 
-/// An event that is dated this long before the recall is history entered late, which the trace needs: one day.
+/// An event dated at least this long before a recall is allowed: it is history entered late, which the trace needs.
 const HISTORY_MILLIS: i64 = DAY_MILLIS;
+
+/// Whether a recall that began at `since` blocks an event of the time `at`.
+fn applies(since: Time, at: Time) -> bool {
+    at.plus_millis(HISTORY_MILLIS) > since
+}
+
+/// The goods that one of our recalls names.
+fn named_goods(case: &recall_cases::Case) -> BTreeSet<Subject> {
+    let subjects = case.details.scope.subjects.iter();
+    subjects.filter_map(|subject| subject.parse().ok()).collect()
+}
 
 /// Sealed details about a shipment: whether it may carry recalled goods, for disposal or as a return.
 #[derive(Serialize, Deserialize)]
@@ -42,19 +53,15 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
     match payload {
         Payload::Processed(step) => {
             let blocked = refused_at(workspace, step.inputs.iter().map(|input| &input.lot), step.at.time)?;
-            let first = step
-                .inputs
-                .iter()
-                .enumerate()
-                .find(|(_, input)| blocked.contains(&input.lot));
-            let Some((at, input)) = first else { return Ok(None) };
-            let error = ErrorCode::RecallBlockedInput.at(&format!("inputs.{at}.lot"));
-            Ok(Some(
-                error.with("value", carton_number(&workspace.pending(), &input.lot)?),
-            ))
+            let Some(row) = step.inputs.iter().position(|input| blocked.contains(&input.lot)) else {
+                return Ok(None);
+            };
+            let number = carton_number(&workspace.pending(), &step.inputs[row].lot)?;
+            let error = ErrorCode::RecallBlockedInput.at(&format!("inputs.{row}.lot"));
+            Ok(Some(error.with("value", number)))
         }
         Payload::Packed(packed) => {
-            // After departure it corrects what has left, which the recall must know.
+            // A packing after departure only records what has left, which the recall needs to know.
             let state = workspace.pending().state(&packed.shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.has_departed()) {
                 return Ok(None);
@@ -82,8 +89,8 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
     }
 }
 
-/// Those of these goods that must not be picked because we or a supplier have recalled them, unless `at` is well before
-/// that. It reads all recalls, so ask once for many goods.
+/// The goods among `goods` that we or a supplier have recalled, unless `at` is well before the recall. It reads all
+/// recalls, so call it once for many goods.
 pub fn recalled_at<'a>(
     workspace: &Workspace,
     goods: impl Iterator<Item = &'a Subject>,
@@ -94,12 +101,14 @@ pub fn recalled_at<'a>(
         return Ok(BTreeSet::new());
     }
     let mut blocked = refused_at(workspace, goods.iter().copied(), at)?;
-    let named = &under_notice(workspace, at)? | &other_deliveries(workspace, at)?;
+    let mut named = under_notice(workspace, at)?;
+    named.extend(other_deliveries(workspace, at)?);
     blocked.extend(stemming_from(&workspace.pending(), goods, &named)?);
     Ok(blocked)
 }
 
-/// Those of these goods that a recall asks about, or that are made from such. They are taken only if they are named.
+/// The goods among `goods` that may hold recalled goods, or are made from such. They are taken only if the user names
+/// them.
 pub fn suspected_at<'a>(
     workspace: &Workspace,
     goods: impl IntoIterator<Item = &'a Subject>,
@@ -124,7 +133,7 @@ pub(crate) fn blocked_now<'a>(
 
 /// The goods whose recall applies to an event of this time.
 fn in_force(mut recalled: Vec<(Subject, Time)>, at: Time) -> impl Iterator<Item = Subject> {
-    recalled.retain(|(_, since)| at.plus_millis(HISTORY_MILLIS) > *since);
+    recalled.retain(|(_, since)| applies(*since, at));
     recalled.into_iter().map(|(goods, _)| goods)
 }
 
@@ -140,11 +149,12 @@ pub(crate) fn recalled_off_ledger(workspace: &Workspace) -> Result<BTreeMap<Subj
     let mut cases = recall_cases::all(workspace)?;
     cases.retain(|case| case.status() != RecallStatus::Withdrawn);
     for case in cases {
-        let subjects = case.details.scope.subjects.iter();
-        let named: BTreeSet<Subject> = subjects.filter_map(|one| one.parse().ok()).collect();
+        let named = named_goods(&case);
+        // The ledger marks only those of the named goods that we own.
         let mut unmarked = &same_lots(workspace, &named)? - &named;
-        unmarked.extend(named.into_iter().filter(|one| one.owner() != Some(workspace.party())));
-        recalled.extend(unmarked.into_iter().map(|one| (one, case.since)));
+        let is_foreign = |subject: &Subject| subject.owner() != Some(workspace.party());
+        unmarked.extend(named.into_iter().filter(is_foreign));
+        recalled.extend(unmarked.into_iter().map(|subject| (subject, case.since)));
     }
     Ok(recalled)
 }
@@ -152,9 +162,8 @@ pub(crate) fn recalled_off_ledger(workspace: &Workspace) -> Result<BTreeMap<Subj
 /// The further deliveries of the lots that our recalls name. The ledger may not mark them.
 fn other_deliveries(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>> {
     let mut cases = recall_cases::all(workspace)?;
-    cases.retain(|case| case.status() != RecallStatus::Withdrawn && at.plus_millis(HISTORY_MILLIS) > case.since);
-    let subjects = cases.iter().flat_map(|case| &case.details.scope.subjects);
-    let named: BTreeSet<Subject> = subjects.filter_map(|one| one.parse().ok()).collect();
+    cases.retain(|case| case.status() != RecallStatus::Withdrawn && applies(case.since, at));
+    let named: BTreeSet<Subject> = cases.iter().flat_map(named_goods).collect();
     if named.is_empty() {
         return Ok(named);
     }
@@ -168,9 +177,9 @@ pub(crate) fn stemming_from<'a>(
     named: &BTreeSet<Subject>,
 ) -> Result<BTreeSet<Subject>> {
     let mut found = BTreeSet::new();
-    for one in goods {
-        if !named.is_empty() && stems_from(pending, one, named)? {
-            found.insert(one.clone());
+    for subject in goods {
+        if !named.is_empty() && stems_from(pending, subject, named)? {
+            found.insert(subject.clone());
         }
     }
     Ok(found)
@@ -200,7 +209,7 @@ pub fn taken_goods(signing: &SigningContext<'_>) -> Result<Option<(BTreeSet<Subj
     let workspace = signing.workspace;
     let taken: (BTreeSet<Subject>, Time) = match signing.payload {
         Payload::Packed(Packed { at, .. }) | Payload::Processed(Processed { at, .. }) => (
-            uses(signing.payload).iter().map(|one| one.goods.clone()).collect(),
+            uses(signing.payload).iter().map(|used| used.goods.clone()).collect(),
             at.time,
         ),
         Payload::Departed(departed) if departed.reported.is_none() => {
@@ -224,48 +233,46 @@ fn refused_at<'a>(
     }
     let recalled = workspace.node.with_outbox(|tables| {
         let mut recalled = Vec::new();
-        for one in goods.iter().copied() {
-            recalled.extend(tables.row(one)?.is_some_and(|row| row.recalled).then_some(one));
+        for subject in goods.iter().copied() {
+            if tables.row(subject)?.is_some_and(|row| row.recalled) {
+                recalled.push(subject);
+            }
         }
         Ok(recalled)
     })?;
     let mut blocked = BTreeSet::new();
-    for one in recalled {
-        let inherited = recalls::inherited_recalls(workspace, one)?.into_iter();
+    for subject in recalled {
+        let inherited = recalls::inherited_recalls(workspace, subject)?.into_iter();
         let all = inherited
             .map(|(_, recall)| recall)
-            .chain(recalls::direct_recalls(workspace, one)?);
+            .chain(recalls::direct_recalls(workspace, subject)?);
         let since = all.filter_map(|recall| recall.since.parse::<Time>().ok()).min();
-        if at.plus_millis(HISTORY_MILLIS) > since.unwrap_or_else(|| workspace.clock.now()) {
-            blocked.insert(one.clone());
+        if applies(since.unwrap_or_else(|| workspace.clock.now()), at) {
+            blocked.insert(subject.clone());
         }
     }
-    // Only their owner can recall goods on the ledger, so our recall of a supplier's is not there.
+    // Only their owner can recall goods on the ledger, so our recall of a supplier's goods is read from our cases.
     for case in recall_cases::all(workspace)? {
-        let named = case
-            .details
-            .scope
-            .subjects
-            .iter()
-            .filter_map(|one| one.parse::<Subject>().ok());
-        let named: BTreeSet<Subject> = named.filter(|one| one.owner() != Some(workspace.party())).collect();
-        if named.is_empty() || case.status() == RecallStatus::Withdrawn || at.plus_millis(HISTORY_MILLIS) <= case.since
-        {
+        let mut named = named_goods(&case);
+        named.retain(|subject| subject.owner() != Some(workspace.party()));
+        if named.is_empty() || case.status() == RecallStatus::Withdrawn || !applies(case.since, at) {
             continue;
         }
-        for one in goods.iter().copied() {
+        for subject in goods.iter().copied() {
             let links = workspace
-                .confirmed_state(one)?
+                .confirmed_state(subject)?
                 .map(|state| state.links())
                 .unwrap_or_default();
-            if named.contains(one) || links.iter().any(|link| named.contains(link)) {
-                blocked.insert(one.clone());
+            if named.contains(subject) || links.iter().any(|link| named.contains(link)) {
+                blocked.insert(subject.clone());
             }
         }
     }
     Ok(blocked)
 }
 
+/// The refusal of recalled cargo. It may travel if the shipment is marked [`CarriesRecalled`], or goes back to a
+/// source.
 fn blocked_cargo(
     workspace: &Workspace,
     shipment: &Subject,

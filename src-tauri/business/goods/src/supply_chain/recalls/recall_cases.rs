@@ -1,7 +1,7 @@
 //! Stores our recalls and their progress as sealed details.
 //!
-//! All are about one subject, and each record replaces only its own recall or holder, so two clerks do not overwrite
-//! each other.
+//! All details are about one subject, the [`register`]. Each record replaces only one recall, or one holder's progress,
+//! so two clerks do not overwrite each other.
 
 use super::recall_types::{RecallClosing, RecallProgress, RecallScope, RecallStatus, RecallTerms};
 use base::error::{ErrorCode, Result};
@@ -50,7 +50,8 @@ impl Details for CaseDetails {
     }));
 }
 
-/// A recall covers the goods that either has added. It ends only if the one who ended it knew of them all.
+/// Merges two concurrent versions of a recall. It covers the goods of both, and is closed only if the person who closed
+/// it knew of all those goods.
 fn wider_case([_, ours, theirs]: Sides<'_>) -> Value {
     let named = [ours, theirs]
         .into_iter()
@@ -122,7 +123,7 @@ pub struct Case {
     pub progress: BTreeMap<String, RecallProgress>,
     /// The checksum of each holder's deliveries when its progress was entered.
     pub deliveries: BTreeMap<String, u32>,
-    /// The newest of each holder.
+    /// The newest answer by file, by holder.
     pub filed: BTreeMap<String, FiledAnswer>,
 }
 
@@ -157,7 +158,7 @@ pub fn is_stored_by(record: &Record) -> bool {
 /// Our recalls, oldest first, unconfirmed ones included.
 pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
     let notes = notes_subject(&workspace.party(), &register(workspace)?, false);
-    // In this order, or a record that is confirmed in between would be in neither.
+    // The outbox is read first. Otherwise a record that is confirmed between the two reads would be missed.
     let unconfirmed = timeline::pending_records(workspace, &workspace.node.outbox()?, &notes)?;
     let mut cases: Vec<Case> = Vec::new();
     for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
@@ -178,7 +179,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
             && let Some(case) = cases.iter_mut().find(|case| case.details.id == entry.recall)
         {
             case.deliveries
-                .extend(entry.deliveries.map(|count| (entry.holder.clone(), count)));
+                .extend(entry.deliveries.map(|checksum| (entry.holder.clone(), checksum)));
             case.progress.insert(entry.holder, entry.progress);
         } else if let Some(answer) = read_private_field::<FiledAnswer>(workspace, &record.id(), FiledAnswer::NAME)?
             && let Some(case) = cases.iter_mut().find(|case| case.details.id == answer.recall)
@@ -212,7 +213,8 @@ pub fn next_number(workspace: &Workspace) -> Result<String> {
     let now = workspace.clock.now().to_string();
     let year = now.get(..4).unwrap_or_default();
     let mut stem = numbering::own_stem(workspace, &format!("RC-{year}-"))?;
-    // Nobody is asked for the last recall after a restore, so the restore's letters stay for the rest of its year.
+    // A restored backup may lack the latest recalls, and nobody is asked for their numbers. So the letters that the
+    // restore adds to numbers stay for the rest of that year.
     if let Ok(new_year) = format!("{year}-01-01T00:00:00.000Z").parse()
         && let Some(letters) = restores::letters_since(workspace, new_year)?
         && !numbering::has_letter(&stem, &letters)

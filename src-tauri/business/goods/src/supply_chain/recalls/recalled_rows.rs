@@ -1,5 +1,5 @@
-//! Shows as recalled the lots and items that only a supplier's notice or a case of ours recalls. The tables know only
-//! the ledger.
+//! Marks rows as recalled where only a supplier's notice or one of our cases recalls the goods. The tables know only
+//! the recalls on the ledger.
 
 use super::blocking::{recalled_off_ledger, stemming_from};
 use base::convert::saturating_u32;
@@ -15,7 +15,7 @@ use workspace::reads::if_here;
 
 const CHIP: &str = "recalled";
 
-fn named(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
+fn named_off_ledger(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     let recalled = if_here(recalled_off_ledger(workspace))?.unwrap_or_default();
     Ok(recalled.into_keys().collect())
 }
@@ -26,6 +26,7 @@ fn is_unmarked(row: &Row) -> bool {
         && !row.has_status(RowStatus::Cancelled)
 }
 
+/// Adds to each product's row the number of its lots that are recalled off the ledger.
 fn add_lots(rows: &mut [Row], reached: &BTreeMap<Subject, u32>) {
     for row in rows
         .iter_mut()
@@ -37,7 +38,7 @@ fn add_lots(rows: &mut [Row], reached: &BTreeMap<Subject, u32>) {
     }
 }
 
-/// Marks those among rows of any type.
+/// Marks the rows, of any type, whose goods are recalled off the ledger.
 pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     if rows.iter().any(|row| row.is_a(SubjectType::Product)) {
         add_lots(rows, &reached(pending.workspace, SubjectType::Product)?);
@@ -45,7 +46,7 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     if !rows.iter().any(is_unmarked) {
         return Ok(());
     }
-    let named = named(pending.workspace)?;
+    let named = named_off_ledger(pending.workspace)?;
     for row in rows.iter_mut().filter(|row| is_unmarked(row)) {
         if !stemming_from(pending, [&row.subject], &named)?.is_empty() {
             row.inherit_recall();
@@ -54,9 +55,10 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     Ok(())
 }
 
-/// The named goods of one type and all that are made from them. A product has the number of its further lots.
+/// The goods of the `wanted` type that are recalled off the ledger, or made from such goods. A product has the number
+/// of its affected lots; a lot or item has 1.
 fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<Subject, u32>> {
-    let mut open = Vec::from_iter(named(workspace)?);
+    let mut open = Vec::from_iter(named_off_ledger(workspace)?);
     let mut seen = BTreeSet::new();
     let mut found = BTreeMap::<Subject, u32>::new();
     let mut lots = BTreeSet::new();
@@ -70,21 +72,29 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<Subjec
             open.extend(derived.filter(|one| wanted == SubjectType::Item || !one.is_a(SubjectType::Item)));
         }
         if wanted != SubjectType::Product {
-            found.extend(goods.is_a(wanted).then(|| (goods.clone(), 1)));
+            if goods.is_a(wanted) {
+                found.insert(goods, 1);
+            }
         } else if goods.is_a(SubjectType::Item) {
-            lots.extend(
-                workspace
-                    .confirmed_state(&goods)?
-                    .map(|state| state.links())
-                    .unwrap_or_default(),
-            );
+            if let Some(state) = workspace.confirmed_state(&goods)? {
+                lots.extend(state.links());
+            }
         } else if goods.is_a(SubjectType::Lot) {
             lots.insert(goods);
         }
     }
+    if wanted == SubjectType::Product {
+        return count_by_product(workspace, &lots);
+    }
+    Ok(found)
+}
+
+/// Counts lots by product, apart from those that the tables already count as recalled.
+fn count_by_product(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<BTreeMap<Subject, u32>> {
     let pending = workspace.pending();
+    let mut found = BTreeMap::<Subject, u32>::new();
     let mut counted = BTreeMap::<Subject, BTreeSet<Subject>>::new();
-    for lot in &lots {
+    for lot in lots {
         if let Some(State::Lot(state)) = pending.state(lot)?.as_deref()
             && !state.void
             && let Some(product) = state.links.iter().find(|link| link.is_a(SubjectType::Product))
@@ -101,7 +111,8 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<Subjec
     Ok(found)
 }
 
-/// A page of products, lots or items. The filter for recalled ones counts these too, and lists them first.
+/// A page of products, lots or items. The filter "recalled" also counts the goods that are recalled off the ledger, and
+/// lists them first.
 pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) -> Result<RowPage>) -> Result<RowPage> {
     let listed = query.type_filter.first().copied().unwrap_or(SubjectType::Unknown);
     let mut reached = reached(workspace, listed)?;

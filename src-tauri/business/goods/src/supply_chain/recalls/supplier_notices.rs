@@ -22,8 +22,8 @@ pub struct RecalledItems {
 }
 
 impl RecalledItems {
-    /// Our items for them. For a serial number that is no item here, which is added to `unlocated`, the lots that may
-    /// hold it.
+    /// Our items with these serial numbers. A serial number that is no item here is added to `unlocated`, and the lots
+    /// that may hold it are returned in its place.
     pub fn our_goods(
         &self,
         workspace: &Workspace,
@@ -35,7 +35,10 @@ impl RecalledItems {
             None => our_lots(workspace, supplier, &self.lot)?,
         };
         let mut goods = BTreeSet::new();
-        for serial in self.serials.iter().filter(|_| !lots.is_empty()) {
+        if lots.is_empty() {
+            return Ok(goods);
+        }
+        for serial in &self.serials {
             if let Some(item) = item_in(workspace, &lots, serial)? {
                 goods.insert(item);
             } else {
@@ -58,10 +61,10 @@ pub struct StatedRecall {
     pub terms: RecallTerms,
     /// The issuer's lots. Ours are looked up at each reading, so a delivery that is imported later is covered.
     pub lots: BTreeSet<Subject>,
-    /// Of a lot that is named here, nothing else is recalled.
+    /// Items that are recalled singly. The rest of their lots is not recalled.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub items: BTreeSet<RecalledItems>,
-    /// What the cartons of `lots` show, by which typed deliveries are found.
+    /// The numbers on the cartons of `lots`, by which deliveries that were entered by hand are found.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub cartons: Vec<RecalledCarton>,
 }
@@ -79,7 +82,7 @@ pub struct RecalledCarton {
 
 impl StatedRecall {
     pub fn covers_whole(&self, lot: &Subject) -> bool {
-        let is_partial = self.items.iter().any(|one| one.lot == *lot && !one.serials.is_empty());
+        let is_partial = self.items.iter().any(|set| set.lot == *lot && !set.serials.is_empty());
         self.lots.contains(lot) && !is_partial
     }
 }

@@ -33,7 +33,7 @@ fn products_of(index: &mut LotIndex<'_>, lots: &BTreeSet<Subject>) -> Result<BTr
 
 /// What a notice says of one of its lots, without the product.
 fn stated_identity(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Identity> {
-    let stated = notice.recall.cartons.iter().find(|one| one.lot == *lot);
+    let stated = notice.recall.cartons.iter().find(|carton| carton.lot == *lot);
     Ok(Identity {
         supplier: names::resolve(workspace, &PartyRef::Partner(notice.supplier.clone()))?,
         product: None,
@@ -44,7 +44,7 @@ fn stated_identity(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject
     })
 }
 
-/// Whether one of these notices may mean a lot of ours, also one that is only planned.
+/// Whether any of these notices may mean our lot `ours`, which may be only planned.
 pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subject) -> Result<bool> {
     let Some(ours) = Identity::read(&workspace.pending(), ours)? else {
         return Ok(false);
@@ -52,9 +52,9 @@ pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subjec
     for notice in notices {
         for lot in &notice.recall.lots {
             let mut identity = stated_identity(workspace, notice, lot)?;
-            // Without a number, only the product tells.
+            // Our lot came without a number, so only the product can rule it out.
             if ours.is_unnumbered
-                && let Some(stated) = notice.recall.cartons.iter().find(|one| one.lot == *lot)
+                && let Some(stated) = notice.recall.cartons.iter().find(|carton| carton.lot == *lot)
             {
                 identity.product = product_for(workspace, &notice.supplier, &stated.article)?;
             }
@@ -66,12 +66,13 @@ pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subjec
     Ok(false)
 }
 
-/// Our lots of one lot in a notice, whether they came by file or were typed.
+/// Our lots that hold goods of one lot in a notice. Deliveries by file are linked to it; deliveries that were entered
+/// by hand are found by supplier, product and carton number.
 pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Matches> {
     let mut index = LotIndex::open(workspace)?;
     let (_, filed) = Deliveries::read(workspace, &notice.supplier, lot)?;
     let mut matches = index.matches(filed.0.values())?;
-    let stated = notice.recall.cartons.iter().find(|one| one.lot == *lot);
+    let stated = notice.recall.cartons.iter().find(|carton| carton.lot == *lot);
     let mut identity = stated_identity(workspace, notice, lot)?;
     let mut products = products_of(&mut index, &matches.same)?;
     if products.is_empty() {
@@ -82,7 +83,7 @@ pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subje
         match named.transpose()?.flatten() {
             Some(product) if products.contains(&product) => products = BTreeSet::from([product]),
             None if products.len() == 1 => {}
-            // The number alone does not tell which product is meant.
+            // The number alone does not tell which product is meant, so no match is certain.
             product => {
                 index.extend(&mut matches, vec![Identity { product, ..identity }])?;
                 matches.same.clear();
@@ -98,7 +99,7 @@ pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subje
     Ok(matches)
 }
 
-/// Our lots of those that a notice recalls as a whole. A derivation cannot ask.
+/// Our lots that hold goods of the lots that a notice recalls as a whole. No derivation may call it.
 pub fn lots_of(workspace: &Workspace, notice: &SupplierNotice) -> Result<Matches> {
     let mut all = Matches::default();
     for lot in notice.recall.lots.iter().filter(|lot| notice.recall.covers_whole(lot)) {

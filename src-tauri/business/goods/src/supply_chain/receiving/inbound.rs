@@ -1,5 +1,5 @@
-//! Tells bought-in lots that are still under way from stock on hand. They exist from the supplier's file on, so that
-//! its recall finds them.
+//! Tells whether a bought-in lot is still in transit. Such a lot is created as soon as the supplier's file arrives, so
+//! that a recall by the supplier finds it.
 
 use super::receipts::Receipts;
 use crate::supply_chain::stocks::Stock;
@@ -62,11 +62,12 @@ pub fn packed_lots(shipment: &Subject, records: &[DecodedRecord]) -> BTreeMap<Su
     lots
 }
 
-/// Goods may be sold afloat, or their receipt entered late, so using them is not refused.
+/// Warns of a record that uses lots in transit. It is not refused: goods may be sold afloat, or their receipt entered
+/// late.
 pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let pending = signing.workspace.pending();
     let mut shipments = BTreeSet::new();
-    let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|one| one.goods).collect();
+    let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|used| used.goods).collect();
     for lot in taken.into_iter().filter(|goods| goods.is_a(SubjectType::Lot)) {
         shipments.extend(awaited_in(&pending, lot)?);
     }

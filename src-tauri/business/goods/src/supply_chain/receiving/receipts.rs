@@ -1,7 +1,8 @@
-//! What the buyer found of each lot in a delivery, and what therefore cannot be used.
+//! Stores goods receipts, and calculates how much of a stock cannot be used because it was missing or rejected.
 //!
-//! The ledger's balance of a stock is an upper bound. The lines are sealed details of the shipment, which the buyer can
-//! write whoever owns it, and before it is delivered. Amounts are millionths of the lot's unit.
+//! The ledger's balance includes those goods, so it is only an upper bound. Receipts are sealed details of the
+//! shipment, which the buyer can write even before delivery, whoever owns the shipment. Amounts are millionths of the
+//! lot's unit.
 
 use super::inbound::ArrivesIn;
 use super::rejected;
@@ -56,7 +57,7 @@ pub(crate) struct StoredReceipt {
     receipt: Receipt,
     /// When its first version was entered, which places it among the moves of its day.
     entered: Time,
-    /// The counts that were entered before it. What they missed is not deducted again.
+    /// The counts that were entered before the receipt. A shortage that they have booked is not deducted again.
     earlier_counts: BTreeSet<Hash>,
 }
 
@@ -125,7 +126,7 @@ impl Receipts {
         self.lines(stock).next().is_some()
     }
 
-    /// `sent` is what the ledger opened the stock with.
+    /// What the receipts say of a stock, given the quantity that was `sent`. `None` if no receipt names the stock.
     pub(crate) fn finding(
         &self,
         pending: &PendingView<'_>,
@@ -207,7 +208,7 @@ pub fn delivery_of(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Su
         return Ok(stock.received_in.clone());
     }
     let reader = DetailsReader::sharing(pending)?;
-    // The number of a void lot may have gone to other goods.
+    // The receipt must still name the lot, because other goods may have reused the number of a void lot.
     if let Some(ReceivedWith(shipment)) = reader.read(&stock.lot)?
         && Receipts::read(pending, &shipment)?.names(stock)
     {
@@ -240,7 +241,7 @@ fn sent(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<(i64, Unit)>>
     Ok(super::inbound::packed_lots(shipment, &records.unwrap_or_default()).remove(&stock.lot))
 }
 
-/// What the receipts take from a stock. It reads no read model, so it sees the steps of a planned correction.
+/// The missing and rejected goods of a stock. It does not use the read model, so it sees a planned correction's steps.
 pub fn withheld(pending: &PendingView<'_>, stock: &Stock) -> Result<Withheld> {
     Ok(outcome(pending, stock)?.unwrap_or_default())
 }
@@ -258,7 +259,7 @@ pub fn outcome(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Withhe
         let gone = rejected::departures(pending, &shipment, stock, finding.rejected)?;
         return Ok(Some(Withheld {
             missing: finding.missing,
-            rejected: finding.rejected - gone.iter().map(|one| one.millionths).sum::<i64>(),
+            rejected: finding.rejected - gone.iter().map(|departure| departure.millionths).sum::<i64>(),
         }));
     }
     Ok(None)

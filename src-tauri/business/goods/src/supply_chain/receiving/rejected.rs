@@ -1,7 +1,7 @@
-//! Lets rejected goods leave only as a return or as scrap, and missing ones not at all.
+//! Lets rejected goods leave only as a return or as scrap, and missing goods not at all.
 //!
-//! On the ledger they leave as accepted goods do. A sealed note says that they were the rejected ones, and counts only
-//! as far as the packing or scrap stands, so voiding that blocks them again.
+//! The ledger books their packing or scrapping like any other. A sealed note says that the goods were the rejected
+//! ones. The note counts only while that packing or scrapping stands, so voiding it blocks the goods again.
 
 use super::receipts;
 use crate::supply_chain::booking::entry_order;
@@ -71,7 +71,7 @@ pub fn noted(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Re
     Ok(notes.into_iter().map(|note| (note.disposal, note.millionths)).collect())
 }
 
-/// The records that note the disposals of a lot of ours for the one that replaces it.
+/// The records that copy the disposal notes of one of our lots to the lot that replaces it.
 pub(crate) fn pass_on(
     workspace: &Workspace,
     delivery: &Subject,
@@ -95,8 +95,8 @@ pub(crate) struct Departure {
 
 fn taken_from(stock: &Stock, payload: &Payload) -> i64 {
     let all = uses(payload).into_iter();
-    all.filter(|one| *one.goods == stock.lot && one.received_in == stock.received_in.as_ref())
-        .fold(0, |sum, one| sum.saturating_add(one.amount))
+    all.filter(|used| *used.goods == stock.lot && used.received_in == stock.received_in.as_ref())
+        .fold(0, |sum, used| sum.saturating_add(used.amount))
 }
 
 /// What the standing records of a disposal take from a stock.
@@ -167,11 +167,13 @@ fn allowance(pending: &PendingView<'_>, stock: &Stock, disposal: Option<&Disposa
     let Some(stated) = noted(pending, &delivery, stock)?.remove(disposal) else {
         return Ok(0);
     };
-    let taken: i64 = booked(pending, stock, disposal)?.iter().map(|one| one.millionths).sum();
+    let departures = booked(pending, stock, disposal)?;
+    let taken: i64 = departures.iter().map(|departure| departure.millionths).sum();
     Ok((stated - taken).max(0))
 }
 
-/// What the records before a document take. Reservations count with the record that closes them.
+/// What the `earlier` records of the same review take from a stock. A reservation counts with the record that closes
+/// it.
 fn taken_earlier(workspace: &Workspace, stock: &Stock, earlier: &[Record]) -> Result<i64> {
     let mut sum = 0_i64;
     for payload in earlier.iter().filter_map(parse_payload) {
@@ -197,13 +199,13 @@ pub(crate) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &
         _ => return Ok(None),
     };
     let mut wanted = BTreeMap::<Stock, i64>::new();
-    for one in uses(payload).iter().filter(|one| one.goods.is_a(SubjectType::Lot)) {
-        let sum = wanted.entry(Stock::new(one.goods, one.received_in)).or_default();
-        *sum = sum.saturating_add(one.amount);
+    for used in uses(payload).iter().filter(|used| used.goods.is_a(SubjectType::Lot)) {
+        let sum = wanted.entry(Stock::new(used.goods, used.received_in)).or_default();
+        *sum = sum.saturating_add(used.amount);
     }
     let pending = workspace.pending();
     for (stock, amount) in wanted {
-        // A key for logistics alone never reads the receipts, and must still pack.
+        // A colleague whose key covers only logistics cannot read the receipts, and must still be able to pack.
         let Some(withheld) = if_here(receipts::withheld(&pending, &stock))?.filter(|found| found.total() > 0) else {
             continue;
         };

@@ -1,4 +1,4 @@
-//! A list of serial numbers with its tree, which proves that one is or is not in it (protocol section 35).
+//! A list of serial numbers with a Merkle tree, which proves that a number is or is not in it (protocol section 35).
 
 use ledger::{Hash, Subject, history};
 use serde::{Deserialize, Serialize};
@@ -6,6 +6,8 @@ use systems::supply_chain::records::serial_id;
 
 /// Ids under each stored subtree root; a power of two.
 const BLOCK: usize = 256;
+/// The byte with which RFC 6962 begins the hash of an inner node.
+const NODE_PREFIX: u8 = 1;
 
 /// The serial numbers of a series that is no range.
 pub(crate) struct SerialList {
@@ -14,6 +16,7 @@ pub(crate) struct SerialList {
     text: String,
     /// Ascending.
     ids: Vec<Hash>,
+    /// The subtree root of each [`BLOCK`] ids, so that a proof need not hash the whole list.
     blocks: Vec<Hash>,
     root: Hash,
 }
@@ -26,13 +29,15 @@ pub(crate) struct LeafProof {
     pub(crate) path: Vec<Hash>,
 }
 
-/// The root over `level` and the path of one of its nodes. Moving an unpaired node up gives the tree of RFC 6962.
+/// The root above `level`, and the inclusion path of the node `at`. An unpaired node moves up, which gives RFC 6962's
+/// tree.
 fn climb(mut level: Vec<Hash>, mut at: usize) -> (Hash, Vec<Hash>) {
     let mut path = Vec::new();
     while level.len() > 1 {
-        path.extend(level.get(at ^ 1));
+        let sibling = at ^ 1;
+        path.extend(level.get(sibling));
         let parent = |pair: &[Hash]| match pair {
-            [left, right] => Hash::of_parts(&[&[1], left.as_bytes(), right.as_bytes()]),
+            [left, right] => Hash::of_parts(&[&[NODE_PREFIX], left.as_bytes(), right.as_bytes()]),
             _ => pair[0],
         };
         level = level.chunks(2).map(parent).collect();

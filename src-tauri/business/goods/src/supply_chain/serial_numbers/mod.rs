@@ -69,7 +69,7 @@ pub fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries
     Ok(found)
 }
 
-/// The errors of a list that is intact as far as is known, and cannot be read here.
+/// The errors that mean that this computer lacks a list or its key, not that the list is damaged.
 const LIST_UNAVAILABLE: [ErrorCode; 3] = [
     ErrorCode::DocumentsNotHere,
     ErrorCode::DocumentsOtherKey,
@@ -85,7 +85,7 @@ pub(crate) fn list_file_name(root: &Hash) -> String {
     format!("serials-{}.txt", hex::encode(&root.as_bytes()[..8]))
 }
 
-/// The list with this root; `None` if this computer lacks it or its key, as it does for another firm's. Needs the keys.
+/// The list with this root. `None` if this computer lacks the list or its key, as for any other firm's list.
 pub(crate) fn list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<Option<Arc<SerialList>>> {
     match require_list(workspace, lot, root) {
         Err(error) if LIST_UNAVAILABLE.iter().any(|code| error.code == *code) => Ok(None),
@@ -102,8 +102,8 @@ pub(crate) fn require_list(workspace: &Workspace, lot: &Subject, root: &Hash) ->
     }
     let name = list_file_name(root);
     let attached = workspace.attachments().into_iter().flat_map(|index| index.all());
-    for one in attached.filter(|one| one.document.name == name && Some(one.author) == lot.owner()) {
-        let content = match documents::decrypt(workspace, &one.document.hash, &name) {
+    for file in attached.filter(|file| file.document.name == name && Some(file.author) == lot.owner()) {
+        let content = match documents::decrypt(workspace, &file.document.hash, &name) {
             Err(error) if error.code == ErrorCode::DocumentsNotHere => continue,
             content => content?,
         };
@@ -136,10 +136,10 @@ pub(crate) struct LotSerials {
 }
 
 impl LotSerials {
-    /// `None` if it has none that we can know. A member's list is on its own computers.
+    /// `None` if the lot has no serial numbers that we can know. A member's lists stay on that member's computers.
     pub fn read(workspace: &Workspace, lot: &Subject) -> Result<Option<Self>> {
         let mut series = series(workspace, lot)?;
-        series.retain(|one| one.series.range.is_some() || lot.owner() == Some(workspace.party()));
+        series.retain(|attested| attested.series.range.is_some() || lot.owner() == Some(workspace.party()));
         let filed = filed_serials(&workspace.pending(), lot)?;
         let has_any = !series.is_empty() || !filed.is_empty();
         Ok(has_any.then(|| Self {
@@ -149,7 +149,7 @@ impl LotSerials {
         }))
     }
 
-    /// Without those that a recall has made items, which are packed by themselves.
+    /// The serial numbers, without those that a recall has turned into items, because items are packed by themselves.
     pub fn numbers(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
         let mut all = BTreeSet::from_iter(self.filed.iter().flat_map(expand));
         if !all.is_empty() {
@@ -157,8 +157,8 @@ impl LotSerials {
                 all.remove(&item);
             }
         }
-        for one in &self.series {
-            all.extend(numbers(workspace, &self.lot, &one.series)?);
+        for attested in &self.series {
+            all.extend(numbers(workspace, &self.lot, &attested.series)?);
         }
         Ok(all)
     }
@@ -188,9 +188,9 @@ impl Made {
 pub fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> {
     let mut is_decided = workspace.node.disclosed_goods(lot)?.is_none();
     let mut is_locked = false;
-    for one in series(workspace, lot)? {
-        let is_in_it = match (&one.series.range, &one.series.root) {
-            (Some(range), _) => Some(range.position(serial, one.series.count).is_some()),
+    for attested in series(workspace, lot)? {
+        let is_in_it = match (&attested.series.range, &attested.series.root) {
+            (Some(range), _) => Some(range.position(serial, attested.series.count).is_some()),
             (None, Some(root)) => match list(workspace, lot, root) {
                 // It may yet be in a range or an item, which need no key.
                 Err(error) if error.code == ErrorCode::Locked => {
@@ -202,7 +202,7 @@ pub fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> 
             (None, None) => None,
         };
         match is_in_it {
-            Some(true) => return Ok(Made::InSeries(one.record)),
+            Some(true) => return Ok(Made::InSeries(attested.record)),
             Some(false) => {}
             None => is_decided = false,
         }
@@ -261,15 +261,10 @@ pub fn is_hidden_code(workspace: &Workspace, lot: &Subject, serial: &str, typed:
     // Hashes are compared, so that the time taken tells nothing of the code.
     let digest = |text: &str| {
         let plain: String = unicode_normalization::UnicodeNormalization::nfkc(text)
-            .filter(|one| one.is_alphanumeric())
+            .filter(|letter| letter.is_alphanumeric())
             .collect();
-        Hash::of(
-            plain
-                .to_uppercase()
-                .replace('O', "0")
-                .replace(['I', 'L'], "1")
-                .as_bytes(),
-        )
+        let unambiguous = plain.to_uppercase().replace('O', "0").replace(['I', 'L'], "1");
+        Hash::of(unambiguous.as_bytes())
     };
     let typed = digest(typed);
     let secrets = code_secrets(workspace, lot)?;
@@ -290,7 +285,7 @@ pub fn item_numbers(workspace: &Workspace, lot: &Subject) -> Result<Vec<String>>
     Ok(found)
 }
 
-/// The first of these serial numbers in a range.
+/// The first serial number of a range that is among `new`. It goes through whichever of the two is smaller.
 fn first_in_range(range: &SerialRange, count: u32, new: &HashSet<&str>) -> Option<String> {
     if count as usize > new.len() {
         let first = new.iter().filter_map(|serial| range.position(serial, count)).min();
@@ -301,8 +296,8 @@ fn first_in_range(range: &SerialRange, count: u32, new: &HashSet<&str>) -> Optio
         .find(|serial| new.contains(serial.as_str()))
 }
 
-/// One of these serial numbers that a lot of the product has already, with its number. Lists that are not on this
-/// computer are not compared.
+/// A serial number among `new` that the product already has, and the number of the lot that has it. Lists that are not
+/// on this computer are not compared.
 fn first_taken(
     workspace: &Workspace,
     product: &Subject,
@@ -327,8 +322,10 @@ fn first_taken(
         if lot.owner() != Some(workspace.party()) {
             continue;
         }
-        let items = with_items.then(|| item_numbers(workspace, &lot)).transpose()?;
-        let mut taken = items.into_iter().flatten().find(is_new);
+        let mut taken = None;
+        if with_items {
+            taken = item_numbers(workspace, &lot)?.into_iter().find(is_new);
+        }
         for made in series(workspace, &lot)? {
             if taken.is_none() {
                 taken = first_in_series(workspace, &lot, made.series, new)?;
@@ -363,7 +360,8 @@ pub(crate) fn first_in_series(
     })
 }
 
-/// A product's rejected series with their lots. Their labels may be printed, so the numbers stay reserved.
+/// A product's series that the validators rejected, with their lots. Labels may be printed, so the numbers stay
+/// reserved.
 pub(crate) fn rejected_series(workspace: &Workspace, product: &Subject) -> Result<Vec<(Subject, SerialSeries)>> {
     let mut rejected_lots = HashSet::new();
     let mut found = Vec::new();

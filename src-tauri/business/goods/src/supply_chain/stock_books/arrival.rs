@@ -1,5 +1,5 @@
-//! Derives how bought goods enter our stock: sent, arrived, and what of them was missing or rejected. It is the same for
-//! a bought-in lot of ours and for a lot that a member has packed.
+//! Derives the moves by which bought goods enter our stock: sent, arrived, missing and rejected. The rules are the same
+//! for a bought-in lot of ours and for a lot that a member has packed for us.
 
 use super::loss::lost_on;
 use super::overdrawn;
@@ -31,7 +31,7 @@ struct Event {
 pub(crate) struct Delivery<'a> {
     shipment: &'a Subject,
     departed: Option<NaiveDate>,
-    /// From then on the rules let us take what is packed in it.
+    /// The delivery or hand-over on the ledger, from which on the rules let us take the goods.
     handed_over: Option<Event>,
     is_cancelled: bool,
     lost: Option<NaiveDate>,
@@ -75,6 +75,7 @@ impl<'a> Delivery<'a> {
             delivery.is_cancelled = state.stage == Stage::Cancelled;
         }
         let workspace = derivation.workspace;
+        // A member's shipment may repeat a goods receipt that we have already booked, and must not add the goods twice.
         if delivery.handed_over.is_some() && shipment.owner() != Some(workspace.party()) {
             let may_repeat = (workspace.systems.questions.may_repeat_receipt)(workspace, shipment);
             if derivation.or_mark(may_repeat)? == Some(true) {
@@ -106,8 +107,8 @@ impl<'a> Delivery<'a> {
         events.min_by_key(|event| (event.day, event.signed))
     }
 
-    /// Adds the moves of a stock. `opening` are those with which the ledger opens it; they get their place and day here.
-    /// What is `sold_afloat` is not lost with the shipment, since it has left our books.
+    /// Adds the moves of a stock. `opening` are the moves with which the ledger opens it; they get their place and day
+    /// here. Goods that were `sold_afloat` have left our books, so they are not lost with the shipment.
     pub(crate) fn enter(
         &self,
         derivation: &Derivation<'_>,
@@ -133,20 +134,24 @@ impl<'a> Delivery<'a> {
             Some(_) => StockPlace::OnHand,
         };
         let sent_on = self.departed.unwrap_or(first.day);
-        // Goods that were not under way overnight need no move for it.
-        let direct = arrival.filter(|arrival| self.departed.is_none_or(|day| day >= arrival.day));
-        let day = direct.map_or(sent_on, |arrival| arrival.day);
+        // Goods that were not under way overnight are booked straight to their place, without a move in transit.
+        let direct_arrival = arrival.filter(|arrival| self.departed.is_none_or(|day| day >= arrival.day));
+        let day = direct_arrival.map_or(sent_on, |arrival| arrival.day);
         for moved in opening {
             let mut moved = StockMove {
-                place: direct.map_or(StockPlace::InTransit, |_| place),
+                place: direct_arrival.map_or(StockPlace::InTransit, |_| place),
                 day,
                 ..moved.clone()
             };
-            if let Some(arrival) = direct.filter(|_| stock.received_in.is_some()) {
+            if let Some(arrival) = direct_arrival
+                && stock.received_in.is_some()
+            {
                 moved.kind = "received".into();
                 moved.record = arrival.record;
                 moved.signed = arrival.signed;
-            } else if let Some(arrival) = direct.filter(|arrival| finding.is_none() && day_of(arrival.signed) > day) {
+            } else if let Some(arrival) =
+                direct_arrival.filter(|arrival| finding.is_none() && day_of(arrival.signed) > day)
+            {
                 // A count before the late report did not have these goods in its books.
                 moved.signed = moved.signed.max(arrival.signed);
             }
@@ -168,7 +173,7 @@ impl<'a> Delivery<'a> {
             if let Some(finding) = &finding {
                 self.add_finding(derivation, &stock, finding, &arrived)?;
             }
-            if direct.is_none() {
+            if direct_arrival.is_none() {
                 derivation.add_stock(arrived);
             }
         } else {
@@ -182,7 +187,10 @@ impl<'a> Delivery<'a> {
     }
 
     fn add_loss(&self, derivation: &Derivation<'_>, opening: &StockMove, sent_on: NaiveDate, millionths: i64) {
-        if let Some(day) = self.lost.filter(|_| millionths > 0) {
+        if let Some(day) = self.lost
+            && millionths > 0
+        {
+            let day = day.max(sent_on);
             let signed = opening.signed.plus_millis(1);
             derivation.add_stock(StockMove {
                 lot: opening.lot.clone(),
@@ -191,7 +199,7 @@ impl<'a> Delivery<'a> {
                     "lost",
                     StockPlace::InTransit,
                     StockPlace::Lost,
-                    day.max(sent_on),
+                    day,
                     signed,
                     -millionths,
                 )
@@ -199,6 +207,7 @@ impl<'a> Delivery<'a> {
         }
     }
 
+    /// Adds the moves of what the goods receipt found missing or rejected.
     fn add_finding(
         &self,
         derivation: &Derivation<'_>,
@@ -221,7 +230,7 @@ impl<'a> Delivery<'a> {
             derivation.add_stock(new_move("rejected", StockPlace::Blocked, -finding.rejected));
         }
         let gone = rejected::departures(derivation.pending, self.shipment, stock, finding.rejected);
-        // The packing or scrap takes them from what is on hand, as it takes any goods.
+        // A return or scrapping takes goods from those on hand, so rejected goods are unblocked for it first.
         for departure in derivation.or_mark(gone)?.unwrap_or_default() {
             derivation.add_stock(StockMove {
                 day: booking_day(&departure.at),

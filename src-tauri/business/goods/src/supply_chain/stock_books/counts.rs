@@ -1,7 +1,8 @@
-//! Reads and builds the counts and scrap of one stock.
+//! Reads and builds the counts and scrappings of one stock.
 //!
-//! A surplus lot lies on the same shelf and carries the same labels as the lot with which it was found, so a count of
-//! that lot covers both. Otherwise counting it again would find the surplus again.
+//! The rules do not let a received or processed lot grow freely, so extra goods that a count finds become a *surplus
+//! lot*. It lies on the same shelf and has the same labels, so later counts cover both lots and do not find the surplus
+//! again.
 
 use crate::history;
 use crate::supply_chain::booking::{booking_day, closing_time, shifted};
@@ -39,7 +40,7 @@ const STEM_CHARS: usize = 54;
 struct SurplusLot {
     lot: Subject,
     making: Vec<Change>,
-    /// It follows the entry, since the rules accept only a surplus lot without further records.
+    /// The stocktaking mark. It follows the count, because the rules accept only a surplus lot without further records.
     mark: Vec<Change>,
 }
 
@@ -113,12 +114,14 @@ impl Stock {
         let mut found = Vec::new();
         for lot in entries.filter_map(|(_, entry)| entry.surplus) {
             let state = lot_state(workspace, &lot)?;
-            found.extend(state.found_with.is_some().then_some((lot, state.left)));
+            if state.found_with.is_some() {
+                found.push((lot, state.left));
+            }
         }
         Ok(found)
     }
 
-    /// What is usable of it and its surplus lots.
+    /// The usable quantity of the stock and its surplus lots.
     pub fn total(&self, workspace: &Workspace) -> Result<i64> {
         let surplus = self.surplus_lots(workspace)?.into_iter().map(|(_, left)| left);
         let usable = self.holding(workspace)?.0 - withheld(&workspace.pending(), self)?.total();
@@ -145,7 +148,7 @@ impl Stock {
         Ok(moves.iter().any(|moved| moved.day > day))
     }
 
-    /// The stock whose counts cover this one: that with which a surplus was found, or else itself.
+    /// The stock whose counts cover this stock: for a surplus lot, the stock with which it was found; otherwise itself.
     pub(crate) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
         let state = pending.state(&self.lot)?;
         if self.received_in.is_none() && matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some()) {
@@ -183,8 +186,8 @@ impl Stock {
         })
     }
 
-    /// The lot for a surplus, whose making is that of this lot. Two devices choose the same number, so only one of them
-    /// books it.
+    /// A new lot for a surplus, with the making of this stock's lot. It takes the first free number of `NUMBER-S1`,
+    /// `NUMBER-S2` …, so two computers choose the same and only one of them can book it.
     fn surplus_lot(&self, workspace: &Workspace, amount: i64, at: &EventTime) -> Result<SurplusLot> {
         let state = lot_state(workspace, &self.lot)?;
         let number = carton_number(&workspace.pending(), &self.lot)?;
@@ -206,17 +209,16 @@ impl Stock {
                 .subject(&workspace.party(), &number)
                 .map_err(|_| unknown())?;
             if workspace.pending().state(&lot)?.is_none() {
+                let place = making
+                    .place
+                    .clone()
+                    .unwrap_or_else(|| making::country_as_place(&origin));
                 let made = LotMade {
                     number,
                     product,
                     quantity: Quantity::from_millionths(amount, state.unit),
                     net_grams: None,
-                    place: Some(
-                        making
-                            .place
-                            .clone()
-                            .unwrap_or_else(|| making::country_as_place(&origin)),
-                    ),
+                    place: Some(place),
                     // The goods are as old as their lot, and the rules let no entry precede a making.
                     at: Some(EventTime {
                         time: state.at.plus_millis(1).min(at.time),
@@ -235,7 +237,8 @@ impl Stock {
         }
     }
 
-    /// How much it can gain without a surplus lot.
+    /// How much the stock can gain without a surplus lot: nothing if it was received in a shipment, and only what
+    /// earlier counts missed if it was processed.
     fn room(&self, state: &LotState) -> i64 {
         match self.received_in {
             Some(_) => 0,
@@ -253,7 +256,8 @@ impl Stock {
             return Ok(vec![Payload::StockAdjusted(entry)]);
         }
         let SurplusLot { lot, making, mark } = self.surplus_lot(workspace, amount - change, &at)?;
-        (entry.surplus, entry.on_hand) = (Some(lot), None);
+        entry.surplus = Some(lot);
+        entry.on_hand = None;
         let adjustment = Adjustment {
             before: making,
             entry,
@@ -286,8 +290,11 @@ impl Stock {
             surplus = Some(lot);
         }
         let mut entry = self.entry(workspace, AdjustmentReason::Count, change, at)?;
-        // The first record keeps a count from being booked twice; a refusal after it would leave half a count.
-        entry.on_hand = entry.on_hand.filter(|_| changes.is_empty());
+        // Only a count's first record states `on_hand`, which keeps it from being booked twice. The refusal of a later
+        // record would leave half a count.
+        if !changes.is_empty() {
+            entry.on_hand = None;
+        }
         entry.surplus = surplus;
         Ok(Adjustment {
             before: changes,
@@ -296,8 +303,8 @@ impl Stock {
         })
     }
 
-    /// The records that count stocks now, or on a past `day` after which they have not moved. The first takes a surplus,
-    /// and a shortage as far as it can. A stock that stays as it is gets a record only if `confirms_all`.
+    /// The records that count several stocks as one, now or on a past `day` after which they have not moved. The first
+    /// stock takes a surplus, and a shortage as far as it can. An unchanged stock gets a record only if `confirms_all`.
     pub fn count_together(
         workspace: &Workspace,
         stocks: &[Self],
@@ -339,7 +346,8 @@ impl Stock {
         steps.add(changes).map(drop)
     }
 
-    /// Adds its share of what a count of its whole lot has found. That states no total of this delivery.
+    /// Adds this delivery's share of the difference that a count of the whole lot found. The record states no counted
+    /// total.
     pub(crate) fn add_share(&self, steps: &mut Plan, change: i64, at: &EventTime) -> Result<()> {
         let adjustment = self.adjustment(steps.after(), change, at)?;
         let changes = if adjustment.entry.taken() != 0 || adjustment.entry.surplus.is_some() {
@@ -350,7 +358,8 @@ impl Stock {
         steps.add(changes).map(drop)
     }
 
-    /// The end of a past day, but after its like entries of that day. Scrap comes before the counts that close it.
+    /// The time of an entry at the end of a past day, after that day's entries with the same reason. Scrap precedes
+    /// counts.
     pub(crate) fn time_on(&self, workspace: &Workspace, day: NaiveDate, reason: AdjustmentReason) -> Result<EventTime> {
         let mut at = match reason {
             AdjustmentReason::Count => closing_time(day)?,

@@ -23,9 +23,9 @@ pub(crate) const WITH_ITEMS: Role = Role::new("lot-with-items", &[SubjectType::L
 /// One item, in millionths.
 pub const PIECE: i64 = 1_000_000;
 
-/// Takes out the items that a purchase's receipt has rejected or missed. It says how many, but not which.
+/// Takes out the items that a goods receipt found rejected or missing. The receipt says how many, but not which.
 pub fn derive_unaccepted(derivation: &Derivation<'_>, product: &Subject, delivery: &Subject, millionths: i64) {
-    // They were never stock, on any day.
+    // The earliest day and time, because these items never counted as stock.
     let never = StockMove::new("rejected", Items, Origin, NaiveDate::default(), Time::MIN, -millionths);
     derivation.add_stock(StockMove {
         received_in: Some(delivery.clone()),
@@ -66,7 +66,7 @@ pub(crate) fn held(
         }
     }
     let totals = by_product.into_iter().filter_map(|(product, (unit, deliveries))| {
-        // The rejected ones go back first, and are out of the sum already.
+        // Items that were sent back are taken to be the rejected ones, which must not be deducted twice.
         let left = deliveries
             .values()
             .map(|sums| (sums.held + sums.rejected.min(sums.sent_back)).max(0));
@@ -98,27 +98,28 @@ fn items_of(workspace: &Workspace, lot: &Subject) -> Result<Vec<Subject>> {
 /// The millionths of a lot's items with us that a recall names singly.
 fn recalled_by_name(workspace: &Workspace, model: ReadModel<'_>, product: &Subject, lot: &Subject) -> Result<i64> {
     let is_ours = lot.owner() == Some(workspace.party());
-    let mut counts = HashMap::new();
+    // Our own items start with us; another firm's items come only by a move.
+    let mut held_by_item = HashMap::new();
     if is_ours {
         let named = workspace.node.recalled_items(product, lot)?;
         if named.is_empty() {
             return Ok(0);
         }
-        counts.extend(named.into_iter().map(|item| (item, 1)));
+        held_by_item.extend(named.into_iter().map(|item| (item, 1)));
     }
     for StoredMove { moved, .. } in model.moves_of_lot(lot)? {
         let change = moved.change_at(Items).signum();
         for item in moved.items.into_iter().flatten() {
-            if !is_ours || counts.contains_key(&item) {
-                *counts.entry(item).or_default() += change;
+            if !is_ours || held_by_item.contains_key(&item) {
+                *held_by_item.entry(item).or_default() += change;
             }
         }
     }
-    counts.retain(|_, count| *count > 0);
+    held_by_item.retain(|_, count| *count > 0);
     let blocked = if is_ours {
-        counts.into_keys().collect()
+        held_by_item.into_keys().collect()
     } else {
-        blocked_now(workspace, counts.keys())?
+        blocked_now(workspace, held_by_item.keys())?
     };
     Ok(blocked.iter().map(|_| PIECE).sum())
 }
@@ -154,7 +155,7 @@ pub fn lot_with_items(pending: &PendingView<'_>, product: &Subject) -> Result<Op
     Ok(None)
 }
 
-/// The contents of the shipments that hold items of a lot. Unlike the moves, they lack what a planned correction frees.
+/// The contents of the shipments that hold items of a lot. States are read, because moves ignore a planned correction.
 fn packed_items(pending: &PendingView<'_>, lot: &Subject) -> Result<HashSet<Subject>> {
     let mut packed = HashSet::new();
     for shipment in pending.workspace.node.shipments_of_items(lot)? {
@@ -170,15 +171,15 @@ fn has_failed(standing: &GoodsStatus) -> bool {
     last.is_some_and(|inspection| inspection.outcome == Outcome::Failed)
 }
 
-/// An item that was never packed, and against which nothing stands. One that came back may be faulty.
+/// An item that was never packed, is not recalled and has not failed an inspection. A returned item may be faulty.
 pub struct FreeItem {
     pub item: Subject,
     pub lot: Subject,
     pub made: Time,
 }
 
-/// The free items of a product that were made by `time`, oldest lot first: those that are named, and of each lot up to
-/// `wanted` millionths more.
+/// The free items of a product that were made by `time`, oldest lot first: up to `wanted` millionths of each lot, and
+/// beyond that any that `is_named` accepts.
 pub fn free(
     pending: &PendingView<'_>,
     product: &Subject,
@@ -214,8 +215,8 @@ pub fn free(
         }
     }
     if !found.is_empty() {
-        let blocked = blocked_now(pending.workspace, found.iter().map(|one| &one.item))?;
-        found.retain(|one| !blocked.contains(&one.item));
+        let blocked = blocked_now(pending.workspace, found.iter().map(|free| &free.item))?;
+        found.retain(|free| !blocked.contains(&free.item));
     }
     Ok(found)
 }

@@ -1,4 +1,5 @@
-//! Says whether the whole cargo of a shipment is lost. A part is a receipt's shortage, or a shipment that is split off.
+//! Says whether the whole cargo of a shipment is lost. A partial loss is booked as a shortage in the goods receipt, or
+//! by splitting the shipment.
 
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -48,7 +49,7 @@ pub struct LostCargo {
     pub reason: String,
 }
 
-/// Whether it goes to a consumer. Its status then says whether it is lost.
+/// Whether a shipment goes to a consumer. A parcel's tracking status says whether it is lost.
 fn is_parcel(shipment: &ShipmentState) -> bool {
     matches!(&shipment.consignee, PartyRef::Partner(partner) if is_shop(partner))
 }
@@ -112,7 +113,7 @@ pub(crate) fn read(workspace: &Workspace, shipment: &Subject) -> Result<Option<L
     }))
 }
 
-/// A loss before the last packing would take goods out of transit that are not there yet.
+/// Refuses a day in the future or before the last packing, when the goods were not yet in transit.
 fn check_day(pending: &PendingView<'_>, shipment: &Subject, day: NaiveDate) -> Result<()> {
     let records = pending.history(shipment)?;
     let corrections = Corrections::among(records.iter().map(|decoded| &decoded.payload));
@@ -120,7 +121,7 @@ fn check_day(pending: &PendingView<'_>, shipment: &Subject, day: NaiveDate) -> R
     for decoded in &records {
         if let Payload::Packed(packed) = &decoded.payload {
             let (_, at) = corrections.place_and_time(&decoded.stored.record.id(), &packed.place, &packed.at);
-            // East of the firm it may be tomorrow already.
+            // The packing's local day may be ahead of our firm's, so the earlier of the two counts.
             is_possible &= day >= day_of_event(&at).min(days::day_of(at.time));
         }
     }
@@ -131,7 +132,7 @@ fn check_day(pending: &PendingView<'_>, shipment: &Subject, day: NaiveDate) -> R
     }
 }
 
-/// Reviews the statement that the cargo was lost on a day, or without one that it is found.
+/// Reviews the statement that the cargo was lost on `day` or, without a day, that it has been found.
 pub(crate) fn review(
     workspace: &Workspace,
     shipment: &Subject,

@@ -1,6 +1,7 @@
-//! Finds the stocks of which more was taken than their receipt accepts.
+//! Finds the stocks from which more was taken than their goods receipt accepted.
 //!
-//! The ledger's balance includes missing and rejected goods, so it lets two computers that are apart take them.
+//! The ledger's balance includes missing and rejected goods, so a computer that does not yet know the receipt can take
+//! them.
 
 use super::shelves;
 use crate::supply_chain::quantities::quantity_text;
@@ -33,6 +34,7 @@ fn excess_of(workspace: &Workspace, stock: &Stock) -> Result<i64> {
     }
 }
 
+/// Indexes an overdrawn stock, and adds a task for it to Home.
 pub(crate) fn derive(derivation: &Derivation<'_>, stock: &Stock, shipment: &Subject, unit: Unit) -> Result<()> {
     let excess = excess_of(derivation.workspace, stock)?;
     if excess > 0 {

@@ -1,4 +1,4 @@
-//! Derives the moves of a shipment in which we have a part: what is packed into it, lost with it, or brought to us.
+//! Derives the stock moves of a shipment that concerns us: what is packed into it, lost with it, or brought to us.
 
 use super::arrival::Delivery;
 use super::loss::lost_on;
@@ -36,7 +36,7 @@ struct Part {
     product: Option<Subject>,
 }
 
-/// How much that is.
+/// The quantity of a [`Part`].
 struct Amount {
     millionths: i64,
     unit: Unit,
@@ -49,12 +49,12 @@ struct Cargo<'a> {
     derivation: &'a Derivation<'a>,
     state: &'a ShipmentState,
     is_for_us: bool,
-    /// By item; read only if it holds any.
+    /// The lot of each of our items in the shipment, read when the first item is met.
     item_lots: Option<HashMap<String, String>>,
 }
 
 impl Cargo<'_> {
-    /// Our own items are not read, since there may be a million.
+    /// The part to which a content belongs. The states of our own items are not read, since there may be a million.
     fn part_of(&mut self, content: &Content) -> Result<Part> {
         let Derivation { pending, subject, .. } = *self.derivation;
         let goods = &content.subject;
@@ -105,7 +105,9 @@ impl Cargo<'_> {
             amount.millionths = amount
                 .millionths
                 .saturating_add(content.quantity.millionths().unwrap_or_default());
-            amount.items.extend(is_item.then_some(content.subject));
+            if is_item {
+                amount.items.push(content.subject);
+            }
         }
         Ok(parts)
     }
@@ -116,7 +118,7 @@ impl Cargo<'_> {
         let Some(delivery) = &part.received_in else {
             return Ok(("packed", if amount.is_from_our_stock { ours } else { Origin }));
         };
-        // A delivery may change with each packing from it, so the usual sale of loose goods does not read it.
+        // The usual sale of loose goods does not read the delivery, whose state may change with each packing from it.
         if amount.is_from_our_stock && !part.are_items && !self.is_for_us {
             return Ok(("packed", ours));
         }
@@ -151,7 +153,8 @@ impl Cargo<'_> {
         Ok(moves)
     }
 
-    /// What happens to packed goods unless they enter a stock of ours: they are lost, or reach us as items.
+    /// Adds the moves of packed goods that are lost, or that reach us as items. Loose goods for us are left to
+    /// [`Delivery`].
     fn add_outcome(&self, packed: &[StockMove]) -> Result<()> {
         let Derivation { pending, subject, .. } = *self.derivation;
         let lost = or_incomplete(self.derivation, lost_on(pending, subject))?.flatten();
@@ -206,13 +209,16 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
         item_lots: None,
     };
     let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
-    let mut has_part = is_for_us || derivation.is_ours() || shipment.consignor == us;
+    let mut is_involved = is_for_us || derivation.is_ours() || shipment.consignor == us;
     let mut moves = Vec::new();
     for decoded in &found.records {
         let record = &decoded.stored.record;
-        let joined =
-            (!bound_by(&decoded.payload).is_empty()).then(|| parts::join(workspace, decoded.payload.clone(), &[]));
-        let joined = joined.transpose()?;
+        // A large packing is spread over several records.
+        let joined = if bound_by(&decoded.payload).is_empty() {
+            None
+        } else {
+            Some(parts::join(workspace, decoded.payload.clone(), &[])?)
+        };
         // The history also has the packings that took from this shipment.
         if let Payload::Packed(packed) = joined.as_ref().unwrap_or(&decoded.payload)
             && packed.shipment == *subject
@@ -220,12 +226,13 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
             if packed.reserved.is_some() {
                 stock::mark_incomplete(derivation);
             }
-            has_part |= *record.party() == workspace.party();
+            is_involved |= *record.party() == workspace.party();
             let day = booking_day(&corrections.place_and_time(&record.id(), &packed.place, &packed.at).1);
             moves.extend(cargo.packing(record, packed, day)?);
         }
     }
-    if !has_part {
+    // Of other firms' shipments, only what leaves our stock is kept.
+    if !is_involved {
         moves.retain(|moved| moved.place.is_of_stock() || moved.place == Items);
     }
     cargo.add_outcome(&moves)?;
@@ -276,7 +283,7 @@ fn open_received(
         let product = product.transpose()?;
         let opening = StockMove {
             received_in: Some(derivation.subject.clone()),
-            // A lot whose product is withheld stands for it.
+            // If the product is withheld from us, the lot stands in for it.
             product: Some(product.clone().unwrap_or_else(|| lot.clone())),
             supplier_product: named.filter(|named| Some(named) != product.as_ref()),
             ..sent

@@ -17,7 +17,7 @@ pub(crate) struct Shelf {
     pub number: String,
     pub unit: Unit,
     pub balances: Vec<StockBalance>,
-    /// Those to count. They cover their surplus lots.
+    /// The stocks that a clerk counts. Each includes its surplus lots.
     pub on_hand: BTreeSet<Stock>,
 }
 
@@ -32,7 +32,8 @@ pub(crate) const fn has_arrived(balance: &StockBalance) -> bool {
     balance.in_transit == 0 && balance.awaiting_delivery == 0
 }
 
-/// What a stock had given by the end of a day beyond its goods on hand, and the read model takes off another place.
+/// What had been taken from a stock by the end of a day beyond what it had on hand. The read model deducts that from
+/// the stock's goods in transit, or from its blocked goods.
 struct Overdraft {
     millionths: i64,
     is_off_blocked: bool,
@@ -54,7 +55,8 @@ impl Overdraft {
     }
 }
 
-/// Goods that were booked on a later delivery left the shelf, if the lot had enough there. Otherwise they were sold afloat.
+/// Books each overdraft against the goods on hand, if the lot's other deliveries had enough on the shelf to cover it.
+/// Otherwise the goods were sold afloat, and the read model is right.
 fn settle_overdrafts(
     pending: &PendingView<'_>,
     model: ReadModel<'_>,
@@ -91,7 +93,7 @@ fn settle_overdrafts(
     Ok(())
 }
 
-/// The lot whose labels the goods of a lot bear: for a surplus, that with which it was found.
+/// The lot whose labels the goods bear: for a surplus lot, the lot with which it was found.
 pub fn labelled_lot(pending: &PendingView<'_>, lot: &Subject) -> Result<Subject> {
     let mut lot = lot.clone();
     loop {
@@ -109,7 +111,8 @@ pub(crate) fn shelf_number(pending: &PendingView<'_>, lot: &Subject) -> Result<S
     carton_number(pending, &labelled_lot(pending, lot)?)
 }
 
-/// The stocks at the end of a past day, of one product or all. One delivery may be negative: only a lot's sum is real.
+/// The stocks at the end of a past day, of one product or all. A single delivery may be negative; only a lot's sum
+/// counts.
 pub(crate) fn balances_on(
     workspace: &Workspace,
     product: Option<&Subject>,

@@ -1,8 +1,8 @@
 //! Derives the moves of our lots and reservations, and reads what is left of each stock.
 //!
 //! A move belongs to the subject that takes the goods: a shipment, a reservation, or the first output of a processing.
-//! None of them reads the lot, so its 3,000th packing derives one shipment and costs what the first did. Items are not
-//! derived; they leave the loose goods of their lot in one move.
+//! None of these reads the lot, so a lot's 3,000th packing costs no more than its first. Single items are not derived
+//! one by one; they leave the loose goods of their lot in one move.
 
 use super::arrival::Delivery;
 use super::items::{PIECE, WITH_ITEMS};
@@ -108,12 +108,13 @@ fn add_uses(derivation: &Derivation<'_>, decoded: &DecodedRecord, taking: &Stock
     }
 }
 
-/// The firm from whose stock a record takes goods.
+/// The firm from whose stock a record takes goods: the record's author if they were received, otherwise their owner.
 pub(super) fn keeper(record: &Record, goods: &Subject, received_in: Option<&Subject>) -> Option<Party> {
     received_in.map_or_else(|| goods.owner(), |_| Some(*record.party()))
 }
 
-/// The stock may have been `opened` on a date that has not yet begun here.
+/// Adds the move of a count or scrapping. It is not dated before the day on which the stock was `opened`, which may lie
+/// ahead of ours in another time zone.
 pub(super) fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &StockAdjusted, opened: NaiveDate) {
     let day = booking_day(&entry.at);
     // A share in the count of a whole lot has the day of that count, even if this delivery came later.
@@ -207,7 +208,8 @@ fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>
     Ok(None)
 }
 
-/// A lot that a count has found enters the books with that count, under the article of the counted stock.
+/// Adjusts the making of a surplus lot: it enters the books with the count that found it, under the counted stock's
+/// article. The making of any other lot is returned as it is.
 fn as_surplus(derivation: &Derivation<'_>, mut making: StockMove, later: &[DecodedRecord]) -> Result<StockMove> {
     let count = later.iter().find_map(|decoded| match &decoded.payload {
         Payload::StockAdjusted(entry) if entry.lot != *derivation.subject => Some((&decoded.stored.record, entry)),
@@ -230,7 +232,7 @@ fn as_surplus(derivation: &Derivation<'_>, mut making: StockMove, later: &[Decod
     Ok(making)
 }
 
-/// Takes the single items out of a lot's loose goods. As in the rules, one that was never made does not come back.
+/// Takes the single items out of a lot's loose goods. As in the rules, a void item does not return to them.
 fn add_items(derivation: &Derivation<'_>, lot: &LotState, day: NaiveDate, signed: Time) -> Result<()> {
     if let Some(product) = product_of(lot) {
         derivation.relate_ranked(WITH_ITEMS, product.as_str(), lot.at.millis(), None);
@@ -291,6 +293,12 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
         mark_incomplete(derivation);
         return Ok(());
     };
+    add_inputs(derivation, records, made_on)
+}
+
+/// Adds what the processing that made a lot has used up. Only its first output does so, or inputs would count twice.
+fn add_inputs(derivation: &Derivation<'_>, records: &LotRecords, made_on: NaiveDate) -> Result<()> {
+    let number = &derivation.row.number;
     if let Payload::Processed(step) = &records.founding.payload
         && step.outputs.first().is_some_and(|output| output.number == *number)
     {
