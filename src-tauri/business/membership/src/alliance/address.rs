@@ -12,7 +12,7 @@ use std::ops::Range;
 use workspace::backup::successor;
 use workspace::open_ledger::Workspace;
 
-/// The address that was chosen here, in the local store. One that a person gave is never replaced.
+/// The local store's key for the automatically chosen address. Only that address is ever replaced, never a typed one.
 const CHOSEN_KEY: &str = "chosen-address";
 const PORTS: Range<u16> = 4747..4767;
 
@@ -28,8 +28,9 @@ pub fn choose(workspace: &Workspace) -> Result<String> {
     Ok(address.to_string())
 }
 
-/// Replaces the chosen address by the present one. A colleague also gets the computer's names, which outlast it, and
-/// gets all these after a typed address, which may be that of a former main computer.
+/// Brings our validator's address in an invitation up to date. An automatically chosen address is replaced by the
+/// present one. A colleague's invitation also gets the host names, which outlast an IP address. A typed address may be
+/// that of a former main computer, so for a colleague the present addresses follow it as fallbacks.
 pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, for_colleague: bool) -> Result<()> {
     let own = read_validator_file(&workspace.path)?.map(|own| own.node);
     let Some(seat) = invitation.seats.iter_mut().find(|seat| Some(seat.node) == own) else {
@@ -38,12 +39,16 @@ pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, for_col
     let [stored] = seat.addresses.as_slice() else {
         return Ok(());
     };
-    // Such a computer does not listen to its network.
+    // A validator on a loopback address cannot be reached at any other.
     if stored.is_loopback() {
         return Ok(());
     }
     let present = Some(own_address()).filter(|ip| !ip.is_loopback());
-    let host = for_colleague.then(host_name).flatten().unwrap_or_default();
+    let host = if for_colleague {
+        host_name().unwrap_or_default()
+    } else {
+        String::new()
+    };
     let chosen = workspace.local_store.get_as::<SocketAddr>(NAMESPACE, CHOSEN_KEY)?;
     if let Some(chosen) = chosen.filter(|chosen| Address::from(*chosen) == *stored) {
         seat.addresses = addresses(SocketAddr::new(present.unwrap_or(chosen.ip()), chosen.port()), &host);
@@ -71,7 +76,7 @@ fn host_name() -> Option<String> {
     String::from_utf8(std::process::Command::new("uname").arg("-n").output().ok()?.stdout).ok()
 }
 
-/// Routers and Windows resolve the plain name, and multicast DNS (RFC 6762) the one in `.local`.
+/// The IP address, then `HOST` for routers and Windows, then `HOST.local` for multicast DNS (RFC 6762).
 fn addresses(present: SocketAddr, host: &str) -> Vec<Address> {
     let host = host.trim().split('.').next().filter(|host| *host != "localhost");
     let named = |domain: &str| format!("{}{domain}:{}", host?, present.port()).parse::<Address>().ok();

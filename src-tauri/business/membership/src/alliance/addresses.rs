@@ -34,8 +34,8 @@ pub fn reach(text: &str) -> Result<AddressReach> {
     Ok(reaches.max().unwrap_or(AddressReach::Nobody))
 }
 
-/// Puts the addresses that an invitation has for our validators first. Nothing else of it is believed: a validator
-/// proves its key on every connection, and the earlier addresses are still tried, so a forged link does no harm.
+/// Puts the validators' addresses from a newer invitation before the stored ones, and ignores the rest of it. A forged
+/// link does no harm: a validator proves its key on every connection, and earlier addresses are still tried.
 pub fn adopt(folder: &Path, newer: &Invitation) -> Result<()> {
     let mut stored = Invitation::load(folder)?.ok_or(ErrorCode::NotInAnAlliance)?;
     if newer.genesis != stored.genesis {

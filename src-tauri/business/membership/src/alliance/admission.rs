@@ -63,19 +63,21 @@ pub(crate) fn decide(
     } else if answer != DecisionAnswer::No {
         return Err(UserError::relayed("alliance.vote-unchanged"));
     }
-    let invited = chosen.iter().filter_map(|decision| decision.invited.as_ref());
-    for (partner, party) in invited.filter(|_| answer != DecisionAnswer::No) {
-        tickets::confirm(workspace, partner, *party)?;
-    }
-    let declined: Vec<String> = chosen.into_iter().flat_map(|decision| decision.codes).collect();
-    if answer == DecisionAnswer::No && !declined.is_empty() {
-        network.applications().review(&declined)?;
+    if answer == DecisionAnswer::No {
+        let declined: Vec<String> = chosen.into_iter().flat_map(|decision| decision.codes).collect();
+        if !declined.is_empty() {
+            network.applications().review(&declined)?;
+        }
+    } else {
+        for (partner, party) in chosen.iter().filter_map(|decision| decision.invited.as_ref()) {
+            tickets::confirm(workspace, partner, *party)?;
+        }
     }
     workspace.listeners.emit_session_changed();
     Ok(signed)
 }
 
-/// Our word for the firms that these votes admit. It adds to what we have stated before and withdraws nothing.
+/// The records by which we vouch for the firms that these votes admit. They add roles and never withdraw one.
 fn vouch_for_admitted(workspace: &Workspace, votes: &[Payload], vouching: Vouching) -> Result<Vec<Payload>> {
     let us = workspace.party();
     let mut statements = Vec::new();
@@ -111,8 +113,14 @@ fn votes_on_proposals(chosen: &[Decision], approve: bool) -> Vec<Payload> {
     proposals.map(vote).collect()
 }
 
-/// Our votes for the members, and with `validators` for the proposals, and one new proposal of all the candidates.
-fn votes_for(workspace: &Workspace, network: &Network, chosen: &[Decision], validators: bool) -> Result<Vec<Payload>> {
+/// Our votes for the members. `with_validators` also approves the open proposals, and makes one new proposal for all
+/// candidates that have none.
+fn votes_for(
+    workspace: &Workspace,
+    network: &Network,
+    chosen: &[Decision],
+    with_validators: bool,
+) -> Result<Vec<Payload>> {
     if chosen.iter().any(|decision| decision.line.kind == DecisionKind::Device) {
         return Err(ErrorCode::ApplyNeedsScope.into());
     }
@@ -130,7 +138,7 @@ fn votes_for(workspace: &Workspace, network: &Network, chosen: &[Decision], vali
             reason,
         }));
     }
-    if !validators {
+    if !with_validators {
         return Ok(payloads);
     }
     for candidate in chosen.iter().flat_map(|decision| &decision.candidates) {
@@ -147,7 +155,8 @@ fn votes_for(workspace: &Workspace, network: &Network, chosen: &[Decision], vali
     Ok(payloads)
 }
 
-/// In a small network a new validator is needed for every block, even for the one that would vote it out again.
+/// Refuses an unreachable candidate, which could halt a small network: there every block needs the new validator, even
+/// the block that would vote it out again.
 fn ensure_reachable(network: &Network, candidate: &ValidatorDescriptor) -> Result<()> {
     if network.applications().can_reach(candidate) {
         return Ok(());

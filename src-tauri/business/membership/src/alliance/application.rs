@@ -88,7 +88,9 @@ pub fn advance(workspace: &Workspace, node_options: NodeOptions) -> Result<()> {
         return Ok(());
     };
     let mut own = load(&workspace.local_store)?;
-    if own.as_ref().map(|own| own.is_granted(&workspace.node)).transpose()? == Some(true) {
+    if let Some(applicant) = &own
+        && applicant.is_granted(&workspace.node)?
+    {
         workspace.local_store.delete(NAMESPACE, APPLICATION_KEY)?;
         own = None;
     }
@@ -135,6 +137,7 @@ pub(crate) fn status(workspace: &Workspace) -> Result<Option<OwnApplication>> {
     let (kind, votes, needed) = tally(workspace, &own, &set)?;
     let is_declined = match kind {
         DecisionKind::Device => against >= admission_weight(&set),
+        // The validators that have not declined can no longer reach the needed weight.
         _ => set.weight().saturating_sub(against) < needed,
     };
     let stage = if is_declined {
@@ -151,6 +154,7 @@ pub(crate) fn status(workspace: &Workspace) -> Result<Option<OwnApplication>> {
         kind,
         code: own.code(&workspace.node.network()),
         stage,
+        // The contact field may carry the proof of an invitation, which is not for display.
         contact: Some(own.application.contact)
             .filter(|text| super::tickets::proof_in(text).is_none())
             .unwrap_or_default(),

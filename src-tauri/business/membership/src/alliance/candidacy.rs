@@ -18,17 +18,18 @@ pub fn end(local_store: &LocalStore) -> Result<()> {
     Ok(local_store.delete(NAMESPACE, CANDIDATE)?)
 }
 
-/// Whether this candidate can now get whole blocks. A halted one is left alone, since converting it would discard the
-/// proof that halted it.
+/// Whether this candidate has been voted in and should become a full node. A halted node is left alone, since
+/// converting it would discard the proof that halted it.
 pub fn is_due(workspace: &Workspace) -> Result<bool> {
     if workspace.network().is_none() || !is_candidate(&workspace.local_store)? {
         return Ok(false);
     }
-    let (node, Some(own)) = (&workspace.node, read_validator_file(&workspace.path)?) else {
+    let node = &workspace.node;
+    let Some(own) = read_validator_file(&workspace.path)? else {
         return Ok(false);
     };
-    let is_served = current_validators(node)?.get(&own.vote).is_some();
-    Ok(is_served && node.halt_reason().is_none())
+    let is_validator = current_validators(node)?.get(&own.vote).is_some();
+    Ok(is_validator && node.halt_reason().is_none())
 }
 
 /// Whether this is a full node that is no validator, and to which the validators therefore refuse their blocks.

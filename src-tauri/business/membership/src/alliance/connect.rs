@@ -106,7 +106,7 @@ pub fn open(
     Ok((node, network))
 }
 
-/// Settings reports a damaged proxy, and can be reached only once the ledger is open.
+/// A damaged proxy setting must not keep the ledger from opening, because only then can the user repair it.
 fn proxy_unless_damaged(local_store: &LocalStore, keys: &Keystore) -> Result<Option<Proxy>> {
     match proxy::load(local_store, keys) {
         Err(error) if error.code == ErrorCode::ProxyDamaged => Ok(None),
@@ -156,8 +156,9 @@ pub(crate) fn ensure_listening(
 /// nothing was lost or too little is left.
 pub fn recreate_lost_ledger(folder: &DataFolder, local_store: &LocalStore, lock: Option<&KeyLock>) -> Result<bool> {
     let is_lost = !folder.has_ledger() && !folder.is_restoring();
-    let Some(invitation) = Invitation::load(folder.path())?.filter(|_| is_lost) else {
-        return Ok(false);
+    let invitation = match Invitation::load(folder.path())? {
+        Some(invitation) if is_lost => invitation,
+        _ => return Ok(false),
     };
     if invitation.is_sole_local_validator(folder.path()) {
         // No peer has the blocks; only a backup can restore them.

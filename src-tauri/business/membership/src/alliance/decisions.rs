@@ -28,7 +28,7 @@ use workspace::records::private::find_record;
 
 /// Namespace and key of the last list number given out, and of the numbers of the listed decisions.
 const NUMBERS_KEY: (&str, &str) = ("alliance", "decision-numbers");
-/// The members on which a vote is open, under the empty target.
+/// Indexes the members on which a vote is open. They form one list, under the target `""`.
 pub(super) const VOTED_ON: Role = Role::new("open-member-vote", &[SubjectType::Alliance]);
 
 /// A pending decision with the votes that a yes casts.
@@ -39,7 +39,7 @@ pub(crate) struct Decision {
     /// The validators that it adds.
     pub(crate) candidates: Vec<ValidatorDescriptor>,
     pub(crate) proposal: Option<Hash>,
-    /// Our partner whose link it has used, and which a yes links to it.
+    /// Our partner whose invitation the applicant has used, and the applicant. A yes links the two.
     pub(crate) invited: Option<(Subject, Party)>,
     /// The codes that a no declines.
     pub(crate) codes: Vec<String>,
@@ -138,18 +138,20 @@ impl Governance<'_> {
         Ok(())
     }
 
-    /// `None` if nothing is left to decide but a proposal.
+    /// The decision on an application. `None` if it is not ours to decide, is granted, or awaits only the vote on a
+    /// proposal.
     fn on_applicant(&self, applicant: &Applicant, validators: &ValidatorsState) -> Result<Option<Decision>> {
         let party = applicant.party;
         let application = &applicant.application;
         let code = applicant.code(&self.workspace.node.network());
         let mut decision = Decision::new(code.clone(), DecisionKind::Member, application.name.clone(), &party);
         let line = &mut decision.line;
-        (line.key, line.code) = (Some(applicant.key.to_string()), Some(code));
-        (line.country, line.contact) = (application.country.clone(), application.contact.clone());
+        line.key = Some(applicant.key.to_string());
+        line.code = Some(code);
+        line.country.clone_from(&application.country);
         line.since = Some(application.made.to_string());
-        if tickets::proof_in(&application.contact).is_some() {
-            line.contact.clear();
+        if tickets::proof_in(&application.contact).is_none() {
+            line.contact.clone_from(&application.contact);
         }
         if let Some(partner) = tickets::partner_of(self.workspace, applicant)? {
             line.invited_as = Some(names::display_name(
@@ -165,6 +167,7 @@ impl Governance<'_> {
             return Ok((party == self.workspace.party() && !is_granted).then_some(decision));
         }
         let member = self.member(&party)?;
+        // An open network, which has a stamp policy, takes anybody who is not suspended.
         let needs_no_admission = validators.stamps.is_some() && member.standing != MemberStatus::Suspended;
         let is_member = needs_no_admission || member.standing.may_submit() || is_operator(&party, &self.set);
         if !is_member {
@@ -181,9 +184,11 @@ impl Governance<'_> {
         if let Some(offered) = offered {
             decision.add_candidate(offered.clone());
             let line = &mut decision.line;
-            (line.kind, line.voted) = (DecisionKind::Validator, false);
+            line.kind = DecisionKind::Validator;
+            line.voted = false;
             line.unrecorded = None;
-            (line.votes, line.needed) = (0, saturating_u32(quorum_weight(&self.set)));
+            line.votes = 0;
+            line.needed = saturating_u32(quorum_weight(&self.set));
         }
         let is_ours_to_decide = is_operator(&self.workspace.party(), &self.set);
         Ok((is_ours_to_decide && (!is_member || offered.is_some())).then_some(decision))
@@ -243,7 +248,8 @@ impl Governance<'_> {
         line.votes = saturating_u32(proposal.tally(&self.set).0);
         line.needed = saturating_u32(quorum_weight(&self.set));
         line.voted = proposal.vote_of(&self.workspace.party()).is_some();
-        (decision.proposal, decision.codes) = (Some(proposal.id), Vec::new());
+        decision.proposal = Some(proposal.id);
+        decision.codes.clear();
         Ok(decision)
     }
 }

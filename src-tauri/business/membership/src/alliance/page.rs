@@ -120,11 +120,11 @@ fn profile_name(workspace: &Workspace, invitation: Option<&Invitation>) -> Resul
     })
 }
 
-/// Whether the network is open. The invitation's word counts only until the ledger has been read.
+/// Whether anybody may write to the network. The invitation is believed only until the ledger has been read.
 fn is_open(workspace: &Workspace, invitation: &Invitation) -> Result<bool> {
-    let may_be =
+    let is_ledger_unread =
         invitation.genesis.profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none();
-    Ok((invitation.open && may_be) || stamps::policy(workspace)?.is_some())
+    Ok((invitation.open && is_ledger_unread) || stamps::policy(workspace)?.is_some())
 }
 
 /// The target height while blocks are being synced.
@@ -204,10 +204,9 @@ fn removed_offenders(
         }
     }
     removed.retain(|key, _| set.get(key).is_none());
-    let lines = removed.into_iter().map(|(key, party)| {
-        let weight = 0;
-        validator_line(workspace, descriptors, &Validator { key, party, weight }, None)
-    });
+    let lines = removed
+        .into_iter()
+        .map(|(key, party)| validator_line(workspace, descriptors, &Validator { key, party, weight: 0 }, None));
     let mut lines = lines.collect::<Result<Vec<_>, _>>()?;
     lines.retain(|line| !line.offences.is_empty());
     Ok(lines)
@@ -307,7 +306,8 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
     }
 }
 
-/// Creates an invitation to our network, as a file and as a link. One `for_device` names our firm.
+/// Creates an invitation to our network, as a file and as a link. An invitation `for_device` names our firm. Only the
+/// link carries the ticket for `partner`.
 pub(crate) fn invite(workspace: &Workspace, for_device: bool, partner: Option<&Subject>) -> Result<InvitationReply> {
     let invitation = current_invitation(workspace, for_device)?;
     let mut for_partner = invitation.clone();
@@ -355,10 +355,10 @@ fn latest_checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
         return Ok(None);
     };
     let header = newest.header;
-    let Some(commit) = newest
-        .certificate
-        .filter(|_| header.next_validators == header.validators)
-    else {
+    if header.next_validators != header.validators {
+        return Ok(None);
+    }
+    let Some(commit) = newest.certificate else {
         return Ok(None);
     };
     let set = workspace.node.validators_of(header.height)?;

@@ -93,7 +93,7 @@ impl ProposalHistory {
             return Vec::new();
         }
         let later = self.proposals.iter().skip_while(|one| one.id != proposal.id).skip(1);
-        // One that ended earlier, such as a withdrawn duplicate, has not taken its place.
+        // A later proposal that ended first, such as a withdrawn duplicate, has not replaced this one.
         let successors = later.filter(|one| one.until >= proposal.until);
         let taken_up: Vec<_> = successors
             .flat_map(|one| &one.body.changes)
@@ -114,7 +114,8 @@ impl ProposalHistory {
         }
     }
 
-    /// Takes in a record and the state that it has led to.
+    /// Updates the proposals from a record and the state `after` it. A proposal that has left the state was decided by
+    /// this record, or else superseded by the proposal that was.
     fn note(&mut self, decoded: &DecodedRecord, after: &ValidatorsState, own_party: &Party) {
         let record = &decoded.stored.record;
         let (target, approves) = match &decoded.payload {

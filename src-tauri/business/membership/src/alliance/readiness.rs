@@ -65,7 +65,7 @@ pub fn readiness(workspace: &Workspace) -> Result<Readiness> {
         .map(|validator| validator.weight)
         .sum();
     let stale_before = workspace.clock.now().plus_millis(-STALE_AFTER_MILLIS);
-    // A sole validator makes no block until its clock has passed the newest.
+    // A sole validator makes no block until its clock has passed the time of the newest block.
     let is_waiting = workspace.node.future_block_time().is_some() && is_sole_validator(workspace)?;
     let status = if workspace.is_alliance() && workspace.network().is_none() {
         ReadinessStatus::Offline
@@ -90,7 +90,8 @@ pub fn readiness(workspace: &Workspace) -> Result<Readiness> {
     })
 }
 
-/// The readiness of a server that is run as a validator. Outside the set it serves nobody, however well the others do.
+/// The readiness of a validator's server. It is not ready while it is outside the validator set, even if the network
+/// is.
 pub fn validator_readiness(workspace: &Workspace) -> Result<Readiness> {
     let mut found = readiness(workspace)?;
     let set = current_validators(&workspace.node)?;

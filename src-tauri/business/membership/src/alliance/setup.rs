@@ -8,7 +8,7 @@ use super::{candidacy, tickets};
 use crate::parties::identifiers;
 use base::error::{ErrorCode, Result};
 use base::{convert, files};
-use ledger::validators::{Clock as GenesisClock, Profile as Kept};
+use ledger::validators::{Clock as GenesisClock, Profile as GenesisProfile};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
 use node::transport::Address;
 use node::{
@@ -95,7 +95,7 @@ pub fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Resu
     let set = ValidatorSet::new(descriptors.iter().map(validator).collect()).map_err(|error| bad(error.to_string()))?;
     let nonce = node::random()?;
     let now = SystemClock.now();
-    let genesis = Genesis::new(name, Kept::Alliance, GenesisClock::System, now, nonce, set)
+    let genesis = Genesis::new(name, GenesisProfile::Alliance, GenesisClock::System, now, nonce, set)
         .map_err(|error| bad(error.to_string()))?;
     Ok(Invitation::new(genesis, descriptors))
 }
@@ -146,6 +146,7 @@ pub fn join(
     let is_listed = |vote| {
         invitation.genesis.validators().get(&vote).is_some() || invitation.seats.iter().any(|one| one.vote == vote)
     };
+    // A new validator that the invitation does not list must be voted in, and is a light node until then.
     let offered = own.clone().filter(|own| !may_have_signed && !is_listed(own.vote));
     if offered.is_some() {
         candidacy::begin(local_store)?;
@@ -215,7 +216,9 @@ pub fn join_with_offer(
     (profile, offer): (&Profile, &Offer),
 ) -> Result<Party> {
     let contact = offer.checked_contact()?.unwrap_or_default();
-    if let Some(at) = offer.validator.as_deref().filter(|_| !folder.has_ledger()) {
+    if let Some(at) = &offer.validator
+        && !folder.has_ledger()
+    {
         // Everything is checked first, because a validator file would outlast a failed attempt.
         let at = parse_address(at).map_err(|error| error.at("validator"))?;
         check_profile_for(profile, invitation)?;
@@ -232,6 +235,7 @@ pub fn join_with_offer(
         )?;
     }
     let party = join(folder, local_store, lock, invitation, JoinAs::New(profile))?;
+    // With a ticket, the application's contact field already holds the proof of the invitation.
     if invitation.ticket.is_none() {
         application::amend(local_store, |application| application.contact = contact)?;
     }

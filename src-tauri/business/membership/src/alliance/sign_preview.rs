@@ -12,17 +12,16 @@ use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SigningEffect;
 
-/// The effects of signing one of our kinds.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    Ok(vec![match signing.payload {
-        Payload::ValidatorsProposed(proposed) => return proposal_effects(signing.workspace, &proposed.changes),
+    match signing.payload {
+        Payload::ValidatorsProposed(proposed) => proposal_effects(signing.workspace, &proposed.changes),
         Payload::DifficultyVoted(vote) => {
             let millis = LocalText::in_all_languages(&millis_per_record(vote.difficulty).to_string());
-            effect_message("consequence.difficulty", [("millis", millis)])
+            Ok(vec![effect_message("consequence.difficulty", [("millis", millis)])])
         }
-        Payload::MemberVouched(record) => return Ok(vouching_effects(record)),
-        _ => return Ok(Vec::new()),
-    }])
+        Payload::MemberVouched(record) => Ok(vouching_effects(record)),
+        _ => Ok(Vec::new()),
+    }
 }
 
 fn proposal_effects(workspace: &Workspace, changes: &[ValidatorChange]) -> Result<Vec<SigningEffect>> {

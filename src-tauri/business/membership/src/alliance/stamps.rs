@@ -1,4 +1,5 @@
-//! Open networks: the record that founds one, the difficulty of its stamps, and the progress of stamping.
+//! Open networks, to which anybody may write records that carry a proof of work (a *stamp*): founding one, the
+//! difficulty of its stamps, and the progress of stamping.
 
 use super::page::party_name;
 use super::types::{DifficultyVoteLine, StampStatus, StampingProgress};
@@ -14,7 +15,7 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 
-/// The validated record that makes a new network open, if it is to be.
+/// The validated record that opens a new network to anybody; `None` unless `open` is set.
 pub fn opening_payload(open: Option<bool>, difficulty: Option<u32>) -> Result<Option<Payload>> {
     match (open.unwrap_or(false), difficulty) {
         (false, None) => Ok(None),

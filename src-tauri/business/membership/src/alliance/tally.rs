@@ -76,7 +76,8 @@ fn proposal_tally(workspace: &Workspace, proposal: &TrackedProposal) -> Result<V
     })
 }
 
-/// The names of the firms that we have voted on since the start. An application leaves the list with the deciding vote.
+/// The names of the applicants that we have voted on since start-up. The deciding vote removes an application, and with
+/// it the only other source of the name.
 #[derive(Default)]
 struct VotedNames(Mutex<BTreeMap<Party, String>>);
 

@@ -1,4 +1,5 @@
-//! The secret in an invitation for one computer or one partner. Its holder applies with a proof in place of a contact.
+//! A ticket is the secret in an invitation for one computer or one partner. Its holder signs a proof with it and sends
+//! that in the contact field of its application, which tells us who has applied.
 
 use base::error::{ErrorCode, Result};
 use ledger::{DAY_MILLIS, Hash, Party, PublicKey, SecretKey, Subject, Time};
@@ -39,7 +40,7 @@ pub fn proof(invitation: &Invitation, key: &PublicKey) -> Option<String> {
     Some(hex::encode(signature))
 }
 
-/// The proof that an application's contact is, if it is one.
+/// The proof in an application's contact field; `None` for an ordinary contact.
 pub(crate) fn proof_in(contact: &str) -> Option<[u8; 64]> {
     hex::decode(contact).ok()?.try_into().ok()
 }
@@ -71,7 +72,8 @@ fn all(workspace: &Workspace) -> Result<Vec<PartnerTicket>> {
     Ok(stored.into_iter().map(|(_, ticket, _)| ticket).collect())
 }
 
-/// The partner whose unused link an applicant has applied with in time.
+/// The partner to which we issued the ticket that an applicant holds, unless the ticket had expired or another firm has
+/// used it.
 pub(crate) fn partner_of(workspace: &Workspace, applicant: &Applicant) -> Result<Option<Subject>> {
     let is_meant = |ticket: &PartnerTicket| {
         ticket.confirmed.is_none_or(|party| party == applicant.party)

@@ -40,12 +40,9 @@ pub fn refresh_validators(workspace: &Workspace, node_options: NodeOptions) -> R
         .iter()
         .any(|descriptor| descriptor.node == *network.key());
     let is_listed = |key: &PublicKey| invitation.seats.iter().any(|descriptor| descriptor.vote == *key);
-    let is_current = set.validators().iter().all(|one| is_listed(&one.key))
-        && (is_validator
-            || invitation
-                .seats
-                .iter()
-                .all(|descriptor| set.get(&descriptor.vote).is_some()));
+    let lists_all_validators = set.validators().iter().all(|validator| is_listed(&validator.key));
+    let lists_outsiders = invitation.seats.iter().any(|seat| set.get(&seat.vote).is_none());
+    let is_current = lists_all_validators && (is_validator || !lists_outsiders);
     if !is_current {
         let descriptors = apply_changes(&invitation.seats, &set, &accepted_changes(workspace)?, is_validator);
         if descriptors != invitation.seats {

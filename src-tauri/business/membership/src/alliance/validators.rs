@@ -86,13 +86,14 @@ pub(super) fn endangers_quorum(workspace: &Workspace, set: &ValidatorSet, change
     down > 0 && down * 3 >= total
 }
 
-/// Whether these changes raise the largest share of one operator, to a third or more. No block is then made without it.
+/// Whether these changes raise the largest share of one operator to a third or more, which lets it stop all blocks.
 pub(super) fn concentrates_weight(set: &ValidatorSet, changes: &[ValidatorChange]) -> bool {
     let before = operator_weights(set, &[]);
     let after = operator_weights(set, changes);
     let largest_before = before.values().copied().max().unwrap_or(0);
     let largest = after.values().copied().max().unwrap_or(0);
     let total: u128 = after.values().sum();
+    // The shares before and after are compared by cross-multiplying.
     largest * 3 >= total && largest * u128::from(set.weight()) > largest_before * total
 }
 

@@ -57,12 +57,13 @@ pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Resul
     let mut taken = used_labels(workspace)?;
     let language = settings::language(&workspace.local_store)?;
     taken.extend(open(workspace)?.into_iter().map(|invitation| invitation.label));
-    // Readers see the labels in one language, so a number is taken in all.
+    // Labels are shown translated, so "Computer 2" in any language takes the number 2.
     let taken: Vec<String> = taken
         .iter()
         .filter_map(|label| translated_label(language, label))
         .collect();
     let label = |number: usize| numbered_label(language, number);
+    // The main computer is number 1.
     let number = (2..taken.len() + 2).find(|number| !taken.contains(&label(*number)));
     let number = number.unwrap_or(taken.len() + 2);
     let secret = Hash(node::random()?);
@@ -73,7 +74,7 @@ pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Resul
         ticket: SecretKey::from_seed(&secret.0).public(),
         until: workspace.clock.now().plus_millis(LIFETIME_MILLIS),
     };
-    // The firm's state must also have room for those who are invited already.
+    // A dry run, with tickets in place of keys. It includes the open invitations, since the firm's state is limited.
     let mut changes = Vec::from_iter(open(workspace)?.iter().map(|other| other.grant(other.ticket)));
     changes.extend(stored.changes(workspace, stored.ticket)?);
     if let Some(mut problem) = review::review_changes(workspace, changes)?.problems.pop() {

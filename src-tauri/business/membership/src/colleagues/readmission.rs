@@ -1,5 +1,6 @@
-//! Applies again for a colleague's mandate that a takeover has lost: it is not in the main computer's backup, and the
-//! key that granted it was replaced before this computer could send it back.
+//! Applies again for a colleague's mandate that was lost when another computer took over as the main computer. That
+//! happens if the backup lacks the mandate, and the key that granted it was replaced before this computer could
+//! resubmit the grant.
 
 use crate::alliance::application::{self, new_application};
 use crate::alliance::local_state::NAMESPACE;
@@ -28,7 +29,8 @@ pub fn keep_proof(workspace: &Workspace, invitation: &Invitation) -> Result<()> 
     Ok(())
 }
 
-/// False while the grant may still come back from the outbox, since a second one would then be refused.
+/// Whether the ledger lacks our mandate, and the grant in our outbox is signed by a revoked key. While that grant can
+/// still be confirmed we must not apply, since a second grant would be refused.
 fn is_mandate_lost(workspace: &Workspace, key: &PublicKey) -> Result<bool> {
     let Some(firm) = party_state(workspace, &workspace.party())? else {
         return Ok(false);

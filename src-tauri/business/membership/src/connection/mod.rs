@@ -20,7 +20,7 @@ pub(crate) fn running_network(workspace: &Workspace) -> Result<&Network> {
     workspace.network().ok_or_else(|| UserError::new(reason))
 }
 
-/// Saves a proxy. Clients of a storage read it with each request; a running network is told.
+/// Saves a proxy and hands it to the running network. Storage clients read the setting on each request.
 pub(crate) fn set_proxy(workspace: &Workspace, setting: &ProxySetting, password: Option<&str>) -> Result<ProxySetting> {
     let keys = workspace.keys();
     let keys = keys.as_ref().ok_or(ErrorCode::Locked)?;
@@ -39,12 +39,10 @@ pub(crate) fn test_connection(workspace: &Workspace) -> Result<Vec<ConnectionRes
     let probe = |validator: &ValidatorDescriptor| ConnectionResult {
         name: validator.name.clone(),
         addresses: validator.addresses.iter().map(ToString::to_string).collect(),
-        outcome: network
-            .probe(validator.node)
-            .err()
-            .as_ref()
-            .map_or("reached", failure)
-            .to_owned(),
+        outcome: match network.probe(validator.node) {
+            Ok(_) => "reached".to_owned(),
+            Err(error) => failure(&error).to_owned(),
+        },
     };
     Ok(std::thread::scope(|scope| {
         let running: Vec<_> = others.map(|one| scope.spawn(move || probe(one))).collect();
@@ -55,7 +53,7 @@ pub(crate) fn test_connection(workspace: &Workspace) -> Result<Vec<ConnectionRes
 fn failure(error: &RequestError) -> &'static str {
     match error {
         RequestError::WrongKey => "intercepted",
-        // The HTTP library does not export the type of these errors; the test below pins their texts.
+        // The HTTP library does not export the type of these errors, so their texts are matched.
         RequestError::Unreachable { what } if what.contains("proxy authorization required") => "proxy-login",
         RequestError::Unreachable { what } if what.contains("tunnel error") => "proxy-refused",
         _ => "unreachable",

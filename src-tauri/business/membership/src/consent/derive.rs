@@ -1,4 +1,4 @@
-//! Puts requests for consent on Home, and lists ours by their voids.
+//! Puts requests for consent on Home, and indexes our own requests by the voids that they ask for.
 
 use super::request::Request;
 use super::types::VoidRequestStatus::{Agreed, Asked, Declined, Expired};
@@ -25,8 +25,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if !(is_ours || state.party == workspace.party()) || derivation.is_past(state.until.plus_millis(NEWS_MILLIS)) {
         return Ok(());
     }
-    for void in state.voids.iter().filter(|_| is_ours) {
-        derivation.relate(ASKED_FOR, &void.to_string());
+    if is_ours {
+        for void in &state.voids {
+            derivation.relate(ASKED_FOR, &void.to_string());
+        }
     }
     let status = request.status(derivation.pending, derivation.is_past(state.until))?;
     if matches!(status, Asked | Agreed) {

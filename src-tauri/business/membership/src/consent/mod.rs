@@ -47,11 +47,11 @@ impl SigningHooks for Consents {
             return Ok(None);
         };
         for asked in Request::read(&workspace.pending(), request)?.asked.voids {
-            let is_true = match workspace.node.known_record(&asked.record)? {
+            let figures_match = match workspace.node.known_record(&asked.record)? {
                 Some(original) => void_with_figures(workspace, &original)?.overwritten == asked.overwritten,
                 None => asked.overwritten.is_empty(),
             };
-            if !is_true {
+            if !figures_match {
                 return Ok(Some(ErrorCode::ConsentDiffers.into()));
             }
         }
@@ -84,6 +84,7 @@ impl ReviewHooks for Consents {
 }
 
 impl CorrectionHooks for Consents {
+    /// A request or an agreement is taken back by a negative answer to the same request.
     fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         let (Payload::ConsentAsked(_) | Payload::ConsentAnswered(ConsentAnswered { agreed: true, .. })) =
             original.payload
@@ -91,12 +92,12 @@ impl CorrectionHooks for Consents {
             return Ok(false);
         };
         let request = main_subject(&original.record)?;
-        let agreed = false;
         let change = (
-            Payload::ConsentAnswered(ConsentAnswered { request, agreed }),
+            Payload::ConsentAnswered(ConsentAnswered { request, agreed: false }),
             note_field(correction.reason()),
         );
-        correction.add(vec![change]).map(|_| true)
+        correction.add(vec![change])?;
+        Ok(true)
     }
 }
 
@@ -105,7 +106,7 @@ fn note_field(note: Option<&str>) -> PrivateValues {
     note.map(|note| ("note".to_owned(), note.into())).into_iter().collect()
 }
 
-/// A request at this stage, if there is one for each of the voids.
+/// Our first request to `party` at this stage, provided that every one of the voids has such a request.
 fn request_for_all(
     workspace: &Workspace,
     party: &Party,
@@ -159,9 +160,11 @@ fn review_request(workspace: &Workspace, corrects: &Correcting) -> Result<Review
             changes.push((Payload::ConsentAsked(asked), note.clone()));
         }
     }
-    match (missing.is_empty(), changes.is_empty()) {
-        (true, _) => Err(ErrorCode::ConsentNotNeeded.into()),
-        (_, true) => Err(ErrorCode::ConsentAwaited.into()),
-        _ => review_changes(workspace, changes),
+    if missing.is_empty() {
+        return Err(ErrorCode::ConsentNotNeeded.into());
     }
+    if changes.is_empty() {
+        return Err(ErrorCode::ConsentAwaited.into());
+    }
+    review_changes(workspace, changes)
 }

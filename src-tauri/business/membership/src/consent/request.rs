@@ -54,7 +54,8 @@ impl Request {
         names::display_name(workspace, &PartyRef::Party(other))
     }
 
-    /// The firm that is asked cannot read the asker's `void:` subjects, so both look into the history.
+    /// Whether the correction was made is read from the subject's history, because the firm that is asked cannot read
+    /// the asker's `void:` subjects.
     pub(super) fn status(&self, pending: &PendingView<'_>, has_expired: bool) -> Result<VoidRequestStatus> {
         let history = pending.signed_history(&self.asked.about)?;
         let mut voided = history.iter().filter_map(|decoded| voided_by(&decoded.stored.record));
@@ -103,23 +104,20 @@ pub(super) fn page(workspace: &Workspace, subject: &Subject) -> Result<VoidReque
     })
 }
 
-/// The contracts that hear of a record's void, including one concluded since.
+/// The contracts that voiding a record affects: those of its orders, even if concluded after the record.
 fn contracts_of(workspace: &Workspace, original: &Record) -> Result<BTreeSet<Subject>> {
     let mut contracts = BTreeSet::new();
-    for order in original
-        .subjects()
-        .iter()
-        .filter(|subject| subject.is_a(SubjectType::Order))
-    {
-        contracts.extend(
-            workspace
-                .confirmed_state(order)?
-                .and_then(|state| state.order()?.contract.cloned()),
-        );
+    for subject in original.subjects() {
+        if subject.is_a(SubjectType::Order)
+            && let Some(state) = workspace.confirmed_state(subject)?
+        {
+            contracts.extend(state.order().and_then(|order| order.contract.cloned()));
+        }
     }
     Ok(contracts)
 }
 
+/// The penalty clauses whose unmet share would change if these records were void.
 fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<PenaltyChange>> {
     let genesis = workspace.node.genesis();
     let time = workspace.clock.now();
@@ -136,40 +134,38 @@ fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<Pe
     let unmet = |contract: &ContractState, term: &Term| {
         Bps(clause_outcome(term, contract, time).share.0.saturating_sub(term.met.0))
     };
-    let heard = originals.iter().map(|original| contracts_of(workspace, original));
-    let heard = heard.collect::<Result<Vec<_>>>()?;
+    let affected = originals.iter().map(|original| contracts_of(workspace, original));
+    let affected = affected.collect::<Result<Vec<_>>>()?;
     let mut changes = Vec::new();
-    for subject in heard.iter().flatten().collect::<BTreeSet<_>>() {
+    for subject in affected.iter().flatten().collect::<BTreeSet<_>>() {
         let Some(now) = workspace.confirmed_state(subject)? else {
             continue;
         };
-        let mut then = State::clone(&now);
+        let mut voided = State::clone(&now);
         for (original, _) in originals
             .iter()
-            .zip(&heard)
+            .zip(&affected)
             .filter(|(_, contracts)| contracts.contains(subject))
         {
             let void = void_with_figures(workspace, original)?.into_payload();
-            then = systems::preview(Some(&then), subject, original.party(), &void, &at);
+            voided = systems::preview(Some(&voided), subject, original.party(), &void, &at);
         }
-        let (State::Contract(now), State::Contract(then)) = (&*now, &then) else {
+        let (State::Contract(now), State::Contract(voided)) = (&*now, &voided) else {
             continue;
         };
         let value = now
             .order()
             .map_or(Ok(None), |order| order_total_by_subject(workspace, order))?;
-        changes.extend(
-            (1..)
-                .zip(now.terms.iter().zip(&then.terms))
-                .map(|(clause, (old, new))| PenaltyChange {
-                    contract: names::number_of(subject),
-                    clause,
-                    we_owe: *now.party(old.clause.debtor()) == workspace.party(),
-                    before: unmet(now, old),
-                    after: unmet(then, new),
-                    value: value.clone(),
-                }),
-        );
+        for (clause, (old, new)) in (1..).zip(now.terms.iter().zip(&voided.terms)) {
+            changes.push(PenaltyChange {
+                contract: names::number_of(subject),
+                clause,
+                we_owe: *now.party(old.clause.debtor()) == workspace.party(),
+                before: unmet(now, old),
+                after: unmet(voided, new),
+                value: value.clone(),
+            });
+        }
     }
     changes.retain(|change| change.before != change.after);
     Ok(changes)

@@ -23,15 +23,15 @@ fn confirmation_payload(record: Hash, awaited: AwaitedConfirmation) -> Payload {
         PartyRef::Party(_) => None,
         PartyRef::Partner(partner) => Some(partner),
     };
-    let shipment = about.is_a(SubjectType::Shipment);
-    let order = about.is_a(SubjectType::Order);
+    let is_shipment = about.is_a(SubjectType::Shipment);
+    let is_order = about.is_a(SubjectType::Order);
     match partner {
-        partner if shipment => Payload::ShipmentConfirmed(logistics::records::Confirmed {
+        partner if is_shipment => Payload::ShipmentConfirmed(logistics::records::Confirmed {
             shipment: about,
             record,
             partner,
         }),
-        Some(partner) if order => Payload::OrderConfirmed(marketplace::records::Confirmed {
+        Some(partner) if is_order => Payload::OrderConfirmed(marketplace::records::Confirmed {
             order: about,
             record,
             partner,

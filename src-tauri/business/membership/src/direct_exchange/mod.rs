@@ -88,7 +88,9 @@ pub(crate) fn listen(workspace: &Workspace, port: Option<u16>, address: Option<&
             .with("value", value)
             .with("what", what)
     })?;
-    (workspace.local_store).put(SETTINGS_NAMESPACE, ADDRESS_KEY, &json!(address))?;
+    workspace
+        .local_store
+        .put(SETTINGS_NAMESPACE, ADDRESS_KEY, &json!(address))?;
     match network.address().filter(|_| port.is_some()) {
         Some(address) => workspace
             .local_store
@@ -130,17 +132,14 @@ pub fn remove_contact(workspace: &Workspace, node: &str) -> Result<()> {
 
 /// Resolves a conflict between our record and a peer's.
 pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_theirs: bool) -> Result<()> {
-    if workspace
-        .node
-        .resolve_conflict(parse_record_id(conflicting)?, accept_theirs)?
-    {
-        if let Some(network) = workspace.network() {
-            network.notify_outbox();
-        }
-        Ok(())
-    } else {
-        Err(UserError::new(ErrorCode::DeskSettled))
+    let id = parse_record_id(conflicting)?;
+    if !workspace.node.resolve_conflict(id, accept_theirs)? {
+        return Err(ErrorCode::DeskSettled.into());
     }
+    if let Some(network) = workspace.network() {
+        network.notify_outbox();
+    }
+    Ok(())
 }
 
 pub fn parse_record_id(text: &str) -> Result<Hash> {
@@ -215,15 +214,15 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
             .cmp(any_language(&other.name))
             .then(one.node.cmp(&other.node))
     });
-    let documents = context
+    let whole_records = context
         .outbox
         .iter()
         .filter(|record| !systems::parts::is_part_kind(record.kind()));
     let is_own = |record: &&Record| *record.party() == context.own_party;
-    let own: Vec<Hash> = documents.clone().filter(is_own).map(Record::id).collect();
+    let own: Vec<Hash> = whole_records.clone().filter(is_own).map(Record::id).collect();
     let shown: BTreeSet<&Hash> = page_of(&own, pages.map(|pages| pages.waiting)).iter().collect();
     let rejected = workspace.node.rejected_records()?;
-    let waiting = documents
+    let waiting = whole_records
         .filter(|record| !is_own(record) || shown.contains(&record.id()))
         .map(|record| context.pending_line(record));
     let card = own_card(workspace)?.map(|card| card.to_text()).transpose()?;
@@ -324,7 +323,7 @@ impl<'a> PageContext<'a> {
         cards.map(|card| card.party).collect()
     }
 
-    /// Both sides have both records.
+    /// Whether `answer` is an acceptance, and both firms hold it and the record that it accepts.
     fn is_agreed(&self, answer: &Record, payload: &Payload) -> Result<bool> {
         if !is_acceptance(payload) {
             return Ok(false);
@@ -461,25 +460,25 @@ impl<'a> PageContext<'a> {
             .filter_map(|record| Some(created_subjects(&parse_payload(record)?, record.party())))
             .flatten()
             .collect();
-        for one in shown {
-            let about = topic(&one.record)?;
-            // The tables would give the row of whatever has taken the number.
+        for rejection in shown {
+            let about = topic(&rejection.record)?;
+            // Our record failed to create this subject, so the stored row belongs to whatever took its number.
             let subject = if uncreated.contains(&about) && self.workspace.node.entry(&about)?.is_some() {
                 systems::view::Row::from_subject(&about)
             } else {
                 names::row(self.workspace, &about)?
             };
             // Nothing has taken the place of a record that merely expired.
-            let newest = latest_record_id(self.workspace, &main_subject(&one.record)?)?;
-            let instead = newest.filter(|_| !one.violates("node.too-late"));
-            let payload = Payload::parse(one.record.kind(), one.record.body_json())?;
-            let opened = timeline::unconfirmed_entry(self.workspace, &one.record, payload)?;
+            let newest = latest_record_id(self.workspace, &main_subject(&rejection.record)?)?;
+            let instead = newest.filter(|_| !rejection.violates("node.too-late"));
+            let payload = Payload::parse(rejection.record.kind(), rejection.record.body_json())?;
+            let opened = timeline::unconfirmed_entry(self.workspace, &rejection.record, payload)?;
             lines.push(RejectedRecordLine {
-                id: one.record.id().to_string(),
+                id: rejection.record.id().to_string(),
                 payload: opened.payload,
                 subject,
-                why: parse_violation(&one.violation),
-                at: one.at.to_string(),
+                why: parse_violation(&rejection.violation),
+                at: rejection.at.to_string(),
                 instead: instead.map(|id| id.to_string()),
                 private: opened.private,
             });

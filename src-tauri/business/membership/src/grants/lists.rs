@@ -1,4 +1,5 @@
-//! Lists the grants that our firm gave and received, all of them or those of one subject.
+//! Lists the grants that our firm gave and received, all of them or those of one subject. A *pair* is the `grant:`
+//! subject that holds all grants from one owner to one reader.
 
 use super::parties_to;
 use super::types::{GrantLine, GrantStatus, GrantsPage};
@@ -19,7 +20,7 @@ use workspace::read_model::{Derivation, Role};
 
 /// How long Home announces a grant to us: a week.
 const NEWS_MILLIS: i64 = 7 * DAY_MILLIS;
-/// The grants to us that Home announces, the newest first, under the empty target.
+/// Indexes the grants to us that Home announces, newest first. They form one list, under the target `""`.
 pub(super) const NEWS: Role = Role::new("recent-grant", &[SubjectType::Grant]);
 
 /// All grants of our firm.
@@ -113,7 +114,8 @@ pub fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox: &[Rec
     into_lines(workspace, grants)
 }
 
-/// Whether we still read a subject after the end of our grants, for another reason, as a guarantor reads its contract.
+/// Whether the validators still serve us a subject after our grants have ended, because we read it for another reason,
+/// such as being the guarantor of a contract.
 fn outlasts_grants(workspace: &Workspace, subject: &Subject, grants: &[(GrantView, GrantStatus)]) -> Result<bool> {
     let ends = grants
         .iter()
@@ -172,7 +174,9 @@ fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result
         .collect();
     records.extend(timeline::pending_records(workspace, outbox, pair)?);
     let with_status = |grant: GrantView| {
-        let status = match (grant.ended.is_some(), confirmed.get(&grant.subject) == Some(&grant)) {
+        let has_ended = grant.ended.is_some();
+        let is_confirmed = confirmed.get(&grant.subject) == Some(&grant);
+        let status = match (has_ended, is_confirmed) {
             (false, true) => GrantStatus::InForce,
             (false, false) => GrantStatus::Starting,
             (true, true) => GrantStatus::Ended,
@@ -197,7 +201,9 @@ fn line(workspace: &Workspace, grant: GrantView, mut status: GrantStatus) -> Res
     // A granted credit file is never served; the validators attest its score.
     if !is_ours && status == GrantStatus::InForce && !systems::is_sink(subject) {
         let is_served = workspace.node.entry(subject)?.is_some() && !workspace.node.is_withheld(subject)?;
-        status = if is_served { status } else { GrantStatus::NotServed };
+        if !is_served {
+            status = GrantStatus::NotServed;
+        }
     }
     let other = if is_ours { &grant.reader } else { &grant.owner };
     let other = other.parse().map(PartyRef::Party).ok();

@@ -1,4 +1,5 @@
-//! Grant use cases: who may give one, what giving it means, and the lists of those given and received.
+//! A grant lets another firm read one subject. This module decides who may give one, says what giving it means, and
+//! lists the grants given and received.
 
 pub mod calls;
 mod lists;
@@ -37,7 +38,7 @@ impl DerivationHooks for Grants {
 }
 
 impl SigningHooks for Grants {
-    /// The ledger accepts a grant by anybody, but it would have no effect.
+    /// Refuses a grant of a subject to which we are no party. The ledger would accept it, but it would have no effect.
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         let Payload::GrantGiven(grant) = payload else {
             return Ok(None);
@@ -80,8 +81,11 @@ fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party
 
 /// The action that shares a subject, if we are a party to it and there is anybody to share it with.
 pub fn share_action(workspace: &Workspace, subject: &Subject) -> Result<Option<AvailableAction>> {
-    let is_party = || parties_to(workspace, subject).map(|parties| parties.contains(&workspace.party()));
-    Ok((workspace.is_alliance() && is_grantable(subject) && is_party()?).then_some((KindId::GrantGiven, None)))
+    if !workspace.is_alliance() || !is_grantable(subject) {
+        return Ok(None);
+    }
+    let is_party = parties_to(workspace, subject)?.contains(&workspace.party());
+    Ok(is_party.then_some((KindId::GrantGiven, None)))
 }
 
 /// Parses the last day of a grant, `2027-03-31`, as that day's last moment in this machine's time zone.

@@ -105,7 +105,7 @@ pub fn conversation(workspace: &Workspace, subject: &Subject, view: &View) -> Re
     };
     let us = workspace.party();
     let mut messages = load(workspace, topic)?.remove(subject).unwrap_or_default();
-    // Any member can send mail that names a subject. A firm that we wrote to stays, even if it no longer takes part.
+    // Any member can send mail that names a subject, so only participants and firms that we wrote to are shown.
     let mut known = parties.clone();
     known.extend(messages.iter().filter(|one| one.mail.from == us).map(|one| one.other));
     messages.retain(|message| known.contains(&message.other));
@@ -143,11 +143,13 @@ pub(crate) fn send(workspace: &Workspace, subject: &Subject, to: &str, text: &st
             .with("expected", MAX_TEXT_CHARS));
     }
     let view = workspace.pending().view(subject)?;
-    let found = view
-        .map_or(Ok(None), |view| participants(workspace, &view))?
-        .zip(to.parse::<Party>().ok());
-    let found = found.filter(|((_, parties), party)| parties.contains(party));
-    let ((topic, _), party) = found.ok_or_else(|| ErrorCode::MessageRecipient.at("to").with("value", to))?;
+    let bad_recipient = || ErrorCode::MessageRecipient.at("to").with("value", to);
+    let view = view.ok_or_else(bad_recipient)?;
+    let (topic, parties) = participants(workspace, &view)?.ok_or_else(bad_recipient)?;
+    let party: Party = to.parse().map_err(|_| bad_recipient())?;
+    if !parties.contains(&party) {
+        return Err(bad_recipient());
+    }
     if !device::may_read(workspace, scope_of(topic))? {
         return Err(ErrorCode::MessageMandate.into());
     }
@@ -160,7 +162,9 @@ pub(crate) fn mark_read(workspace: &Workspace, ids: &[String]) -> Result<Done> {
     if let Some(bad) = ids.iter().find(|id| id.parse::<Hash>().is_err()) {
         return Err(ErrorCode::BadCall.at("ids").with("what", bad));
     }
-    (workspace.local_store).put_all(READ_NAMESPACE, ids.iter().map(|id| (id.clone(), Value::Null)))?;
+    workspace
+        .local_store
+        .put_all(READ_NAMESPACE, ids.iter().map(|id| (id.clone(), Value::Null)))?;
     workspace.listeners.emit_session_changed();
     Ok(Done {})
 }
@@ -194,7 +198,9 @@ impl DerivationHooks for UnreadMessages {
 fn add_tasks(derivation: &Derivation<'_>, subject: &Subject, messages: &[Message]) -> Result<()> {
     let workspace = derivation.workspace;
     let view = derivation.pending.view(subject)?;
-    if let Some((topic, parties)) = view.map_or(Ok(None), |view| participants(workspace, &view))? {
+    if let Some(view) = view
+        && let Some((topic, parties)) = participants(workspace, &view)?
+    {
         for party in parties {
             let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;
             let theirs: Vec<&Message> = messages.iter().filter(is_theirs).collect();

@@ -86,18 +86,18 @@ pub(crate) fn set_quota(workspace: &Workspace, mib: u32) -> Result<MailboxPage> 
     }
 }
 
-/// Names the validators that refuse our mail for quota.
+/// Names on Home the validators that refuse our mail because our quota is used up.
 pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let mut lines = validator_lines(workspace)?;
-    lines.retain(|line| (line.problem.as_ref()).is_some_and(|problem| problem.code == ErrorCode::MailboxQuota));
+    lines.retain(|line| {
+        line.problem
+            .as_ref()
+            .is_some_and(|problem| problem.code == ErrorCode::MailboxQuota)
+    });
     if !lines.is_empty() {
         let names: Vec<String> = lines.into_iter().map(|line| line.name).collect();
-        (home.now).push(home_entry(
-            "mailbox-full",
-            None,
-            None,
-            &[("validators", names.join(", "))],
-        ));
+        let values = [("validators", names.join(", "))];
+        home.now.push(home_entry("mailbox-full", None, None, &values));
     }
     Ok(())
 }

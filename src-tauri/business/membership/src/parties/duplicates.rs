@@ -16,7 +16,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model::{self, Derivation, Role};
 
-/// Our partners in use, by the keys of their names and identifiers. The data is the name.
+/// Indexes our unarchived partners by their names and identifiers. An entry for a name stores that name.
 pub const KNOWN_AS: Role = Role::new("known-as", &[SubjectType::Partner]);
 /// Our partners in use, by the spelling keys of their contact persons' names.
 const HAS_CONTACT: Role = Role::new("has-contact", &[SubjectType::Partner]);
@@ -67,7 +67,7 @@ pub fn with_identifier_or_contact(workspace: &Workspace, text: &str, limit: u32)
     Ok(rows.into_iter().map(|row| row.subject).collect())
 }
 
-/// The partners with a similar name or one of these identifiers, each with whether it has an identifier.
+/// The partners with a similar name or one of these identifiers. The value is true if an identifier matched.
 pub fn find(model: ReadModel<'_>, name: &LocalText, identifiers: &[String]) -> Result<BTreeMap<Subject, bool>> {
     let mut found = BTreeMap::new();
     for name in name.texts().map(FirmName::new) {
@@ -94,11 +94,8 @@ pub(super) fn similar(
     identifiers: &[String],
     except: Option<&str>,
 ) -> Result<Vec<SimilarPartner>> {
-    let mut found = Vec::from_iter(find(
-        read_model::current(workspace, KNOWN_AS.types)?,
-        name,
-        identifiers,
-    )?);
+    let model = read_model::current(workspace, KNOWN_AS.types)?;
+    let mut found = Vec::from_iter(find(model, name, identifiers)?);
     found.retain(|(subject, _)| Some(subject.as_str()) != except);
     found.order_by_key(|(_, same_identifier)| !same_identifier);
     let describe = |(subject, same_identifier): (Subject, bool)| {

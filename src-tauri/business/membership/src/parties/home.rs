@@ -10,7 +10,7 @@ use workspace::hooks::home_types::Home;
 use workspace::keys;
 use workspace::open_ledger::Workspace;
 
-/// Home warns once no more grants than this are left.
+/// A firm's state has room for only so many mandates. Home warns once no more than this number can be granted.
 const FEW_GRANTS: usize = 10;
 
 /// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
@@ -18,11 +18,11 @@ pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> R
     let Some(state) = keys::party_state(workspace, &workspace.party())? else {
         return Ok(());
     };
-    let days = i64::from(mandates::EXPIRY_WARNING_DAYS) * DAY_MILLIS;
-    let ended = |mandate: &&Mandate| {
+    let warning_millis = i64::from(mandates::EXPIRY_WARNING_DAYS) * DAY_MILLIS;
+    let has_just_expired = |mandate: &&Mandate| {
         let ended = mandate
             .until
-            .is_some_and(|until| until < now && now.plus_millis(-days) <= until);
+            .is_some_and(|until| until < now && now.plus_millis(-warning_millis) <= until);
         let renews = |other: &Mandate| other.key == mandate.key && other.is_active(now);
         ended && mandate.revoked.is_none() && !state.keys.iter().any(renews)
     };
@@ -30,7 +30,11 @@ pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> R
         .expiring_mandates(now, mandates::EXPIRY_WARNING_DAYS)
         .into_iter()
         .map(|mandate| ("key-expiring", mandate));
-    let ended = state.keys.iter().filter(ended).map(|mandate| ("key-expired", mandate));
+    let ended = state
+        .keys
+        .iter()
+        .filter(has_just_expired)
+        .map(|mandate| ("key-expired", mandate));
     for (code, mandate) in ending.chain(ended) {
         let values = [("label", mandate.label.clone()), ("key", mandate.key.to_string())];
         let until = mandate.until.map(|until| until.to_string());
@@ -43,13 +47,14 @@ pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> R
 /// limit of grants.
 pub fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let identity = workspace.identity();
-    if let Some(own) = mandates::own_key(workspace)?.filter(|_| !workspace.is_sample()) {
-        let code = match own.standing {
-            KeyAuthority::Waiting => Some("key-waiting"),
-            KeyAuthority::Ended => Some("key-ended"),
-            KeyAuthority::Root | KeyAuthority::Granted => None,
-        };
-        home.now.extend(code.map(|code| home_entry(code, None, None, &[])));
+    if let Some(own) = mandates::own_key(workspace)?
+        && !workspace.is_sample()
+    {
+        match own.standing {
+            KeyAuthority::Waiting => home.now.push(home_entry("key-waiting", None, None, &[])),
+            KeyAuthority::Ended => home.now.push(home_entry("key-ended", None, None, &[])),
+            KeyAuthority::Root | KeyAuthority::Granted => {}
+        }
     }
     let Some(state) = keys::party_state(workspace, &identity.party)?.filter(|_| !workspace.is_sample()) else {
         return Ok(());

@@ -17,7 +17,9 @@ pub fn refusal(identifier: &Identifier) -> Option<ErrorCode> {
 /// Checks the identifiers of a well-formed profile, except the `stored` ones.
 pub fn check_new(profile: &Profile, stored: &[Identifier]) -> Result<()> {
     for (index, identifier) in profile.identifiers.iter().enumerate() {
-        if let Some(code) = refusal(identifier).filter(|_| !stored.contains(identifier)) {
+        if let Some(code) = refusal(identifier)
+            && !stored.contains(identifier)
+        {
             return Err(code
                 .at(&format!("profile.identifiers.{index}.value"))
                 .with("value", &identifier.value));
@@ -34,10 +36,8 @@ pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<
     let pending = workspace.pending();
     let mut stored = Vec::new();
     let access = payload.access_set(&workspace.party());
-    for subject in access
-        .map_err(|violation| profile_error(profile, violation))?
-        .subjects()
-    {
+    let access = access.map_err(|violation| profile_error(profile, violation))?;
+    for subject in access.subjects() {
         if let Some(View::Party(firm) | View::Partner(firm)) = pending.view(&subject)? {
             stored.extend(firm.profile.identifiers);
         }

@@ -1,4 +1,4 @@
-//! The mandates that open invitations to colleagues hold in reserve.
+//! Reads the open invitations to colleagues, each of which reserves a mandate, and counts how many more fit.
 
 use super::types::ColleagueInvitation;
 use base::error::Result;
@@ -15,16 +15,11 @@ pub(crate) const NAMESPACE: &str = "colleague-invitations";
 
 /// The labels of all our mandates, past and unconfirmed ones included.
 pub(crate) fn used_labels(workspace: &Workspace) -> Result<Vec<String>> {
-    Ok(
-        match workspace
-            .pending()
-            .state(&Subject::party(&workspace.party()))?
-            .as_deref()
-        {
-            Some(State::Party(firm)) => firm.keys.iter().map(|mandate| mandate.label.clone()).collect(),
-            _ => Vec::new(),
-        },
-    )
+    let state = workspace.pending().state(&Subject::party(&workspace.party()))?;
+    Ok(match state.as_deref() {
+        Some(State::Party(firm)) => firm.keys.iter().map(|mandate| mandate.label.clone()).collect(),
+        _ => Vec::new(),
+    })
 }
 
 /// The invitations that can still be used.
@@ -38,9 +33,9 @@ pub(crate) fn open(workspace: &Workspace) -> Result<Vec<ColleagueInvitation>> {
     Ok(open)
 }
 
-/// How many more colleagues can be invited, in the role that takes the most room.
+/// How many more colleagues fit into the size limit of the firm's state, assuming the role with the largest mandate.
 pub(super) fn left(workspace: &Workspace, rules: RuleSet) -> Result<usize> {
-    // The room is that of the state as it is stored, in which a label is a token.
+    // The limit applies to the stored state, in which a token of fixed length stands for each sealed label.
     let entry = workspace.node.entry(&Subject::party(&workspace.party()))?;
     let Some(State::Party(firm)) = entry.as_ref().map(|entry| &*entry.state) else {
         return Ok(usize::MAX);

@@ -128,15 +128,12 @@ pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language
     let page = recovery_sheet::render(workspace, &seed, &key, language)?;
     prune_escrow(workspace, &[state.kit_key().copied()])?;
     write_new_file(&path, page.as_bytes())?;
-    save(
-        workspace,
-        &key,
-        &KitInfo {
-            made: Some(now),
-            tried: None,
-            file: Some(path.clone()),
-        },
-    )?;
+    let info = KitInfo {
+        made: Some(now),
+        tried: None,
+        file: Some(path.clone()),
+    };
+    save(workspace, &key, &info)?;
     workspace.listeners.emit_session_changed();
     Ok(CreatedKit {
         key: key.to_string(),
@@ -155,17 +152,15 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
     let new = unregistered_kit(state.as_ref(), &kits).map(|(key, _)| key);
     if current != Some(&key) && new != Some(key) {
         let expected: Vec<String> = current.into_iter().chain(&new).map(fingerprint).collect();
+        let expected = if expected.is_empty() {
+            "–".to_owned()
+        } else {
+            expected.join(", ")
+        };
         return Err(ErrorCode::KeysKitOther
             .at("words")
             .with("value", fingerprint(&key))
-            .with(
-                "expected",
-                if expected.is_empty() {
-                    "–".to_owned()
-                } else {
-                    expected.join(", ")
-                },
-            ));
+            .with("expected", expected));
     }
     let mut info = kits.remove(&key).unwrap_or_default();
     info.tried = Some(workspace.clock.now().to_string());

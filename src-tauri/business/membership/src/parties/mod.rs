@@ -48,8 +48,8 @@ impl PageHooks for Parties {
     }
 }
 
-/// A partner is unlisted unless its profile says otherwise, since validators must not learn a firm's customers. A new
-/// one keeps its number as its id, from which the caller may have built the subject.
+/// Makes a partner unlisted unless its profile says otherwise, since validators must not learn a firm's customers. A
+/// new partner keeps its number as its id, because the caller may have built the subject from that number.
 fn seal_by_default(payload: &mut Payload) {
     match payload {
         Payload::PartnerNamed(named) if named.profile.visibility.is_none() => {

@@ -7,7 +7,8 @@ use systems::shared::goods::LocalText;
 /// Maximum characters of a firm's name; the rest is cut off.
 pub const MAX_NAME_CHARS: usize = 200;
 
-/// A partner whose number is derived from its name, so it is the same in every file.
+/// A partner whose number is derived from its name, so that every file gives it the same number: the name's ASCII words
+/// and the start of its hash, as in `Acme-GmbH-` and eight hex digits.
 pub fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
     let hash = ledger::Hash::of(name.to_lowercase().as_bytes()).to_string();
     let plain: String = name

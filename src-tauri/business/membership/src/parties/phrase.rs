@@ -35,14 +35,14 @@ pub(crate) fn qr_text(network: &Hash, party: &Party, words: &[&str]) -> Zeroizin
 
 /// Parses a typed, pasted or scanned phrase, ignoring the printed numbers before the words.
 pub fn parse(text: &str) -> Result<RecoveryPhrase> {
-    let lower = Zeroizing::new(text.trim().to_owned());
-    let (owner, rest) = match lower.strip_prefix(QR_PREFIX) {
+    let trimmed = Zeroizing::new(text.trim().to_owned());
+    let (owner, rest) = match trimmed.strip_prefix(QR_PREFIX) {
         Some(rest) => parse_owner(rest)?,
-        None => (None, lower.as_str()),
+        None => (None, trimmed.as_str()),
     };
-    let is_number = |word: &&str| !word.chars().all(|c| c.is_ascii_digit() || ".):".contains(c));
+    let is_not_numbering = |word: &&str| !word.chars().all(|c| c.is_ascii_digit() || ".):".contains(c));
     let words: Vec<&str> = rest.split(|c: char| c.is_whitespace() || c == ',').collect();
-    let words: Vec<&str> = words.into_iter().filter(is_number).collect();
+    let words: Vec<&str> = words.into_iter().filter(is_not_numbering).collect();
     let typed = Zeroizing::new(words.join(" ").to_lowercase());
     if let Some((position, word)) = first_unknown_word(&typed) {
         return Err(ErrorCode::KeysWordUnknown

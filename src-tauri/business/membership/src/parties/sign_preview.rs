@@ -12,13 +12,13 @@ use workspace::hooks::system::SigningContext;
 use workspace::query::names;
 use workspace::signing::types::SigningEffect;
 
-/// The effects of signing one of our kinds.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::MandateGranted(grant) => {
-            let reads = match may_read(&grant.kinds, PRICES_SCOPE) {
-                true => "consequence.reads-prices",
-                false => "consequence.reads-no-prices",
+            let reads = if may_read(&grant.kinds, PRICES_SCOPE) {
+                "consequence.reads-prices"
+            } else {
+                "consequence.reads-no-prices"
             };
             let effect = |code| effect_message(code, []).with_value("label", &grant.label);
             return Ok(vec![effect("consequence.may-speak"), effect(reads)]);
@@ -29,11 +29,11 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             &PartyRef::Party(linked.party),
         )?,
         Payload::PartnerMerged(merged) => {
-            let [duplicate, survivor] =
-                [&merged.partner, &merged.into].map(|partner| names::row(signing.workspace, partner));
+            let duplicate = names::row(signing.workspace, &merged.partner)?;
+            let survivor = names::row(signing.workspace, &merged.into)?;
             effect_message(
                 "consequence.partner-merged",
-                [("duplicate", duplicate?.name), ("party", survivor?.name)],
+                [("duplicate", duplicate.name), ("party", survivor.name)],
             )
         }
         Payload::MandateRevoked(_) => effect_message("consequence.key-ends", []),
@@ -51,10 +51,8 @@ fn vat_warnings(payload: &Payload) -> impl Iterator<Item = SigningEffect> {
 
 /// Says who will read a profile.
 fn profile_effects(payload: &Payload) -> Vec<SigningEffect> {
-    let code = match (
-        payload.partner(),
-        profile_of(payload).and_then(|profile| profile.visibility),
-    ) {
+    let visibility = profile_of(payload).and_then(|profile| profile.visibility);
+    let code = match (payload.partner(), visibility) {
         (Some(_), Some(Visibility::Unlisted)) => "consequence.partner-sealed",
         (None, Some(Visibility::Unlisted)) => "consequence.unlisted",
         (None, Some(Visibility::Listed)) => "consequence.listed",

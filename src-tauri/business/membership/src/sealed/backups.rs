@@ -14,7 +14,7 @@ fn known_ids(workspace: &Workspace) -> Result<BTreeSet<String>> {
     ))
 }
 
-/// Puts the requests beside the backups that are not there yet.
+/// Writes each request to erase into the backup folder, unless it is there already.
 pub(super) fn note_requests(workspace: &Workspace) -> Result<()> {
     let backups = workspace.path.join(BACKUP_FOLDER);
     let missing = &known_ids(workspace)? - &erasures::ids(&backups)?;

@@ -26,7 +26,7 @@ const TOPIC: &str = "erasure";
 pub(super) const REQUESTS_NAMESPACE: &str = "erasures";
 /// Local store namespace of the requests that are not carried out yet, by id.
 const UNFINISHED_NAMESPACE: &str = "erasures-unfinished";
-/// By these a consumer is found in local data. A name would find namesakes too.
+/// The fields of an order by which a consumer is found in local data. A name would find namesakes too.
 const CONSUMER_MEMBERS: [&str; 4] = ["email", "phone", "tracking", "last_mile_tracking"];
 
 /// Private fields, each with the author of its record.
@@ -95,7 +95,8 @@ pub(super) fn holders(workspace: &Workspace, fields: &[FieldId]) -> Result<BTree
     Ok(holders)
 }
 
-/// The values of the person who is a contact of `subject`, or is that partner, and whom these fields hold.
+/// The names, addresses and numbers of a person that these fields hold. The person is a contact of `subject` if
+/// `is_contact`, and otherwise the partner itself.
 pub(super) fn personal_values(
     workspace: &Workspace,
     subject: &Subject,
@@ -106,15 +107,15 @@ pub(super) fn personal_values(
     for field in fields {
         if field.name == PROFILE_FIELD || field.name.starts_with(CONTACT_PREFIX) {
             let opening = held_opening(workspace, field)?;
-            profiles::field_values(&opening)
-                .values()
-                .for_each(|value| values.add(value));
+            for value in profiles::field_values(&opening).values() {
+                values.add(value);
+            }
         } else if subject.is_a(SubjectType::Order) {
             let held = held_opening(workspace, field)?;
             if let Some(private) = held.as_ref().and_then(PrivateValue::from_opening) {
-                CONSUMER_MEMBERS
-                    .iter()
-                    .for_each(|name| values.add(&private.value[*name]));
+                for name in CONSUMER_MEMBERS {
+                    values.add(&private.value[name]);
+                }
                 values.add_consumer_name(private.value["name"].as_str().unwrap_or_default());
             }
         }
@@ -156,6 +157,7 @@ pub(super) fn receive_requests(workspace: &Workspace, network: &Network, handled
     for mail in inbox {
         if let Ok(request) = Signed::<Request>::deserialize(&mail.body) {
             match request.verify(workspace)? {
+                // The firm's keys have not arrived, so the mail is examined again later.
                 None => continue,
                 Some(true) => save_request(workspace, request, false)?,
                 Some(false) => {
@@ -209,7 +211,7 @@ pub fn damaged_erasures(workspace: &Workspace) -> Result<Vec<String>> {
     malformed_keys::<Unfinished>(&workspace.local_store, UNFINISHED_NAMESPACE)
 }
 
-/// Forgets them. One that was begun has a second copy, from which it is carried out again.
+/// Drops the unreadable requests. A request that was begun has a second copy, from which it is carried out again.
 pub fn discard_damaged_erasures(workspace: &Workspace) -> Result<()> {
     let store = &workspace.local_store;
     for id in damaged_erasures(workspace)? {
@@ -236,6 +238,7 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
     let mut erased = Vec::new();
     for field in &request.fields {
         let record = find_record(workspace, &field.record)?;
+        // A firm can have only the fields of its own records erased.
         if record.as_ref().is_some_and(|record| *record.party() != request.party) {
             continue;
         }
@@ -255,16 +258,16 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
         }
     }
     if let Some(network) = workspace.network() {
-        erased
-            .iter()
-            .try_for_each(|(record, name)| network.erase(record, name))?;
+        for (record, name) in &erased {
+            network.erase(record, name)?;
+        }
         sharing::erase_mail(network, &in_mail)?;
     } else {
         workspace.private.erase_all(&erased)?;
         if let Some(attachments) = workspace.attachments() {
-            erased
-                .iter()
-                .try_for_each(|(record, name)| attachments.erase(record, name))?;
+            for (record, name) in &erased {
+                attachments.erase(record, name)?;
+            }
         }
     }
     // A row that is being written may still show the name.

@@ -39,15 +39,25 @@ struct Person {
     values: PersonalValues,
 }
 
-/// How much two entries of one name agree. An e-mail address counts most, as colleagues may share the rest.
-fn likeness(a: &ContactPerson, b: &ContactPerson) -> [bool; 4] {
-    let [email, phone, position] =
-        [(&a.email, &b.email), (&a.phone, &b.phone), (&a.position, &b.position)].map(|(a, b)| {
-            a.as_ref()
-                .zip(b.as_ref())
-                .is_some_and(|(a, b)| a.eq_ignore_ascii_case(b))
-        });
-    [a == b, email, phone, position]
+/// How much two contact entries of one name agree. Fields compare in this order: an e-mail address counts most,
+/// because colleagues may share the rest.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Likeness {
+    is_identical: bool,
+    same_email: bool,
+    same_phone: bool,
+    same_position: bool,
+}
+
+fn likeness(a: &ContactPerson, b: &ContactPerson) -> Likeness {
+    let same =
+        |a: &Option<String>, b: &Option<String>| matches!((a, b), (Some(a), Some(b)) if a.eq_ignore_ascii_case(b));
+    Likeness {
+        is_identical: a == b,
+        same_email: same(&a.email, &b.email),
+        same_phone: same(&a.phone, &b.phone),
+        same_position: same(&a.position, &b.position),
+    }
 }
 
 /// The entries that are somebody other than `meant`. Details change over time, so only entries of one version are
@@ -67,6 +77,8 @@ fn namesakes_of(meant: &ContactPerson, entries: &[(FieldId, ContactPerson)]) -> 
     spared.map(|(field, _)| field.clone()).collect()
 }
 
+/// Finds the private fields that hold a partner, or its contact person of this name. `meant` chooses among contact
+/// persons of the same name.
 fn find_person(
     workspace: &Workspace,
     subject: &Subject,
@@ -74,8 +86,11 @@ fn find_person(
     meant: Option<&ContactPerson>,
 ) -> Result<Person> {
     let versions = PendingVersions::load(workspace, &[])?.versions(workspace, subject)?;
-    let is_partner = versions.first().map(|(_, first)| first.partner().is_some());
-    if subject.owner() != Some(workspace.party()) || !is_partner.is_some_and(|partner| partner || contact.is_some()) {
+    // Our own firm can have a contact person erased, but not itself.
+    let names_a_person = versions
+        .first()
+        .is_some_and(|(_, first)| first.partner().is_some() || contact.is_some());
+    if subject.owner() != Some(workspace.party()) || !names_a_person {
         return Err(ErrorCode::ErasureNoPerson.at("subject").with("value", subject));
     }
     let key = |name: &str| {
@@ -100,7 +115,10 @@ fn find_person(
                 name: name.clone(),
                 record: record.id(),
             };
-            if let Some(value) = values.get(name).filter(|_| contact.is_some() && meant.is_some()) {
+            if contact.is_some()
+                && meant.is_some()
+                && let Some(value) = values.get(name)
+            {
                 let person: ContactPerson = base::json::from_value(value.clone()).map_err(UserError::bad_reply)?;
                 entries.push((field.clone(), person));
             }
@@ -112,7 +130,9 @@ fn find_person(
     }
     let namesakes = meant.map(|meant| namesakes_of(meant, &entries)).unwrap_or_default();
     fields.retain(|field| !namesakes.contains(field));
-    if let Some(contact) = contact.filter(|_| fields.is_empty()) {
+    if let Some(contact) = contact
+        && fields.is_empty()
+    {
         return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
     }
     if contact.is_none() {
@@ -256,10 +276,10 @@ fn archiving_record(workspace: &Workspace, person: &Person) -> Result<Vec<Record
         ..Amendment::following(state.version(), details)
     };
     let records = sign::sign_payloads(workspace, &[Payload::PartnerAmended(amendment)])?;
-    sign::find_problems(workspace, &records)?
-        .into_iter()
-        .next()
-        .map_or(Ok(records), Err)
+    match sign::find_problems(workspace, &records)?.into_iter().next() {
+        Some(problem) => Err(problem),
+        None => Ok(records),
+    }
 }
 
 /// Erases a person and the chosen mentions here, and asks all who hold copies to do so.
@@ -305,7 +325,7 @@ fn sign_requests(
     fields: &[FieldId],
 ) -> Result<Vec<Signed<Request>>> {
     let mut requests = Vec::new();
-    // A partner that was never sealed has no fields, but may be in drafts.
+    // A partner that was never sealed has no fields. It still gets one request, since drafts may name it.
     for fields in fields.chunks(MAX_FIELDS).chain(fields.is_empty().then_some(fields)) {
         let request = Request {
             contact,

@@ -22,7 +22,7 @@ const TOPIC: &str = "logistics.numbers";
 /// Well within the size of a mail.
 const MAX_MAIL_BYTES: usize = 48 * 1024;
 
-/// Sends what our own among these confirmed records call for.
+/// Sends the profiles and numbers that other firms need because of these confirmed records.
 pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
@@ -52,11 +52,10 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
             };
             let profiles = ends.map(names::subject_of).into_iter();
             for profile in profiles.filter(|profile| profile.owner() != Some(reader)) {
-                let contacts = false;
                 needs.entry(profile.clone()).or_default().push(Introduction {
                     profile,
                     reader,
-                    contacts,
+                    contacts: false,
                 });
             }
             numbers
@@ -77,7 +76,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     Ok(())
 }
 
-/// The shipments that our records among these plan or amend, and all of a partner that they link.
+/// The shipments that our own records plan or amend, and all shipments of a partner that they link to a member.
 fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTreeSet<Subject>> {
     let us = workspace.party();
     let mut found = BTreeSet::new();
@@ -102,7 +101,8 @@ fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTree
     Ok(found)
 }
 
-/// The member at one end of a shipment, if we have linked a partner to it. Later shipments name it directly.
+/// The member that is a shipment's consignor or consignee, if one of our partners is linked to it. Shipments from
+/// before the link name the partner, and later ones name the member.
 fn linked_member(workspace: &Workspace, end: &PartyRef) -> Result<Option<Party>> {
     let us = workspace.party();
     Ok(match end {

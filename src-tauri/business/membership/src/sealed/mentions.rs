@@ -20,7 +20,7 @@ pub(super) struct PersonalValues {
     pub(super) texts: Vec<String>,
     /// As they are searched for.
     terms: Vec<String>,
-    /// The words of each consumer's name. They would find namesakes too, so they count only in saved views.
+    /// The words of each consumer's name. A name would match namesakes too, so it is searched only in saved views.
     consumer_names: Vec<Vec<String>>,
 }
 
@@ -57,7 +57,7 @@ impl PersonalValues {
         }
     }
 
-    /// Adds a consumer's full name. A single word may be that of a firm or product.
+    /// Adds a consumer's full name. A single word is ignored unless it is Chinese, since it may name a firm or product.
     pub(super) fn add_consumer_name(&mut self, name: &str) {
         let words = tokenize(name);
         if words.len() > 1 || (name.len() >= MIN_TERM_BYTES && name.chars().all(is_han)) {
@@ -134,7 +134,7 @@ impl PersonalValues {
         Ok(found)
     }
 
-    /// Removes the person from those entries.
+    /// Removes the person from all [`Self::local_entries`], with one write for each namespace.
     pub(super) fn redact_local_entries(&self, workspace: &Workspace) -> Result<()> {
         self.delete_consumer_views(workspace)?;
         let mut found = self.local_entries(workspace)?;

@@ -1,4 +1,5 @@
-//! Opens sealed profiles and texts to the firms that need them, and erases persons from them (`docs/protocol.md`, section 27).
+//! A sealed profile or text is on the ledger only as a commitment; its *opening* reveals the value. This module mails
+//! openings to the firms that need them, and erases persons from them (`docs/protocol.md`, section 27).
 
 mod backups;
 pub mod calls;
@@ -39,13 +40,13 @@ struct Progress {
     unsaved_scans: u32,
     /// The version of the exchange at which transport numbers and texts were last collected.
     mail_read: Option<u64>,
-    /// Mail that needs no further attention. All of it is examined again after a start, to no further effect.
+    /// The mail that has been dealt with. It is not stored, since handling mail again after a restart is harmless.
     handled: BTreeSet<Hash>,
 }
 
 type SharedProgress = Mutex<Progress>;
 
-/// Introduces the firms that records just signed here bring together.
+/// Sends profiles and texts to the firms that need them because of the records just signed here.
 pub fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();

@@ -42,7 +42,7 @@ pub(super) fn issue(workspace: &Workspace, to: Party, receipt: Receipt) -> Resul
     Ok(())
 }
 
-/// Stores the receipts in new mail. One for an erasure that this device has not heard of stays unhandled.
+/// Stores the receipts in new mail. A receipt stays unhandled until its request and its signer's keys have arrived.
 pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BTreeSet<Hash>) -> Result<()> {
     let mut inbox = network.inbox(TOPIC)?;
     inbox.retain(|mail| !handled.contains(&mail.id));
@@ -70,7 +70,8 @@ pub(super) fn firm_name(workspace: &Workspace, party: &Party) -> Result<LocalTex
     names::display_name(workspace, &PartyRef::Party(*party))
 }
 
-/// Our firm, those that its receipts name, those that theirs name, and so on.
+/// Every firm known to have held a copy. Starts with ours, and follows the firms to which each receipt says that the
+/// request was forwarded.
 fn copy_holders(workspace: &Workspace, receipts: &[&Signed<Receipt>]) -> Result<Vec<CopyHolder>> {
     let mut parties = vec![workspace.party()];
     let mut holders = Vec::new();

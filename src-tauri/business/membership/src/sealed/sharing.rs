@@ -73,7 +73,8 @@ pub(super) fn recipients(workspace: &Workspace, subject: &Subject, name: &str) -
         .collect())
 }
 
-/// Sends what our own among these records call for: introductions, and new versions of our profiles.
+/// Sends profiles to the firms that our records introduce to each other, and new versions of our own profiles to their
+/// earlier readers.
 pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
@@ -98,6 +99,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     send_all(workspace, network, &needs)
 }
 
+/// Adds the introduced firms to the readers of each profile, and sends its newest version to the readers that lack it.
 pub(super) fn send_all(
     workspace: &Workspace,
     network: &Network,
@@ -133,8 +135,8 @@ pub(super) fn send_all(
     Ok(())
 }
 
-/// The openings of a version with the readers that lack them. Another firm's profile is passed on only once, since its
-/// owner decides who learns of changes.
+/// Returns each opening of a version with the readers that lack it, and marks those readers as served. Another firm's
+/// profile is passed on only once, since its owner decides who learns of changes.
 fn mark_as_sent(workspace: &Workspace, record: &Record, readers: &mut Readers) -> Result<Vec<(Opening, Vec<Party>)>> {
     let id = record.id();
     let is_ours = *record.party() == workspace.party();
@@ -183,7 +185,7 @@ pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BT
         done.push(mail.id);
     }
     if has_erased {
-        // It was on its way while the request overtook it.
+        // The request to erase has overtaken mail that holds the erased values.
         erase_mail(network, &erased)?;
         workspace.local_store.scrub()?;
     }

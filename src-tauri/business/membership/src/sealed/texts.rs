@@ -28,7 +28,7 @@ fn parties_in(workspace: &Workspace, namespace: &str, key: &str) -> Result<BTree
     Ok(workspace.local_store.get_as(namespace, key)?.unwrap_or_default())
 }
 
-/// Sends the texts that these records call for.
+/// Sends the texts of each subject of these records to those of its readers that lack them.
 pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
