@@ -1,5 +1,8 @@
-//! Names on Home what two of the firm's computers have both entered, and no rule refuses: a customer's order, a credit
-//! note or its number, a receipt of money. It follows from the records, so every computer shows it.
+//! Warns on Home of what two of the firm's computers may both have entered, where no rule refuses the duplicate: a
+//! customer's order, a credit note or its number, or a payment.
+//!
+//! Each recent document is listed in the read model under a target that its duplicate would share. A target with
+//! documents from two computers gets a warning. That follows from the records, so every computer shows it.
 
 use crate::billing::query::invoice::{BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::{BankTransfer, Billed, PaymentLine};
@@ -23,7 +26,8 @@ use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{self, Derivation, Role};
 use workspace::records::private::{find_record, read_private_field};
 
-/// Recent work under the code of its entry and what a repetition would share with it. Its data is a [`Work`].
+/// Recent documents and payments. A target is the code of the Home entry, a space, and what a duplicate would have in
+/// common. The data is a [`Work`].
 const RECENT_WORK: Role = Role::new(
     "recent-work",
     &[
@@ -33,10 +37,12 @@ const RECENT_WORK: Role = Role::new(
         SubjectType::Party,
     ],
 );
-/// Both may be right, so the entry lapses. A record may wait offline for half of this time.
+/// How long a warning is shown. It lapses because both documents may be right. A record may wait offline for half of
+/// this time.
 const REMINDER_MILLIS: i64 = 60 * DAY_MILLIS;
 const RECEIPT_CODE: &str = "payment-repeated";
 
+/// A document, or a part of a payment, that one computer has entered.
 #[derive(Serialize, Deserialize)]
 struct Work {
     /// The key of the computer.
@@ -53,13 +59,17 @@ struct Payment {
 }
 
 impl Work {
-    /// Whether later work under the same target may be this again. One computer's form has warned of its own repeats.
+    /// Whether later work under the same target may be a duplicate of this.
     fn may_be_repeated_by(&self, later: &Self) -> bool {
-        let is_alike = |(first, later): (&Payment, &Payment)| {
-            let BankTransfer { day, reference, .. } = &later.transfer;
-            first.money == later.money && first.transfer.may_be_repeated_by(day, reference)
+        // On a single computer, the form has already warned of the duplicate.
+        if self.signer == later.signer {
+            return false;
+        }
+        let (Some(first), Some(second)) = (&self.payment, &later.payment) else {
+            return true;
         };
-        self.signer != later.signer && self.payment.as_ref().zip(later.payment.as_ref()).is_none_or(is_alike)
+        let BankTransfer { day, reference, .. } = &second.transfer;
+        first.money == second.money && first.transfer.may_be_repeated_by(day, reference)
     }
 }
 
@@ -124,15 +134,10 @@ pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> 
             }
             Payload::Credited(credit) if credit.invoice == *derivation.subject && is_recent(derivation, record) => {
                 let number = &credit.number;
-                note(
-                    derivation,
-                    record,
-                    &format!("credit-number-repeated {number}"),
-                    number,
-                    None,
-                );
+                let target = format!("credit-number-repeated {number}");
+                note(derivation, record, &target, number, None);
                 if let Some(billed) = read_private_field::<Billed>(workspace, &record.id(), CREDITED_FIELD)? {
-                    // Beyond the invoice, any two notes may be the same.
+                    // If the credit notes exceed the invoice, any two may be duplicates, so all get one target.
                     let amount = if is_overcredited(workspace, records)? {
                         0
                     } else {
@@ -153,7 +158,7 @@ pub(crate) fn note_receipt(derivation: &Derivation<'_>, buyer: &str, currency: &
     note_transfer(derivation, RECEIPT_CODE, buyer, currency, line)
 }
 
-/// Likewise in either direction, with the code of its entry on Home.
+/// Notes a part of a payment to or from a firm. `code` is that of the warning on Home.
 pub(crate) fn note_transfer(
     derivation: &Derivation<'_>,
     code: &str,
@@ -187,6 +192,7 @@ struct Whole {
     subject: Subject,
 }
 
+/// Joins the rows that belong to one payment, adding up their amounts.
 fn wholes(rows: Vec<node::model::Related>) -> Result<Vec<Whole>> {
     let mut all: Vec<Whole> = Vec::new();
     let mut positions = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Words a document in one language or in two. Numbers follow the first.
+//! Formats the labels, names and numbers of a document in one language or in two. Numbers follow the first language.
 
 use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result};
@@ -24,8 +24,11 @@ pub struct Languages {
 
 /// A text in all languages.
 pub fn in_each_language(text: impl Fn(Language) -> String) -> LocalText {
-    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(text(language)));
-    LocalText { en, zh, de }
+    LocalText {
+        en: Some(text(Language::En)),
+        zh: Some(text(Language::Zh)),
+        de: Some(text(Language::De)),
+    }
 }
 
 impl Languages {
@@ -149,7 +152,8 @@ impl Languages {
         let mut value: i128 = millionths.into();
         let mut scale: usize = 6;
         while scale > 0 && value % 10 == 0 {
-            (value, scale) = (value / 10, scale - 1);
+            value /= 10;
+            scale -= 1;
         }
         self.number(value, scale)
     }

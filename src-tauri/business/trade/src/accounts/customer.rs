@@ -1,4 +1,5 @@
-//! Both sides of a firm's account. Its sums come from the read model; only the rows of a page are read from their records.
+//! Builds a firm's account as our customer and as our supplier. The sums come from the read model, and only the rows of
+//! one page are read from their records.
 
 use super::supplier_payment::payment_line;
 use crate::billing::entries::{DEPOSITS, ON_ACCOUNT, RECEIVABLE, UNINVOICED};
@@ -96,6 +97,7 @@ impl AccountPages {
     }
 }
 
+/// Reads the read model for one firm, which has several subjects if partners were merged.
 struct Firm<'a> {
     model: ReadModel<'a>,
     subjects: Vec<Subject>,
@@ -142,6 +144,7 @@ impl Firm<'_> {
         Ok(balances.collect())
     }
 
+    /// What we owe the firm on invoices that are in credit, by currency.
     fn credits(&self) -> Result<BTreeMap<String, i64>> {
         let mut sums = BTreeMap::<String, i64>::new();
         for invoice in self.page(IN_CREDIT, 0, u32::MAX)?.rows {
@@ -167,7 +170,10 @@ impl Firm<'_> {
 }
 
 fn balance_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<OrderBalance>> {
-    OrderBook::find(pending, order)?.map_or(Ok(None), |book| order_balance(pending, &book))
+    match OrderBook::find(pending, order)? {
+        Some(book) => order_balance(pending, &book),
+        None => Ok(None),
+    }
 }
 
 fn read_orders(pending: &PendingView<'_>, page: &[Related]) -> Result<Vec<CustomerOrder>> {
@@ -186,6 +192,7 @@ fn read_orders(pending: &PendingView<'_>, page: &[Related]) -> Result<Vec<Custom
     orders.collect()
 }
 
+/// Reads the payment that a relation names by its position among the confirmed payments of its subject.
 fn read_payment(pending: &PendingView<'_>, related: &Related) -> Result<Option<CustomerPayment>> {
     let subject = &related.subject;
     let position: usize = related
@@ -237,7 +244,7 @@ pub fn customer_account(workspace: &Workspace, customer: &Subject, pages: Accoun
     let pending = workspace.pending();
     let sold = customer.page(SOLD_TO, pages.orders_offset, limit)?;
     let invoiced = customer.page(INVOICED_TO, pages.invoices_offset, limit)?;
-    // The whole lists hold every payment already.
+    // Without a limit no payments are listed separately, because the orders and invoices hold them all.
     let received = customer.page(RECEIVED_FROM, pages.payments_offset, pages.limit.unwrap_or(0))?;
     let orders = read_orders(&pending, &sold.rows)?;
     let damaged = orders

@@ -28,6 +28,7 @@ struct Changes {
 }
 
 impl Changes {
+    /// Adds the subjects' sales and balances with the sign 1, or subtracts them with −1.
     fn add(&mut self, workspace: &Workspace, subjects: &BTreeSet<Subject>, sign: i64) -> Result<()> {
         let pending = workspace.pending();
         for subject in subjects {
@@ -86,6 +87,7 @@ pub fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let this_year = days::today(workspace).year();
     let mut effects = Vec::new();
     for ((month, currency), change) in changes.sales {
+        // Months are numbered from January of the year 0.
         if month / 12 < this_year && change != 0 {
             let month = format!("{}-{:02}", month / 12, month % 12 + 1);
             effects.push(effect("sales", change, &currency).with_value("month", month));

@@ -32,7 +32,8 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     Ok(())
 }
 
-/// Two clerks may have used the same money on account. Merged partners share one account.
+/// Warns of each firm of whose money on account more was used than there was, as when two clerks allocate the same
+/// money. Merged partners share one account.
 fn warn_of_overdrawn_accounts(workspace: &Workspace, account: &str, home: &mut Home) -> Result<()> {
     let mut sums = BTreeMap::<(Subject, String), i64>::new();
     for total in read_model::current(workspace, &[SubjectType::Partner, SubjectType::Party])?.account_totals(account)? {

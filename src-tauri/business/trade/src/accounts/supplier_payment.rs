@@ -22,7 +22,8 @@ use workspace::query::names;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review, SigningEffect};
 
-/// A line in the shape of a customer's, with the id of its payment as the record. A waiver is a discount without money.
+/// A supplier's line in the form of a customer's payment. `record` holds the id of the payment, and a waiver becomes
+/// a discount without money.
 pub fn payment_line(line: &SupplierLine) -> PaymentLine {
     let mut payment = PaymentLine {
         record: line.payment().to_owned(),
@@ -74,7 +75,7 @@ pub fn parts(workspace: &Workspace, payment: &str) -> Result<Vec<PlacedLine>> {
 /// The steps that record one payment, replace it or take it back.
 pub struct PaymentPlan {
     pub correction: Plan,
-    /// A replacement keeps it.
+    /// The id of the payment, which a replacement keeps.
     pub id: String,
     is_correction: bool,
     /// The items whose money changes, each with the currency.
@@ -168,7 +169,7 @@ pub fn take_along(correction: &mut Plan, original: &Step) -> Result<()> {
     Ok(())
 }
 
-/// `None` of an invoice that is gone: a cancelled one lasts only as long as its payments.
+/// `None` for an invoice that is gone. A cancelled invoice exists only as long as it has payments.
 fn find_item(workspace: &Workspace, item: &str) -> Result<Option<payables::Item>> {
     match payables::item(workspace, item) {
         Err(error) if error.code == ErrorCode::SupplierInvoiceGone => Ok(None),
@@ -176,7 +177,7 @@ fn find_item(workspace: &Workspace, item: &str) -> Result<Option<payables::Item>
     }
 }
 
-/// What an item has got and not passed on.
+/// The money that an item has received, less what was refunded or moved away. Negative if more has left than came.
 fn cover(workspace: &Workspace, item: &str, currency: &str) -> Result<i64> {
     let Some(found) = find_item(workspace, item)? else {
         return Ok(0);
@@ -218,9 +219,10 @@ fn outcome(workspace: &Workspace, found: &payables::Item, currency: &str) -> Res
     Ok(effect.with_value("number", number.unwrap_or_default()))
 }
 
-/// The supplier's invoices that may be in our favour once the corrected refund is taken back, the oldest first. None
-/// unless the refund is about the supplier itself.
+/// The invoices that a refund from the supplier's account may also draw on: those that the corrected refund drew on,
+/// and those in our favour. Empty if the refund is about a single purchase or invoice.
 fn credited_invoices(workspace: &Workspace, about: &str, corrects: Option<&Correcting>) -> Result<Vec<String>> {
+    // Only the id of an invoice contains a line break.
     let is_invoice = |item: &str| item.contains('\n');
     let subject = about.parse::<Subject>().ok().filter(|_| !is_invoice(about));
     let Some(supplier) = subject.filter(|subject| firm_of(subject).is_ok()) else {
@@ -272,7 +274,7 @@ pub(crate) fn review_refund(
         let share = left.min(free);
         if share > 0 {
             plan.add(&item, &currency, -share - transfer.charges, transfer.clone())?;
-            // The first part carries them.
+            // The first part carries all bank charges.
             transfer.charges = 0;
             left -= share;
         }

@@ -52,10 +52,11 @@ fn account_number(text: &str) -> Option<String> {
 }
 
 fn checked(account: &BankAccount) -> Result<BankAccount> {
-    let bic = match compact(&account.bic) {
-        bic if bic.is_empty() => bic,
-        bic => (Bic::parse(&bic).map(String::from)).map_err(|_| ErrorCode::BillingBic.at("bic").with("value", &bic))?,
-    };
+    let mut bic = compact(&account.bic);
+    if !bic.is_empty() {
+        let parsed = Bic::parse(&bic).map_err(|_| ErrorCode::BillingBic.at("bic").with("value", &bic))?;
+        bic = String::from(parsed);
+    }
     if let Some(currency) = account.currency.as_deref().filter(|code| !is_currency(code)) {
         let unknown = ErrorCode::UnknownChoice.at("currency").with("value", currency);
         return Err(unknown.with("expected", "USD, EUR, CNY, …"));

@@ -14,7 +14,7 @@ use systems::shared::goods::Quantity;
 /// Bounds the sums over a part that another firm has written.
 const MAX_VAT_RATES: usize = 1_000;
 
-/// Millionths by product.
+/// Quantities by product, in millionths of the unit.
 pub type Goods = BTreeMap<Subject, i64>;
 
 pub(crate) fn millionths(quantity: &Quantity) -> i64 {
@@ -72,31 +72,35 @@ impl BilledPart {
         goods
     }
 
-    /// Those of one of its shipments.
+    /// The goods that it bills of one shipment. The last shipment stores none: it has all that the others leave.
     #[must_use]
     pub fn goods_in(&self, shipment: &str) -> Goods {
         let is_last = self.shipments.last().is_some_and(|last| last.shipment == shipment);
         let (mut goods, sign) = if is_last { (self.goods(), -1) } else { (Goods::new(), 1) };
-        for share in self
-            .shipments
-            .iter()
-            .filter(|share| is_last || share.shipment == shipment)
-        {
+        for share in &self.shipments {
+            if !is_last && share.shipment != shipment {
+                continue;
+            }
             let parse = |(product, quantity): &(String, i64)| Some((product.parse().ok()?, *quantity));
             add_goods(&mut goods, sign, share.goods.iter().filter_map(parse));
         }
         goods
     }
 
-    /// Divides its goods among shipments, each of which takes what it has room for.
+    /// Divides its goods among shipments, each of which takes what it has room for. The last shipment takes the rest,
+    /// which is not stored.
     pub fn fill_shipments(&mut self, room: Vec<(String, Goods)>) {
         let mut left = self.goods();
         let count = room.len();
         for (index, (shipment, room)) in room.into_iter().enumerate() {
-            let fitting = room
-                .into_iter()
-                .filter_map(|(product, room)| left.get(&product).map(|left| (product, room.min(*left))));
-            let goods: Vec<(Subject, i64)> = fitting.filter(|(_, taken)| *taken > 0 && index + 1 < count).collect();
+            let is_last = index + 1 == count;
+            let mut goods = Vec::new();
+            for (product, room) in room {
+                let taken = room.min(left.get(&product).copied().unwrap_or(0));
+                if taken > 0 && !is_last {
+                    goods.push((product, taken));
+                }
+            }
             add_goods(&mut left, -1, goods.iter().cloned());
             let goods = Vec::from_iter(goods.iter().map(|(product, taken)| (product.to_string(), *taken)));
             self.shipments.push(BilledShipment { shipment, goods });
@@ -170,13 +174,14 @@ impl Billed {
             deposit: parts.iter().map(|part| part.deposit).sum(),
             ..Self::default()
         };
+        // Parts are stored only if the plain lines cannot reproduce them.
         if billed.plain_part().as_slice() != parts.as_slice() {
             billed.parts = parts;
         }
         Some(billed)
     }
 
-    /// The only part of a document that states none.
+    /// The single part of a document that stores no parts, rebuilt from its plain lines.
     fn plain_part(&self) -> Option<BilledPart> {
         let lines = self.lines.iter().map(|line| {
             let product = line.product.parse().ok()?;
@@ -229,7 +234,7 @@ impl Billed {
             })
     }
 
-    /// One for each order, or one if there is no order.
+    /// One part for each order, or a single part if there is no order.
     #[must_use]
     pub fn parts(&self) -> Cow<'_, [BilledPart]> {
         if self.parts.is_empty() {
@@ -295,7 +300,8 @@ impl Billed {
         let mut groups = BTreeMap::new();
         for &TaxGroup { rate, net, tax } in self.parts.iter().flat_map(|part| &part.adjustment_taxes) {
             let group = groups.entry(rate).or_insert(TaxGroup { rate, net: 0, tax: 0 });
-            (group.net, group.tax) = (group.net + net, group.tax + tax);
+            group.net += net;
+            group.tax += tax;
         }
         groups.into_values().collect()
     }

@@ -82,15 +82,23 @@ pub(crate) struct Entry {
     pub(crate) amount: Option<i64>,
 }
 
-/// A payment, deposit or refund, its exchange difference, and what banks kept of it.
+/// The three entries of a payment, deposit or refund: the money, its exchange difference and the bank charges.
+/// `kind` applies to an ordinary receipt.
 pub(crate) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
-    let kind = match line.transfer.moved {
-        Some(true) => EntryKind::Move,
-        _ if line.amount < 0 && line.transfer.returned.is_some() => EntryKind::Reversal,
-        _ if line.transfer.returned.is_some() => EntryKind::Payment,
-        _ if line.amount < 0 => EntryKind::Refund,
-        _ if line.transfer.set_off.is_some() => EntryKind::SetOff,
-        _ => kind,
+    let is_outgoing = line.amount < 0;
+    let is_returned = line.transfer.returned.is_some();
+    let kind = if line.transfer.moved == Some(true) {
+        EntryKind::Move
+    } else if is_returned && is_outgoing {
+        EntryKind::Reversal
+    } else if is_returned {
+        EntryKind::Payment
+    } else if is_outgoing {
+        EntryKind::Refund
+    } else if line.transfer.set_off.is_some() {
+        EntryKind::SetOff
+    } else {
+        kind
     };
     let charge = if matches!(kind, EntryKind::Reversal) {
         kind

@@ -37,9 +37,12 @@ pub const DETAILS: &[Declaration] = &[Declaration::of::<query::orderless::Shipme
 /// A fee's wording, or else the name of its kind.
 pub(crate) fn fee_name(fee: &PricedFee) -> LocalText {
     let key = format!("sales.fee.{}", json!(fee.kind).as_str().unwrap_or_default());
-    let [en, zh, de] = [Language::En, Language::Zh, Language::De]
-        .map(|language| fee.text.clone().or_else(|| Some(translate(language, &key, &[]))));
-    LocalText { en, zh, de }
+    let name_in = |language| fee.text.clone().or_else(|| Some(translate(language, &key, &[])));
+    LocalText {
+        en: name_in(Language::En),
+        zh: name_in(Language::Zh),
+        de: name_in(Language::De),
+    }
 }
 
 /// Checks an amount that may be zero.
@@ -79,11 +82,16 @@ pub(crate) fn billed_fields(name: &str, billed: &Billed) -> PrivateValues {
     fields
 }
 
-/// The time that a confirmation of `amount` states, after these payments. Contracts and credit scores read it, so one that
-/// settles the invoice bears the day on which the account shows it as paid: that of its last money.
+/// The time to state in the confirmation of `amount`, received on `day` after the earlier `payments`.
+///
+/// A confirmation that settles the invoice (`is_whole`) bears the day on which the last money arrived, because
+/// contracts and credit scores read that time as the day of payment.
 pub fn confirmation_time(payments: &[PaymentLine], day: NaiveDate, amount: i64, is_whole: bool) -> Result<EventTime> {
+    if !is_whole {
+        return days::start_of(day);
+    }
     let paid_on = last_payment_day(payments).max((amount > 0).then_some(day));
-    days::start_of(paid_on.filter(|_| is_whole).unwrap_or(day))
+    days::start_of(paid_on.unwrap_or(day))
 }
 
 /// The record that closes an invoice of which nothing is left to pay after these payments.

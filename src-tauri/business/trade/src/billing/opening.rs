@@ -12,6 +12,7 @@ use systems::marketplace::records::{Invoiced, PaymentConfirmed};
 use systems::shared::goods::PartyRef;
 use systems::{Payload, SubjectType};
 use workspace::query::days;
+use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::private::PARTNER_NOTE;
 
@@ -83,13 +84,16 @@ impl OpeningInvoice {
                 whole: self.paid >= self.total,
                 at: days::start_of(day)?,
             };
-            let mut fields = amount_field(self.paid, &self.currency);
-            let transfer = BankTransfer {
-                day: day.to_string(),
-                ..BankTransfer::default()
-            };
-            fields.insert(TRANSFER_FIELD.to_owned(), json!(transfer));
-            fields.retain(|_, _| self.paid > 0);
+            // A credit note is settled without any money.
+            let mut fields = PrivateValues::new();
+            if self.paid > 0 {
+                let transfer = BankTransfer {
+                    day: day.to_string(),
+                    ..BankTransfer::default()
+                };
+                fields = amount_field(self.paid, &self.currency);
+                fields.insert(TRANSFER_FIELD.to_owned(), json!(transfer));
+            }
             changes.push((Payload::PaymentConfirmed(confirmed), fields));
         }
         Ok(changes)

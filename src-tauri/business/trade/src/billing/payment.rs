@@ -12,6 +12,7 @@ use chrono::NaiveDate;
 use formats::currencies::money_text;
 use ledger::{Hash, Subject};
 use serde_json::json;
+use std::cmp::Ordering;
 use systems::marketplace::records::{Paid, PaymentConfirmed};
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::InvoiceStatus;
@@ -39,9 +40,9 @@ fn annotation(workspace: &Workspace, about: &Subject) -> Result<Payload> {
 /// Records, each with the part of a transfer that it takes, bank charges included.
 type Parts = Vec<(Payload, i64)>;
 
-/// The records of a deposit or its refund, and the order's currency. A signed invoice cannot set off a later deposit, so
-/// what no further invoice can set off pays the open ones, oldest first.
-fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, day): (i64, NaiveDate)) -> Result<(Parts, String)> {
+/// The records of a deposit or its refund, and the order's currency. An invoice that is signed cannot set off a later
+/// deposit, so money beyond the uninvoiced rest of the order pays the open invoices instead, oldest first.
+fn deposit(pending: &PendingView<'_>, order: &Subject, gross: i64, day: NaiveDate) -> Result<(Parts, String)> {
     let book = OrderBook::read(pending, order)?;
     // A pro forma invoice of a quotation is often paid before anybody enters the order.
     let is_open = gross < 0 || !matches!(book.view.stage, OrderStage::Declined | OrderStage::Cancelled);
@@ -73,10 +74,10 @@ fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, day): (i64, Naive
         }
     }
     let most = (uncovered + gross - rest).min(uncovered.max(balance.deposit_open));
-    match gross < 0 {
-        true => require_at_most(-gross, unused, ErrorCode::BillingRefundTooMuch, &currency)?,
-        false if gross == 0 => return Err(ErrorCode::BillingAmount.at("amount")),
-        false => require_at_most(gross, most, ErrorCode::BillingDepositTooMuch, &currency)?,
+    match gross.cmp(&0) {
+        Ordering::Less => require_at_most(-gross, unused, ErrorCode::BillingRefundTooMuch, &currency)?,
+        Ordering::Equal => return Err(ErrorCode::BillingAmount.at("amount")),
+        Ordering::Greater => require_at_most(gross, most, ErrorCode::BillingDepositTooMuch, &currency)?,
     }
     if rest != 0 {
         parts.push((annotation(pending.workspace, order)?, rest));
@@ -89,7 +90,8 @@ fn payment(
     pending: &PendingView<'_>,
     invoice: Subject,
     input: &PaymentInput,
-    (gross, day): (i64, NaiveDate),
+    gross: i64,
+    day: NaiveDate,
 ) -> Result<(Payload, String)> {
     let sheet = read_invoice(pending, &invoice)?;
     let us = pending.workspace.party();
@@ -108,7 +110,9 @@ fn payment(
         return Ok((annotation(pending.workspace, &invoice)?, currency));
     }
     let is_buyer = sheet.buyer == PartyRef::Party(us);
-    if gross == 0 && (is_buyer || !(write_off || balance.open == 0)) {
+    // Only the payee can close an invoice without money: by a write-off, or because nothing is open.
+    let closes_without_money = !is_buyer && (write_off || balance.open == 0);
+    if gross == 0 && !closes_without_money {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
     let most = balance.open - if is_buyer { balance.reported } else { 0 };
@@ -152,7 +156,7 @@ fn refund_from_account(
     Ok((vec![(annotation(pending.workspace, customer)?, gross)], currency))
 }
 
-/// Checks the amount, and returns the particulars.
+/// Checks a payment's amount, day, charges and reference, and returns its bank details.
 pub(crate) fn checked_transfer(workspace: &Workspace, input: &PaymentInput) -> Result<BankTransfer> {
     let day = day_or_today(workspace, input.day.as_deref())?;
     if day > days::today(workspace) {
@@ -178,13 +182,12 @@ pub fn payment_changes(workspace: &Workspace, input: &PaymentInput) -> Result<Ve
     let day = days::parse_day(&transfer.day, "day")?;
     let pending = workspace.pending();
     let gross = input.amount + transfer.charges;
-    let received = (gross, day);
     let (parts, currency) = if about.is_a(SubjectType::Order) {
-        deposit(&pending, &about, received)?
+        deposit(&pending, &about, gross, day)?
     } else if matches!(about.subject_type(), SubjectType::Partner | SubjectType::Party) {
         refund_from_account(&pending, &about, input, gross)?
     } else {
-        let (payload, currency) = payment(&pending, about, input, received)?;
+        let (payload, currency) = payment(&pending, about, input, gross, day)?;
         (vec![(payload, gross)], currency)
     };
     let mut changes = Vec::new();

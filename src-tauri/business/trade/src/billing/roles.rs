@@ -13,7 +13,7 @@ pub const MONEY_HOLDERS: &[SubjectType] = &[
 
 /// Our invoices: open ones first, then the newest.
 pub(crate) const INVOICED_TO: Role = Role::new("invoiced-to", &[SubjectType::Invoice]);
-/// Replacements by the seller and the number of the void invoice, which a line break separates.
+/// Invoices that replace a void one. The target is the seller and the void invoice's number, on two lines.
 pub(crate) const REPLACES: Role = Role::new("replaces-invoice", &[SubjectType::Invoice]);
 /// Our invoices on which we owe money, ranked by that amount. Its data is the currency.
 pub const IN_CREDIT: Role = Role::new("invoice-in-credit", &[SubjectType::Invoice]);
@@ -27,7 +27,7 @@ pub const OVERDUE_FROM: Role = Role::new("overdue-from", &[SubjectType::Invoice]
 pub(crate) const OVERDUE_UNREAD: Role = Role::new("overdue-unread", &[SubjectType::Invoice]);
 /// Each deposit, payment and refund, the newest first. Its data is its position among the subject's confirmed ones.
 pub(crate) const RECEIVED_FROM: Role = Role::new("received-from", MONEY_HOLDERS);
-/// The same under the id of its receipt. Its data is its RecordId.
+/// Each deposit, payment and refund under the id of its bank receipt. Its data is its RecordId.
 pub const RECEIPT_PART: Role = Role::new("receipt-part", MONEY_HOLDERS);
 /// The money that has come from a bank, ranked by its day. Its data is its currency and its `PaymentLine`.
 pub const RECEIPT_FROM: Role = Role::new("receipt-from", MONEY_HOLDERS);

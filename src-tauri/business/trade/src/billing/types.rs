@@ -285,7 +285,8 @@ pub const REFERENCE_DAYS: i64 = 90;
 impl BankTransfer {
     /// Whether an entry of the same amount with this day and reference may be this transfer again.
     pub fn may_be_repeated_by(&self, day: &str, reference: &str) -> bool {
-        let [Ok(first), Ok(second)] = [self.day.as_str(), day].map(str::parse::<chrono::NaiveDate>) else {
+        let parse = str::parse::<chrono::NaiveDate>;
+        let (Ok(first), Ok(second)) = (parse(&self.day), parse(day)) else {
             return false;
         };
         let days_apart = (second - first).num_days().abs();

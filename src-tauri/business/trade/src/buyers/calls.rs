@@ -1,4 +1,4 @@
-//! The calls of `buyers`.
+//! The calls for buyers' opinions, requests for quotation and group orders.
 
 use super::types::{OpinionsPage, TenderOrder, TenderStep};
 use base::error::Result;

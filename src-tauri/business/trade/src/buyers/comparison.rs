@@ -28,7 +28,7 @@ fn number(value: ImportValue) -> Cell {
 }
 
 /// The total stands in an order's first line only, so that its column adds up.
-fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language: Language) -> Vec<Cell> {
+fn cells(order: &TenderOrder, line: &OrderSheetLine, is_first_line: bool, language: Language) -> Vec<Cell> {
     let sheet = &order.sheet;
     let delivery = order.delivery.as_ref();
     let currency = sheet.currency.clone().unwrap_or_default();
@@ -38,6 +38,7 @@ fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language:
         Cell::Text(translate(language, &key, &[]))
     };
     let money = |amount: Option<i64>| amount.map_or(Cell::Empty, |amount| number(money_value(amount, &currency)));
+    let total = if is_first_line { net_total(sheet) } else { None };
     vec![
         local(&order.firm),
         Cell::Text(order.number.clone()),
@@ -48,7 +49,7 @@ fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language:
         line.price
             .map_or(Cell::Empty, |price| Cell::Number(price.to_text(&currency))),
         money(line.amount),
-        money(net_total(sheet).filter(|_| index == 0).map(|total| total.amount)),
+        money(total.map(|total| total.amount)),
         Cell::Text(currency.clone()),
         delivery.map_or(Cell::Empty, |one| {
             Cell::Text(format!("{:?} {}", one.incoterm, one.place.name))
@@ -65,8 +66,9 @@ pub(crate) fn export(workspace: &Workspace, subject: &Subject, language: &str) -
     let text = |name: &str| translate(language, &format!("buyers.{name}"), &[]);
     let mut rows = Vec::new();
     for order in orders(workspace, subject)? {
-        let lines = order.sheet.lines.iter().enumerate();
-        rows.extend(lines.map(|line| cells(&order, line, language)));
+        for (index, line) in order.sheet.lines.iter().enumerate() {
+            rows.push(cells(&order, line, index == 0, language));
+        }
     }
     let sheet = Sheet {
         title: text(if view.seller.is_some() { "pledges" } else { "quotations" }),

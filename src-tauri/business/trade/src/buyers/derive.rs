@@ -1,4 +1,5 @@
-//! Derives the tasks of flags, tenders and pledges, and lists the orders that answer a tender or give us a voice.
+//! Derives the tasks of flags, tenders and pledges, and lists the orders that answer a tender or entitle us to an
+//! opinion of their seller.
 
 use base::error::Result;
 use ledger::{DAY_MILLIS, Party, Subject};
@@ -33,6 +34,7 @@ pub(super) fn purchase_key(seller: &Party, product: Option<&Subject>) -> String 
     format!("{seller} {}", product.map_or("", Subject::as_str))
 }
 
+/// Relates an order between us and another member to the tender that it answers and to the purchase that it proves.
 pub(crate) fn order(derivation: &Derivation<'_>, view: &OrderView, reference: Option<&str>) -> Result<()> {
     let (PartyRef::Party(buyer), PartyRef::Party(seller), Some(found)) =
         (&view.buyer, &view.seller, derivation.found()?)
@@ -43,7 +45,8 @@ pub(crate) fn order(derivation: &Derivation<'_>, view: &OrderView, reference: Op
     if us != *buyer && us != *seller {
         return Ok(());
     }
-    if let Some(reference) = reference.filter(|_| derivation.subject.owner() == Some(*seller)) {
+    let is_quotation = derivation.subject.owner() == Some(*seller);
+    if is_quotation && let Some(reference) = reference {
         derivation.relate(QUOTED_FOR, &request_key(buyer, reference));
     }
     if us == *buyer && found.entry.state.order().is_some_and(|order| order.received) {
@@ -52,11 +55,14 @@ pub(crate) fn order(derivation: &Derivation<'_>, view: &OrderView, reference: Op
             derivation.relate(PURCHASE, &purchase_key(seller, Some(&line.product)));
         }
     }
-    let group = view.answered_with.as_ref();
-    group.map_or(Ok(()), |group| pledge(derivation, view, group, found.confirmed > 0))
+    match &view.answered_with {
+        Some(group) => pledge(derivation, view, group, found.confirmed > 0),
+        None => Ok(()),
+    }
 }
 
-/// The seller has one task for a group order, in place of one for each pledge that it counts.
+/// Derives the task of an unanswered pledge. While the group order is open, the seller has a single task for all
+/// pledges that the validators have counted.
 fn pledge(derivation: &Derivation<'_>, view: &OrderView, group: &Subject, is_counted: bool) -> Result<()> {
     if derivation.is_ours() {
         derivation.relate(PLEDGED_TO, group.as_str());
@@ -69,18 +75,14 @@ fn pledge(derivation: &Derivation<'_>, view: &OrderView, group: &Subject, is_cou
         Some(State::Tender(tender)) if !tender.closed && is_counted => return Ok(()),
         _ => ("answer-owed", Now, &view.buyer),
     };
-    let mut entry = entry_with_party(
-        code,
-        derivation.row,
-        None,
-        names::display_name(derivation.workspace, other)?,
-    );
+    let other = names::display_name(derivation.workspace, other)?;
+    let mut entry = entry_with_party(code, derivation.row, None, other);
     entry.values.insert("kind".to_owned(), KindId::Quoted.name().to_owned());
     derivation.add_task(column, entry);
     Ok(())
 }
 
-/// A recent flag of us is a task until we reply.
+/// When a buyer has recently flagged us or a listing of ours, replying is a task.
 pub(crate) fn opinion(derivation: &Derivation<'_>, flag: &OpinionState) -> Result<()> {
     let workspace = derivation.workspace;
     let us = derivation.workspace.party();

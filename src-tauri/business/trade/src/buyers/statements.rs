@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 /// The local store's namespace; its keys are the subjects that statements are about.
 const NAMESPACE: &str = "market-statements";
 
-/// The statement about a subject, and whether it is current.
+/// The validators' statement about a subject, or the stored one if they do not answer, and whether it is current.
 fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketStatement>, bool)> {
     let store = &workspace.local_store;
     let stored = store.get(NAMESPACE, about.as_str())?;
@@ -23,7 +23,7 @@ fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketSta
     let Ok(fresh) = workspace.node.market_statement(about) else {
         return Ok((stored, false));
     };
-    // Most listings that are looked at have no voices.
+    // Most listings that are looked at have no opinions, so an empty tally is stored only to replace another.
     let is_empty =
         matches!(&fresh, MarketStatement::Opinions(tally) if tally.flags.total + tally.endorsements.total == 0);
     let is_news = stored.map_or(!is_empty, |stored| stored != fresh);

@@ -56,9 +56,9 @@ pub(crate) fn orders(workspace: &Workspace, tender: &Subject) -> Result<Vec<Tend
             pledges.into_iter().map(|pledge| pledge.order).collect()
         }
         _ => {
-            let mut ours = match tender.owner().filter(|_| group.is_none()) {
-                Some(buyer) => QUOTED_FOR.subjects(workspace, &request_key(&buyer, &view.terms.number))?,
-                None => PLEDGED_TO.subjects(workspace, tender.as_str())?,
+            let mut ours = match (tender.owner(), &group) {
+                (Some(buyer), None) => QUOTED_FOR.subjects(workspace, &request_key(&buyer, &view.terms.number))?,
+                _ => PLEDGED_TO.subjects(workspace, tender.as_str())?,
             };
             ours.sort();
             ours
@@ -125,8 +125,10 @@ pub(crate) fn review(workspace: &Workspace, tender: &Subject, step: TenderStep) 
             },
             _,
         ) => {
-            let mut changes = quotations(workspace, &view, (&price, price_per.unwrap_or(1)), days, until)?;
-            changes.extend((!view.closed).then_some(close));
+            let mut changes = quotations(workspace, &view, &price, price_per.unwrap_or(1), days, until)?;
+            if !view.closed {
+                changes.push(close);
+            }
             changes
         }
         (TenderStep::Close {}, group) => {
@@ -134,6 +136,7 @@ pub(crate) fn review(workspace: &Workspace, tender: &Subject, step: TenderStep) 
             let is_awarded = orders
                 .iter()
                 .any(|answer| matches!(answer.stage, OrderStage::Ordered | OrderStage::Agreed));
+            // A seller declines the pledges that it has not priced, and a buyer that has ordered the other quotations.
             let is_declined = |answer: &&TenderOrder| match answer.stage {
                 OrderStage::Enquired => is_seller,
                 OrderStage::Quoted => is_awarded && group.is_none(),
@@ -154,7 +157,8 @@ pub(crate) fn review(workspace: &Workspace, tender: &Subject, step: TenderStep) 
 fn quotations(
     workspace: &Workspace,
     view: &TenderView,
-    (price, per): (&Money, u32),
+    price: &Money,
+    per: u32,
     days: u16,
     until: Time,
 ) -> Result<Vec<Change>> {

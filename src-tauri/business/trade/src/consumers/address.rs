@@ -60,9 +60,11 @@ impl Consumer {
 impl ConsumerOrder {
     /// Whether both go to the same person and place, so that one box can hold them.
     pub fn has_recipient_of(&self, other: &Self) -> bool {
-        let address = |one: &Self| one.consumer.as_ref().map(|person| person.address_in(&one.sale.country));
-        let both = address(self).zip(address(other));
-        both.is_some_and(|(own, theirs)| !own.street.is_empty() && own.is_like(&theirs))
+        let (Some(own), Some(theirs)) = (&self.consumer, &other.consumer) else {
+            return false;
+        };
+        let address = own.address_in(&self.sale.country);
+        !address.street.is_empty() && address.is_like(&theirs.address_in(&other.sale.country))
     }
 
     /// Where a parcel should go today; `None` once erased.
@@ -75,7 +77,7 @@ impl ConsumerOrder {
     }
 }
 
-/// The records that give an unshipped order this address. Align the order afterwards.
+/// The records that give an unshipped order this address. Call [`align`](super::align) afterwards.
 pub fn readdress(pending: &PendingView<'_>, order: &ConsumerOrder, address: &ConsumerAddress) -> Result<Vec<Change>> {
     let sale = ShopSale {
         country: address.country.clone(),
@@ -88,8 +90,10 @@ pub fn readdress(pending: &PendingView<'_>, order: &ConsumerOrder, address: &Con
     super::update(pending, order, &sale, person.as_ref())
 }
 
-/// The records by which parts and replacements follow a change of their order's recipient, unless they were given their
-/// own. One that has left keeps the new address beside the old. Align the order afterwards.
+/// The records that pass a change of recipient on to an order's further parcels (parts and replacements).
+///
+/// A further parcel keeps any value that it was given separately. If it has left, it keeps the address to which it was
+/// sent and notes the new one beside it. Call [`align`](super::align) afterwards.
 pub fn readdress_further(
     pending: &PendingView<'_>,
     known: &ConsumerOrder,

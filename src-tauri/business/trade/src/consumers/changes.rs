@@ -28,9 +28,13 @@ use workspace::records::private::{discard_refused, store_openings};
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
 use workspace::signing::plan::Plan;
 
-/// Unless otherwise agreed (Directive 2011/83/EU, Article 18).
+/// The time within which a consumer must get the goods unless otherwise agreed (Directive 2011/83/EU, Article 18).
 const DELIVERY_DAYS: Days = Days::new(30);
 const MAX_QUANTITY: usize = 1_000_000;
+/// The withdrawal period of a shop that states none.
+const DEFAULT_WITHDRAWAL_DAYS: u8 = 14;
+/// The unit code for pieces.
+const PIECES: Unit = Unit::H87;
 
 fn check(sale: &ShopSale) -> Result<()> {
     check_currency(&sale.currency)?;
@@ -61,7 +65,7 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
         let quantity = Quantity {
             value: line.quantity.into(),
             scale: 0,
-            unit: unit.unwrap_or(Unit::H87),
+            unit: unit.unwrap_or(PIECES),
         };
         lines.push(Line {
             product: product.clone(),
@@ -74,21 +78,20 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
 
 /// Whether the consumer of a void order with this number was erased.
 fn was_erased(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
-    if pending.state(order)?.is_some() {
-        for decoded in pending.signed_history(order)? {
-            if pending
-                .workspace
-                .private
-                .is_erased(&decoded.stored.record.id(), CONSUMER_FIELD)?
-            {
-                return Ok(true);
-            }
+    if pending.state(order)?.is_none() {
+        return Ok(false);
+    }
+    for decoded in pending.signed_history(order)? {
+        let record = decoded.stored.record.id();
+        if pending.workspace.private.is_erased(&record, CONSUMER_FIELD)? {
+            return Ok(true);
         }
     }
     Ok(false)
 }
 
-/// Says of lines without a product that the shop has not sent them, unless the sale says otherwise.
+/// The `sent_ahead` to store. If lines have no product, an empty list states that the shop has not sent them, whereas
+/// `None` would leave them unexplained.
 fn explained(sale: &ShopSale) -> Option<Vec<SentAhead>> {
     let leaves_out = sale.lines.iter().any(|line| line.product.is_none());
     sale.sent_ahead.clone().or_else(|| leaves_out.then(Vec::new))
@@ -110,7 +113,7 @@ pub fn enter(
     let withdrawal = shop
         .withdrawal_days
         .and_then(|days| u8::try_from(days).ok())
-        .unwrap_or(14);
+        .unwrap_or(DEFAULT_WITHDRAWAL_DAYS);
     let entered = OrderEntered {
         number: order_number(shop, &sale.number),
         buyer: PartyRef::Partner(partner.clone()),
@@ -165,7 +168,7 @@ pub fn update(
         page_token: known.sale.page_token.clone(),
         refunded_here: known.sale.refunded_here,
         shipped_on: sale.shipped_on.clone().filter(|_| sale.is_shipped_elsewhere),
-        // What an earlier version has left out stays in doubt.
+        // Lines that an earlier release left unexplained stay so.
         sent_ahead: if explained(&known.sale) == known.sale.sent_ahead {
             explained(sale)
         } else {
@@ -181,27 +184,30 @@ pub fn update(
         }
         private.insert(SALE_FIELD.to_owned(), version(&known.sale, &sale, false));
     }
-    if let Some((new, old)) = consumer.zip(known.consumer.as_ref()).filter(|(new, old)| new != old) {
+    if let (Some(new), Some(old)) = (consumer, &known.consumer)
+        && new != old
+    {
         private.insert(CONSUMER_FIELD.to_owned(), version(old, new, false));
     }
-    Ok(Vec::from_iter(
-        (!private.is_empty()).then(|| annotate(&known.order, private)),
-    ))
+    if private.is_empty() {
+        return Ok(Vec::new());
+    }
+    Ok(vec![annotate(&known.order, private)])
 }
 
 /// The record that says that an order's conflicts were checked, if it has any.
 pub fn settle(known: &ConsumerOrder) -> Option<Change> {
+    if known.conflicts.is_empty() {
+        return None;
+    }
     let mut private = PrivateValues::from([(SALE_FIELD.to_owned(), version(&known.sale, &known.sale, true))]);
-    private.extend(
-        known
-            .consumer
-            .iter()
-            .map(|person| (CONSUMER_FIELD.to_owned(), version(person, person, true))),
-    );
+    if let Some(person) = &known.consumer {
+        private.insert(CONSUMER_FIELD.to_owned(), version(person, person, true));
+    }
     if known.conflicts.iter().any(|conflict| conflict.part == TRACKING) {
         private.insert(NUMBERS_FIELD.to_owned(), version(&known.numbers, &known.numbers, true));
     }
-    (!known.conflicts.is_empty()).then(|| annotate(&known.order, private))
+    Some(annotate(&known.order, private))
 }
 
 pub fn set_numbers(known: &ConsumerOrder, numbers: &ParcelNumbers) -> Change {
@@ -209,13 +215,17 @@ pub fn set_numbers(known: &ConsumerOrder, numbers: &ParcelNumbers) -> Change {
     annotate(&known.order, [(NUMBERS_FIELD.to_owned(), numbers)].into())
 }
 
-/// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.
+/// Adds the changes that make the order on the ledger agree with the shop's sale: a cancellation or reopening, other
+/// lines, or another country. An order that has a parcel stays as it was shipped.
 pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
     let Some(known) = read(&correction.after().pending(), order)? else {
         return Ok(());
     };
-    for further in known.related().filter(|_| known.sale.follows.is_none()) {
-        add_alignment(correction, further)?;
+    let is_first_parcel = known.sale.follows.is_none();
+    if is_first_parcel {
+        for further in known.related() {
+            add_alignment(correction, further)?;
+        }
     }
     if known.shipment.is_some() {
         return Ok(());
@@ -224,9 +234,13 @@ pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
     let mut changes = Vec::new();
     let was_cancelled = view.stage == OrderStage::Cancelled;
     if known.stage == ParcelStage::Cancelled {
-        changes.extend((!was_cancelled).then_some(OrderChange::Cancel {}));
+        if !was_cancelled {
+            changes.push(OrderChange::Cancel {});
+        }
     } else {
-        changes.extend(was_cancelled.then_some(OrderChange::Reopen {}));
+        if was_cancelled {
+            changes.push(OrderChange::Reopen {});
+        }
         let parcel = ShopSale {
             lines: known.parcel_lines(),
             ..known.sale.clone()
@@ -237,11 +251,11 @@ pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
             changes.push(OrderChange::Lines(lines));
         }
         let place = country_place(&known.sale.country);
-        let moved = view
-            .delivery
-            .clone()
-            .filter(|delivery| delivery.place.country != place.country);
-        changes.extend(moved.map(|delivery| OrderChange::Delivery(Delivery { place, ..delivery })));
+        if let Some(delivery) = view.delivery.clone()
+            && delivery.place.country != place.country
+        {
+            changes.push(OrderChange::Delivery(Delivery { place, ..delivery }));
+        }
     }
     changes
         .into_iter()

@@ -1,7 +1,7 @@
-//! Merges the versions of an order's sale, person or tracking numbers that were made from the same state.
+//! Merges edits that two computers have made at the same time to an order's sale, consumer or tracking numbers.
 //!
-//! A version is a whole copy that also holds the former values of what it changes. They are merged on reading, because
-//! the notices of decision 0083 would keep an address where erasing the consumer does not reach it.
+//! Each version is a whole copy that also holds the former values of what it changes. Versions are merged whenever they
+//! are read: a stored conflict notice (decision 0083) would keep an address that erasing the consumer does not reach.
 
 use super::types::ParcelConflict;
 use base::error::{Result, UserError};
@@ -24,7 +24,7 @@ const PARTS: Shape = Shape::Group(&[
     ("refunds", Shape::Computed(later_refunds)),
 ]);
 
-/// Net sales read the lists of all versions, so none is lost.
+/// Keeps the later edit's list of refunds. Nothing is lost, because net sales read the lists of all versions.
 fn later_refunds([_, ours, _]: Sides<'_>) -> Value {
     ours.clone()
 }
@@ -34,7 +34,8 @@ fn greater_refund([_, ours, theirs]: Sides<'_>) -> Value {
     json!([ours[0].as_i64().max(theirs[0].as_i64())])
 }
 
-/// The name and the members of the value that a member belongs to. A mixture of two addresses would be nobody's.
+/// The part that a member belongs to: its name and all its members. A part is merged as a whole, because the street of
+/// one address with the town of another would reach nobody.
 fn part_of(member: &str) -> (&str, Vec<&str>) {
     let parts = [
         ("address", vec!["street", "postcode", "town", "region"]),
@@ -50,7 +51,8 @@ fn part_of(member: &str) -> (&str, Vec<&str>) {
         .unwrap_or_else(|| (member, vec![member]))
 }
 
-/// The stored form of an edit.
+/// The stored form of an edit: the new value, with the former values of the changed parts under `before`. `settles`
+/// says that its author has checked all conflicts so far.
 pub(super) fn version<T: Serialize>(old: &T, new: &T, settles: bool) -> Value {
     let old = json!(old);
     let mut new = json!(new);
@@ -67,6 +69,7 @@ pub(super) fn version<T: Serialize>(old: &T, new: &T, settles: bool) -> Value {
     new
 }
 
+/// Words a dropped value for the user: an address in one line, an order line as `2 × SKU`, a list with commas.
 fn text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -74,11 +77,8 @@ fn text(value: &Value) -> String {
             ["name", "street", "postcode", "town", "country"].map(|member| &address[member])
         )),
         line if line["product"].is_string() => {
-            format!(
-                "{} × {}",
-                line["quantity"],
-                text(&line[if line["sku"] == "" { "title" } else { "sku" }])
-            )
+            let name = if line["sku"] == "" { "title" } else { "sku" };
+            format!("{} × {}", line["quantity"], text(&line[name]))
         }
         _ => Vec::from_iter(rows(value).iter().map(text).filter(|text| !text.is_empty())).join(", "),
     }
@@ -90,14 +90,16 @@ fn by_part(value: &Value, parts: &BTreeMap<&str, Vec<&str>>) -> Value {
     parts.iter().map(|(part, members)| (*part, values(members))).collect()
 }
 
-/// In a conflict the first value stays, because others may have acted on it.
+/// Merges an edit into the current value. In a conflict the current value stays, because others may have acted on it.
 fn apply(current: &mut Value, edit: &Value, conflicts: &mut Vec<ParcelConflict>) {
     if edit[SETTLES] == true {
         conflicts.clear();
     }
     let changed = edit[BEFORE].as_object().into_iter().flat_map(Map::keys);
     let parts: BTreeMap<&str, Vec<&str>> = changed.map(|member| part_of(member)).collect();
-    let [base, ours, theirs] = [&edit[BEFORE], edit, &*current].map(|side| by_part(side, &parts));
+    let base = by_part(&edit[BEFORE], &parts);
+    let ours = by_part(edit, &parts);
+    let theirs = by_part(current, &parts);
     let mut merger = Merger::new(PARTS);
     let merged = merger.merge(&base, &ours, &theirs);
     for (part, members) in parts.iter().filter(|(part, _)| merged[**part] != theirs[**part]) {
@@ -126,8 +128,11 @@ pub(super) fn merged<T: DeserializeOwned>(
     let mut edits = Vec::new();
     let mut open = Vec::new();
     for version in versions.map_while(Result::transpose) {
-        edits.push(version?);
-        if edits.last().is_some_and(|edit| edit[BEFORE].is_null()) {
+        let version = version?;
+        // A version without former values is no edit, and replaces all older ones.
+        let is_original = version[BEFORE].is_null();
+        edits.push(version);
+        if is_original {
             break;
         }
     }

@@ -1,11 +1,19 @@
-//! Calculates what became of the pieces of each line. Picking, stock, recalls and customs values follow from it.
+//! Answers what became of the pieces of a consumer's order. Picking, stock, recalls and customs values follow from it.
+//!
+//! Each piece that was sold is counted once:
+//!
+//! - Pieces by which the line's quantity was lowered are `refunded`, and those in a further parcel are `split_off`.
+//! - The rest of a line with a product is `here` once we have shipped it, `elsewhere` if the shop has shipped the
+//!   order, `refunded` if the order is cancelled, and otherwise `open`.
+//! - A line without a product is not ours to ship. It is `elsewhere` if the shop has sent it ahead, `left_out` if it
+//!   names no goods (a gift card), and `unexplained` if an earlier release did not store which of the two it was.
 
 use super::types::{ConsumerOrder, LineHistory, ParcelStage, SentAhead, ShopLine, ShopLineCount, ShopSale};
 use ledger::Subject;
 use systems::SubjectType;
 
 impl SentAhead {
-    /// Takes the product off a line that the shop has sent.
+    /// Takes the product off a line that the shop has sent itself, so that we do not ship it again.
     pub fn take(line: &mut ShopLine) -> Option<Self> {
         Some(Self {
             product: line.product.take()?,
@@ -14,6 +22,7 @@ impl SentAhead {
         })
     }
 
+    /// Whether the product was taken off this line. Lines are matched by SKU, or by title if they have none.
     pub fn is_of(&self, line: &ShopLine) -> bool {
         line.product.is_none() && self.sku == line.sku && (!self.sku.is_empty() || self.title == line.title)
     }
@@ -27,23 +36,31 @@ impl ShopSale {
     }
 }
 
-/// What the versions of a sale, newest first, say of its lines. An edit lowers a quantity and keeps the amount, so the
-/// first version with that amount has the quantity that it was paid for.
+/// The history of each line, from the versions of its sale, newest first.
 pub(super) fn histories(sale: &ShopSale, versions: &[ShopSale]) -> Vec<LineHistory> {
-    let history = |(at, line): (usize, &ShopLine)| {
-        let earlier = versions.iter().filter_map(|version| version.lines.get(at));
-        let earlier = Vec::from_iter(earlier.filter(|one| one.sku == line.sku));
-        // A line that is wholly refunded has neither pieces nor a product.
-        let first = earlier
-            .iter()
-            .rfind(|one| one.net == line.net && (line.quantity == 0 || (one.product == line.product && line.net > 0)));
-        LineHistory {
-            sold: first.map_or(line.quantity, |first| first.quantity.max(line.quantity)),
-            returned: 0,
-            former_product: earlier.iter().find_map(|one| one.product.clone()),
-        }
-    };
-    sale.lines.iter().enumerate().map(history).collect()
+    let lines = sale.lines.iter().enumerate();
+    lines.map(|(index, line)| history_of(index, line, versions)).collect()
+}
+
+/// A refund lowers a line's quantity and keeps its amount, so the oldest version with that amount has the quantity that
+/// the consumer paid for.
+fn history_of(index: usize, line: &ShopLine, versions: &[ShopSale]) -> LineHistory {
+    let earlier: Vec<&ShopLine> = versions
+        .iter()
+        .filter_map(|version| version.lines.get(index))
+        .filter(|old| old.sku == line.sku)
+        .collect();
+    // A line that is wholly refunded has lost its product, so only its amount can be compared.
+    let is_wholly_refunded = line.quantity == 0;
+    let as_paid = earlier.iter().rfind(|old| {
+        let is_same_paid_product = old.product == line.product && line.net > 0;
+        old.net == line.net && (is_wholly_refunded || is_same_paid_product)
+    });
+    LineHistory {
+        sold: as_paid.map_or(line.quantity, |old| old.quantity.max(line.quantity)),
+        returned: 0,
+        former_product: earlier.iter().find_map(|old| old.product.clone()),
+    }
 }
 
 impl ConsumerOrder {
@@ -59,7 +76,7 @@ impl ConsumerOrder {
         sale
     }
 
-    /// The sale's lines, each with the value of the pieces that are sent.
+    /// The sale's lines without the value of their refunded pieces: if 3 were sold for 30 and 1 is refunded, 2 for 20.
     pub fn valued_lines(&self) -> Vec<ShopLine> {
         let mut lines = self.sale.lines.clone();
         for (line, history) in lines.iter_mut().zip(&self.histories) {
@@ -76,7 +93,7 @@ impl ConsumerOrder {
         lines
     }
 
-    /// The likely product of a line that an earlier version left out, perhaps because the shop had sent it.
+    /// The likely product of a line that an earlier release stored without one, perhaps because the shop had sent it.
     fn unexplained_product(&self, line: &ShopLine, history: &LineHistory) -> Option<Subject> {
         if self.sale.sent_ahead.is_some() || self.sale.follows.is_some() {
             return None;
@@ -85,7 +102,7 @@ impl ConsumerOrder {
         history.former_product.clone().or_else(by_sku)
     }
 
-    /// One for each line of the sale.
+    /// What became of the pieces, for each line of the sale.
     pub fn line_counts(&self) -> Vec<ShopLineCount> {
         let mut lines = self.sale.lines.clone();
         for (line, history) in lines.iter_mut().zip(&self.histories) {
@@ -97,28 +114,42 @@ impl ConsumerOrder {
         let products = Vec::from_iter(lines.iter().map(|line| line.product.clone()));
         // What the shop calls sent may be a part that we have split off.
         self.deduct_parts(&mut lines);
-        let sold = self.sale.lines.iter().zip(&self.histories);
-        let counts = sold.zip(lines).zip(products).map(|(((sold, history), own), product)| {
+        let mut counts = Vec::new();
+        for (index, (line, history)) in self.sale.lines.iter().zip(&self.histories).enumerate() {
+            let not_split_off = lines[index].quantity;
             let mut count = ShopLineCount {
-                product,
+                product: products[index].clone(),
                 sold: history.sold,
-                refunded: history.sold.saturating_sub(sold.quantity),
-                split_off: sold.quantity.saturating_sub(own.quantity),
+                refunded: history.sold.saturating_sub(line.quantity),
+                split_off: line.quantity.saturating_sub(not_split_off),
                 returned: history.returned,
                 ..ShopLineCount::default()
             };
-            let fate = match (&sold.product, &count.product) {
-                (None, None) => &mut count.left_out,
-                (None, Some(_)) if self.sale.sent_ahead.is_none() => &mut count.unexplained,
-                (None, Some(_)) => &mut count.elsewhere,
-                _ if self.shipment.is_some() => &mut count.here,
-                _ if self.sale.is_shipped_elsewhere => &mut count.elsewhere,
-                _ if self.stage == ParcelStage::Cancelled => &mut count.refunded,
-                _ => &mut count.open,
-            };
-            *fate += own.quantity;
-            count
-        });
-        counts.collect()
+            *self.count_for_rest(line, &mut count) += not_split_off;
+            counts.push(count);
+        }
+        counts
+    }
+
+    /// The count that takes the pieces of a line that are neither refunded nor split off.
+    fn count_for_rest<'a>(&self, line: &ShopLine, count: &'a mut ShopLineCount) -> &'a mut u32 {
+        let is_ours_to_ship = line.product.is_some();
+        if is_ours_to_ship {
+            if self.shipment.is_some() {
+                &mut count.here
+            } else if self.sale.is_shipped_elsewhere {
+                &mut count.elsewhere
+            } else if self.stage == ParcelStage::Cancelled {
+                &mut count.refunded
+            } else {
+                &mut count.open
+            }
+        } else if count.product.is_none() {
+            &mut count.left_out
+        } else if self.sale.sent_ahead.is_none() {
+            &mut count.unexplained
+        } else {
+            &mut count.elsewhere
+        }
     }
 }

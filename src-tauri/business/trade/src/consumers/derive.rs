@@ -20,9 +20,10 @@ pub fn is_consumer_order(derivation: &Derivation<'_>) -> bool {
 
 /// The consumer's order that is being derived, if it is one.
 pub fn derived_order(derivation: &Derivation<'_>) -> Result<Option<ConsumerOrder>> {
-    derivation.found()?.map_or(Ok(None), |found| {
-        derivation.read_once(|| read_found(derivation.pending, derivation.subject, found))
-    })
+    let Some(found) = derivation.found()? else {
+        return Ok(None);
+    };
+    derivation.read_once(|| read_found(derivation.pending, derivation.subject, found))
 }
 
 pub(crate) fn facts_of(sale: &ShopSale) -> TradeFacts {

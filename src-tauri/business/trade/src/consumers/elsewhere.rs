@@ -1,6 +1,6 @@
-//! Stores how goods that were sent elsewhere have left our stock.
+//! Stores how we have booked out of stock the goods of an order that the shop or its warehouse has shipped.
 //!
-//! Those of a named lot leave by a shipment that names no order on the ledger, so that it is never taken for a parcel.
+//! Goods of a named lot leave by a shipment that names no order on the ledger, so that it is never taken for a parcel.
 
 use super::roles::PARCEL_SENT_IN;
 use super::types::ConsumerOrder;

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use workspace::query::pending::PendingView;
 
 impl ShopLine {
-    /// So many of the line, with their share of its value.
+    /// `quantity` pieces of the line, with their share of its value.
     #[must_use]
     pub fn share(&self, quantity: u32) -> Self {
         let share = |amount: i64| {
@@ -30,16 +30,20 @@ impl ShopLine {
 /// Takes goods out of lines, which a later export may have changed. Returns whether the lines had them all.
 fn deduct<'a>(lines: &mut [ShopLine], taken: impl Iterator<Item = &'a ShopLine>) -> bool {
     let mut is_covered = true;
-    for one in taken {
-        let mut left = one.quantity;
-        let mut alike = Vec::from_iter(lines.iter_mut().filter(|line| line.product == one.product));
-        alike.order_by_key(|line| line.share(one.quantity) != *one);
+    for wanted in taken {
+        let mut left = wanted.quantity;
+        let mut alike = Vec::from_iter(lines.iter_mut().filter(|line| line.product == wanted.product));
+        // The line that the goods came from goes first, then other lines of their product.
+        alike.order_by_key(|line| line.share(wanted.quantity) != *wanted);
         for line in alike {
             let gone = line.share(left.min(line.quantity));
             left -= gone.quantity;
-            (line.quantity, line.net, line.vat) =
-                (line.quantity - gone.quantity, line.net - gone.net, line.vat - gone.vat);
-            line.product.take_if(|_| line.quantity == 0);
+            line.quantity -= gone.quantity;
+            line.net -= gone.net;
+            line.vat -= gone.vat;
+            if line.quantity == 0 {
+                line.product = None;
+            }
         }
         is_covered &= left == 0;
     }
@@ -52,14 +56,22 @@ impl ConsumerOrder {
         self.first_sale.as_deref().unwrap_or(&self.sale)
     }
 
-    /// The goods of a cancelled part are not sent at all, whereas a cancelled replacement has replaced nothing.
-    fn taken(&self, is_replacement: bool) -> impl Iterator<Item = &ShopLine> {
-        let counts = move |one: &&FurtherParcel| {
-            one.follows.source == self.order
-                && one.follows.is_replacement == is_replacement
-                && !(is_replacement && one.stage == ParcelStage::Cancelled)
-        };
-        self.further.iter().filter(counts).flat_map(|one| &one.follows.lines)
+    /// The further parcels that take their goods from this order.
+    fn followers(&self) -> impl Iterator<Item = &FurtherParcel> {
+        self.further.iter().filter(|parcel| parcel.follows.source == self.order)
+    }
+
+    /// The goods that are sent apart. Those of a cancelled part count too, because they are not sent at all.
+    fn split_off(&self) -> impl Iterator<Item = &ShopLine> {
+        let parts = self.followers().filter(|parcel| !parcel.follows.is_replacement);
+        parts.flat_map(|parcel| &parcel.follows.lines)
+    }
+
+    /// The goods that are sent again. A cancelled replacement has replaced nothing.
+    fn replaced(&self) -> impl Iterator<Item = &ShopLine> {
+        self.followers()
+            .filter(|parcel| parcel.follows.is_replacement && parcel.stage != ParcelStage::Cancelled)
+            .flat_map(|parcel| &parcel.follows.lines)
     }
 
     /// The sale's lines without what was split off. A line of which nothing is left has no product.
@@ -70,7 +82,7 @@ impl ConsumerOrder {
     }
 
     pub(super) fn deduct_parts(&self, lines: &mut [ShopLine]) {
-        deduct(lines, self.taken(false));
+        deduct(lines, self.split_off());
     }
 
     /// The parcel's share of the freight that the consumer paid, by the value of its goods. The parts add up to the
@@ -87,25 +99,25 @@ impl ConsumerOrder {
         let total = whole.lines.iter().map(weight).sum::<i128>();
         let share = |line: &ShopLine| paid * weight(line) / total.max(1);
         let own = (self.sale.follows.as_ref()).map_or(paid, |follows| follows.lines.iter().map(share).sum());
-        let left = own - self.taken(false).map(share).sum::<i128>();
+        let left = own - self.split_off().map(share).sum::<i128>();
         i64::try_from(left.max(0).min(paid)).unwrap_or(whole.amounts.shipping)
     }
 
     /// Whether the sale still has all that was split off.
     pub fn covers_parts(&self) -> bool {
-        deduct(&mut self.sale.lines.clone(), self.taken(false))
+        deduct(&mut self.sale.lines.clone(), self.split_off())
     }
 
     /// Like [`Self::parcel_lines`], and without what was sent again.
     pub fn unreplaced_lines(&self) -> Vec<ShopLine> {
         let mut lines = self.parcel_lines();
-        deduct(&mut lines, self.taken(true));
+        deduct(&mut lines, self.replaced());
         lines
     }
 
     /// Whether any of the parcel's goods are sent again.
     pub fn is_replaced(&self) -> bool {
-        self.taken(true).next().is_some()
+        self.replaced().next().is_some()
     }
 
     /// Whether we have shipped a part, while the order's own parcel is still here.
@@ -156,25 +168,27 @@ pub(super) fn join(pending: &PendingView<'_>, order: &mut ConsumerOrder) -> Resu
             });
         }
     }
-    for stage in order
-        .further
-        .iter_mut()
-        .map(|one| &mut one.stage)
-        .chain([&mut order.stage])
-    {
-        match stage {
-            ParcelStage::ToShip | ParcelStage::OnHold | ParcelStage::Unpaid if whole.is_called_off() => {
-                *stage = ParcelStage::Cancelled
-            }
-            ParcelStage::ToShip if !whole.is_paid => *stage = ParcelStage::Unpaid,
-            ParcelStage::ToShip if whole.is_on_hold.is_some() => *stage = ParcelStage::OnHold,
-            _ => {}
-        }
+    for parcel in &mut order.further {
+        parcel.stage = stage_under(&whole, parcel.stage);
     }
+    order.stage = stage_under(&whole, order.stage);
     if first == order.order {
         order.sale = whole;
     } else {
-        (order.sale.refunded_here, order.first_sale) = (0, Some(Box::new(whole)));
+        order.sale.refunded_here = 0;
+        order.first_sale = Some(Box::new(whole));
     }
     Ok(())
+}
+
+/// A parcel that has not left is cancelled, unpaid or on hold if the whole sale is.
+fn stage_under(whole: &ShopSale, stage: ParcelStage) -> ParcelStage {
+    match stage {
+        ParcelStage::ToShip | ParcelStage::OnHold | ParcelStage::Unpaid if whole.is_called_off() => {
+            ParcelStage::Cancelled
+        }
+        ParcelStage::ToShip if !whole.is_paid => ParcelStage::Unpaid,
+        ParcelStage::ToShip if whole.is_on_hold.is_some() => ParcelStage::OnHold,
+        _ => stage,
+    }
 }

@@ -19,7 +19,7 @@ const ROUNDING: i64 = 2;
 /// Amounts without VAT, by month and product.
 type Sales = BTreeMap<(i32, Option<Subject>), i64>;
 
-/// A line, the delivery, or the rest of the total. Amounts include VAT.
+/// Something that the consumer has paid for: a line, the delivery, or the rest of the total. Amounts include VAT.
 struct Charge {
     line: ShopLine,
     is_goods: bool,
@@ -60,21 +60,18 @@ fn charges_of(sale: &ShopSale) -> Vec<Charge> {
     let mut charges = Vec::new();
     for line in &sale.lines {
         let product = line.product.as_ref().or(sale.product_ahead(line)).cloned();
-        charges.push(charge(
-            ShopLine {
-                product,
-                ..line.clone()
-            },
-            true,
-        ));
+        let line = ShopLine {
+            product,
+            ..line.clone()
+        };
+        charges.push(charge(line, true));
     }
     let amounts = &sale.amounts;
     let vat_on_goods: i64 = sale.lines.iter().map(|line| line.vat).sum();
-    // Like VAT, duties and tips are no sales.
-    for (net, vat) in [
-        (amounts.shipping, amounts.vat - vat_on_goods),
-        (0, amounts.duties + amounts.other),
-    ] {
+    let delivery = (amounts.shipping, amounts.vat - vat_on_goods);
+    // Duties and tips are no sales, so they are counted like VAT.
+    let rest = (0, amounts.duties + amounts.other);
+    for (net, vat) in [delivery, rest] {
         let line = ShopLine {
             quantity: 1,
             net,
@@ -111,7 +108,8 @@ fn paid_charges(order: &ConsumerOrder, history: &[(NaiveDate, ShopSale)]) -> Vec
     charges
 }
 
-/// What each charge has in the only combination of pieces that costs this amount.
+/// Finds which pieces a refund is for from its amount alone. Returns the refund's share of each charge if exactly one
+/// combination of pieces costs that amount.
 fn only_combination(charges: &[Charge], amount: i64) -> Option<Vec<i64>> {
     let mut combinations = vec![(0_i64, Vec::<i64>::new())];
     for charge in charges {
@@ -157,7 +155,8 @@ fn take(charges: &mut [Charge], amount: i64, limit: impl Fn(usize, &Charge) -> i
     amount - taken
 }
 
-/// A refund falls on the goods that it names, else on those that await one or that it pays exactly, else on all alike.
+/// Spreads a refund over the charges, in this order: the goods that it names and then their delivery and fees; goods
+/// that await a refund; the only pieces that cost exactly the rest; and finally all charges in proportion.
 fn assign(charges: &mut [Charge], refund: &Refund) {
     let mut rest = refund.amount;
     let mut returned = BTreeMap::<usize, i64>::new();
@@ -195,6 +194,7 @@ fn assign(charges: &mut [Charge], refund: &Refund) {
     take(charges, rest, |_, charge| charge.left());
 }
 
+/// Adds an amount of each charge to the sales of its product in the month of `day`.
 fn add(sales: &mut Sales, day: NaiveDate, charges: &[Charge], amount: impl Fn(&Charge) -> i64) {
     for charge in charges {
         *sales
@@ -220,6 +220,7 @@ fn dated(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate)
         add(&mut sales, day, &charges, Charge::net_left);
         last_day = day;
     }
+    // Nothing is left of a sale that is cancelled or wholly refunded.
     let paid = history.iter().map(|(_, one)| one.amounts.total).max();
     if order.stage == ParcelStage::Cancelled || Some(order.sale.refunded()) >= paid {
         let cancelled = history.iter().rev().take_while(|(_, one)| one.is_cancelled).last();

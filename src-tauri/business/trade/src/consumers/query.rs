@@ -160,12 +160,12 @@ impl<'a> Versions<'a> {
         Ok(sales)
     }
 
-    /// Those that were not erased, newest first.
+    /// The versions of a private field that were not erased, newest first.
     fn held<T: DeserializeOwned>(&self, name: &'static str) -> Result<Vec<T>> {
         self.of::<T>(name).filter_map(Result::transpose).collect()
     }
 
-    /// Newest first; `None` for one that was erased.
+    /// The versions of a private field, newest first; `None` for an erased one. One that has not arrived is an error.
     pub(super) fn of<T: DeserializeOwned>(&self, name: &'static str) -> impl Iterator<Item = Result<Option<T>>> {
         let records = self.notes.iter().rev().chain([self.entered]);
         records
@@ -201,8 +201,10 @@ pub fn versions<T: DeserializeOwned>(pending: &PendingView<'_>, order: &Subject,
     let Some(found) = pending.find(order)? else {
         return Ok(Vec::new());
     };
-    let versions = Versions::read(pending, order, &found)?;
-    versions.map_or_else(|| Ok(Vec::new()), |all| all.held(name))
+    match Versions::read(pending, order, &found)? {
+        Some(versions) => versions.held(name),
+        None => Ok(Vec::new()),
+    }
 }
 
 /// When a product of an order ceased to be ours to ship; `None` if it never was, or still is.
@@ -228,9 +230,10 @@ pub(crate) fn waited_until(pending: &PendingView<'_>, order: &Subject, product: 
 
 /// A consumer's order; `None` if the subject is anything else, or void.
 pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ConsumerOrder>> {
-    pending
-        .find(order)?
-        .map_or(Ok(None), |found| read_found(pending, order, &found))
+    match pending.find(order)? {
+        Some(found) => read_found(pending, order, &found),
+        None => Ok(None),
+    }
 }
 
 /// Like [`read`], where anything else is an error.
@@ -263,26 +266,22 @@ pub(super) fn read_alone(
     }
     let mut conflicts = Vec::new();
     let mut sale: ShopSale = merged(versions.of(SALE_FIELD), &mut conflicts)?.ok_or(ErrorCode::DetailsNotHere)?;
-    let returns: Vec<Option<ReturnTotals>> = versions.of(RETURN_FIELD).collect::<Result<_>>()?;
-    sale.refunded_here = returns
-        .iter()
-        .flatten()
-        .map(|one| one.refund)
-        .fold(0, i64::saturating_add);
+    let returns: Vec<ReturnTotals> = versions.held(RETURN_FIELD)?;
+    sale.refunded_here = returns.iter().map(|back| back.refund).fold(0, i64::saturating_add);
     let is_edited = versions.notes.iter().any(|note| has_field(note, SALE_FIELD));
     let mut earlier = Vec::<ShopSale>::new();
     if is_edited {
         earlier = versions.held(SALE_FIELD)?;
     }
     let mut histories = histories(&sale, &earlier);
-    for back in returns.iter().flatten().flat_map(|one| &one.lines) {
+    for back in returns.iter().flat_map(|back| &back.lines) {
         if let Some(history) = histories.get_mut(back.line) {
             history.returned = history.returned.saturating_add(back.quantity);
         }
     }
     let parcels = parcels_of(pending, found, &state.buyer)?;
     let stage = match parcels.first() {
-        _ if returns.iter().flatten().any(|one| one.is_whole) => ParcelStage::Returned,
+        _ if returns.iter().any(|back| back.is_whole) => ParcelStage::Returned,
         Some(parcel) => parcel.stage,
         None if sale.is_called_off() => ParcelStage::Cancelled,
         None if sale.is_shipped_elsewhere => ParcelStage::ShippedElsewhere,
@@ -311,8 +310,8 @@ pub(super) fn read_alone(
     Ok(Some((order, has_others)))
 }
 
-/// A parcel is planned only together with its packing. In an alliance the plan may stand alone, because a colleague
-/// took the same goods.
+/// Whether a parcel without packages has left all the same. A parcel is planned only together with its packing, but an
+/// alliance may accept the plan and reject the packing, because a colleague took the same goods.
 fn has_lost_packing(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
     Ok(pending.workspace.is_alliance()
         && (pending.find(shipment)?.is_some_and(|found| !found.has_voids)

@@ -49,7 +49,8 @@ pub(super) fn sale_history(
     Ok(history)
 }
 
-/// A refund that no export dates has the day of the import that first reported it.
+/// The refunds that the shop's exports report. Each export repeats those of the one before, which count once. A refund
+/// that no export dates has the day of the import that first reported it.
 fn in_shop(sale: &ShopSale, history: &[(NaiveDate, ShopSale)]) -> Vec<Refund> {
     let mut refunds = Vec::new();
     let mut counted = 0_i64;
@@ -109,6 +110,7 @@ pub(super) fn all(
         }
     }
     let mut reported = in_shop(&order.sale, history);
+    // A refund that we have booked and that the shop reports with the same amount is the same refund.
     let mut unmatched = 0_i64;
     let mut refunds = Vec::new();
     for (mut refund, is_day_entered) in booked {
@@ -123,9 +125,10 @@ pub(super) fn all(
         }
         refunds.push(refund);
     }
-    for one in reported.iter_mut().rev() {
-        let repeated = one.amount.min(unmatched);
-        one.amount -= repeated;
+    // The shop's figures also repeat what we have booked in other amounts, so that comes off its latest refunds.
+    for refund in reported.iter_mut().rev() {
+        let repeated = refund.amount.min(unmatched);
+        refund.amount -= repeated;
         unmatched -= repeated;
     }
     refunds.append(&mut reported);

@@ -1,4 +1,4 @@
-//! What consumers' orders are found by. Stage, shop and day list the oldest order first.
+//! The relations by which the read model finds consumers' orders. Those by stage, shop and day list the oldest first.
 
 use crate::orders::roles::ORDER_KIND;
 use systems::SubjectType;
@@ -17,8 +17,8 @@ pub const PARCEL_SENT_IN: Role = Role::new("parcel-sent-in", &[SubjectType::Orde
 pub const PARCEL_PAGE: Role = Role::new("parcel-page", &[SubjectType::Order]);
 /// By one text of all that a search finds it by.
 pub const PARCEL_WORDS: Role = Role::new("parcel-words", &[SubjectType::Order]);
-/// Lets a list of orders search sealed words. Only its tracking tells whether a parcel is late, and parcels would bury
-/// the next steps of business orders.
+/// Lets a list of orders search the private words of consumers' orders. The fixed chips leave these orders out: only
+/// tracking tells whether a parcel is late, and parcels would bury the next steps of business orders.
 pub const SEALED: node::SealedIndex = node::SealedIndex {
     numbers: PARCEL_WORDS.name,
     chips: ORDER_KIND.name,

@@ -41,7 +41,8 @@ fn spellings(name: &str) -> Vec<String> {
     [plain_words(name), tokenize(&written_out), tokenize(&contracted)].concat()
 }
 
-/// Each value as one key, of which any part matches, and then the words of the recipient.
+/// The text that the index holds of an order: first whole values, such as tracking numbers and SKUs, of which any part
+/// matches, and then the words of the recipient's name and place, which match from their start.
 pub(crate) fn indexed_text(order: &ConsumerOrder) -> String {
     let numbers = &order.numbers;
     let mut values = Vec::from_iter(numbers.tracking.iter().chain(&numbers.last_mile_tracking));
@@ -78,6 +79,8 @@ pub fn recipient_terms(query: &str) -> Vec<String> {
         }
     };
     // Digits alone are an order's number rather than the start of a postcode.
-    let has_letters = query.contains(char::is_alphabetic);
-    words.iter().filter(|_| has_letters).map(term).collect()
+    if !query.contains(char::is_alphabetic) {
+        return Vec::new();
+    }
+    words.iter().map(term).collect()
 }

@@ -111,7 +111,8 @@ pub fn save_shop(workspace: &Workspace, shop: &Shop) -> Result<(Subject, Vec<Cha
             Payload::PartnerAmended(mut next)
                 if next.lifecycle != Lifecycle::Active || next.details.profile.name != name =>
             {
-                (next.lifecycle, next.details.profile.name) = (Lifecycle::Active, name);
+                next.lifecycle = Lifecycle::Active;
+                next.details.profile.name = name;
                 Some(Payload::PartnerAmended(next))
             }
             _ => None,
@@ -122,7 +123,7 @@ pub fn save_shop(workspace: &Workspace, shop: &Shop) -> Result<(Subject, Vec<Cha
     Ok((partner, changes))
 }
 
-/// `IM` and ten digits.
+/// Whether a number has the form of the EU's Import One-Stop Shop: `IM` and ten digits.
 pub fn is_ioss_number(number: &str) -> bool {
     let digits = number.trim().strip_prefix("IM").unwrap_or_default();
     digits.len() == 10 && digits.bytes().all(|byte| byte.is_ascii_digit())

@@ -14,20 +14,24 @@ use workspace::hooks::system::{AvailableAction, HomeColumn, PendingAction};
 /// The action of offering a contract on an order, while one can still be concluded.
 pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction> {
     let sides = [&view.buyer, &view.seller];
-    let bound = sides.contains(&&PartyRef::Party(*us)) && sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
+    let is_side = sides.contains(&&PartyRef::Party(*us));
+    let can_both_sign = sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
     let is_open = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed);
-    if bound && is_open && view.contract.is_none() {
+    if is_side && can_both_sign && is_open && view.contract.is_none() {
         vec![(KindId::ContractOffered, None)]
     } else {
         Vec::new()
     }
 }
 
-/// The actions available to us on a contract.
+/// Our actions on a contract. One that the rules would refuse at present comes with the code of that refusal.
 pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<AvailableAction> {
     let named = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
     let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(named);
-    let mut actions: Vec<AvailableAction> = Vec::from_iter(inspects.then_some((KindId::Inspected, None)));
+    let mut actions: Vec<AvailableAction> = Vec::new();
+    if inspects {
+        actions.push((KindId::Inspected, None));
+    }
     let us = us.to_string();
     if us != view.buyer && us != view.seller {
         return actions;
@@ -51,7 +55,9 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
         }
     }
     if view.stage != ContractStage::Declined {
-        actions.extend(view.amendment.iter().map(|_| (KindId::AmendmentAnswered, None)));
+        if view.amendment.is_some() {
+            actions.push((KindId::AmendmentAnswered, None));
+        }
         actions.push((KindId::AmendmentOffered, None));
     }
     actions
@@ -138,17 +144,18 @@ pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
         let by = if to == view.buyer { &view.seller } else { &view.buyer };
         PendingAction::between(kind, by, to, until.as_ref())
     };
-    let offered = (view.stage == ContractStage::Offered).then_some(&view.owner);
-    let conclusion = |owner: &String| match view.outdated {
-        None => answer(KindId::ContractAccepted, owner, None),
-        Some(_) if *owner == view.buyer => answer(KindId::FactsStated, &view.seller, None),
-        Some(_) => answer(KindId::FactsStated, &view.buyer, None),
-    };
-    let amendment = view.amendment.as_ref();
-    let mut pending: Vec<Option<PendingAction>> = vec![
-        offered.and_then(conclusion),
-        amendment.and_then(|offer| answer(KindId::AmendmentAnswered, &offer.by, None)),
-    ];
+    let mut pending: Vec<Option<PendingAction>> = Vec::new();
+    if view.stage == ContractStage::Offered {
+        // An outdated offer cannot be accepted until its author has stated the facts again.
+        pending.push(match view.outdated {
+            None => answer(KindId::ContractAccepted, &view.owner, None),
+            Some(_) if view.owner == view.buyer => answer(KindId::FactsStated, &view.seller, None),
+            Some(_) => answer(KindId::FactsStated, &view.buyer, None),
+        });
+    }
+    if let Some(offer) = &view.amendment {
+        pending.push(answer(KindId::AmendmentAnswered, &offer.by, None));
+    }
     for clause in binding_clauses(view) {
         if let Some(offer) = open_claim(clause).and_then(|claim| claim.offer.as_ref()) {
             pending.push(answer(KindId::SettlementAccepted, &offer.by, None));
@@ -160,7 +167,7 @@ pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
     pending.into_iter().flatten().collect()
 }
 
-/// Message code, column, share and deadline.
+/// An entry on Home about a clause: its message code, its column, the share of the contract's value, and a deadline.
 pub(super) type ClauseNote = (&'static str, HomeColumn, Bps, Option<String>);
 
 /// The note about what stays due while the rest of a higher claim is open or disputed.
@@ -181,8 +188,7 @@ const fn due_note(outstanding: Bps, owes: bool) -> ClauseNote {
 /// period.
 pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
     // Never suggest a claim that would be disputed from the start.
-    let more = Some(&clause.now).filter(|now| now.claim_as_of.is_some());
-    let more = more.map(|now| &now.outcome);
+    let more = clause.now.claim_as_of.is_some().then_some(&clause.now.outcome);
     if let Some(stopped) = more.filter(|outcome| !owes && !outcome.grows) {
         return Some(("claim-possible", HomeColumn::Now, stopped.share, None));
     }
@@ -198,11 +204,8 @@ pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote>
     }
     match (&clause.clause.owes, open_deadline(clause), more) {
         (ClauseAmount::Once { share }, Some(by), _) if matches!(clause.clause.when, Condition::Due { .. }) => {
-            Some(if owes {
-                ("claim-due", HomeColumn::Now, *share, Some(by))
-            } else {
-                ("claim-unmet", HomeColumn::Waiting, *share, Some(by))
-            })
+            let (code, column, share, _) = due_note(*share, owes);
+            Some((code, column, share, Some(by)))
         }
         (.., Some(outcome)) if outcome.grows => Some(("claim-growing", HomeColumn::Watch, outcome.share, None)),
         (.., Some(outcome)) => Some(("claim-ahead", HomeColumn::Watch, outcome.share, None)),

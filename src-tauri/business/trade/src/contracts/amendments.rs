@@ -13,7 +13,7 @@ use workspace::signing::types::SigningEffect;
 
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
-    let third = match signing.payload {
+    let third_party = match signing.payload {
         Payload::AmendmentOffered(amendment)
         | Payload::AmendmentAnswered(AmendmentAnswered {
             agreed: Some(amendment),
@@ -26,7 +26,10 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         },
         _ => None,
     };
-    third.iter().map(|third| third_party_effect(workspace, third)).collect()
+    match third_party {
+        Some(third) => Ok(vec![third_party_effect(workspace, &third)?]),
+        None => Ok(Vec::new()),
+    }
 }
 
 fn third_party_effect(workspace: &Workspace, third: &ThirdParty) -> Result<SigningEffect> {

@@ -1,4 +1,4 @@
-//! The calls of `contracts`.
+//! The calls that draft and replay contracts, and that list and dismiss the entries of our credit file.
 
 use super::types::{ContestableEntry, ContractReplay};
 use base::error::Result;

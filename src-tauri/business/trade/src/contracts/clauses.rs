@@ -22,20 +22,20 @@ fn with_order<T>(workspace: &Workspace, order: &Subject, read: impl FnOnce(&Orde
 
 /// The clause templates for a contract on an order.
 pub(crate) fn clause_templates(workspace: &Workspace, order: &Subject) -> Result<Vec<Template>> {
-    let (by, sides) = with_order(workspace, order, |order| {
-        (order.deadline, [order.buyer.clone(), order.seller.clone()])
+    let (deadline, buyer, seller) = with_order(workspace, order, |order| {
+        (order.deadline, order.buyer.clone(), order.seller.clone())
     })?;
     let mut inspectors = parties::all(workspace, true)?
         .into_iter()
         .filter(|party| party.profile.roles.contains(&Role::Inspector))
         .filter_map(|party| party.party?.parse::<Party>().ok());
     // A party cannot inspect its own goods. If no inspector is known, the buyer is a placeholder to be changed.
-    let third_party = inspectors.find(|party| !sides.contains(&PartyRef::Party(*party)));
-    let inspector = third_party.unwrap_or_else(|| match sides[0] {
+    let third_party = inspectors.find(|party| ![&buyer, &seller].contains(&&PartyRef::Party(*party)));
+    let inspector = third_party.unwrap_or_else(|| match buyer {
         PartyRef::Party(buyer) => buyer,
         PartyRef::Partner(_) => workspace.party(),
     });
-    Ok(templates::templates(workspace.clock.now(), by, inspector))
+    Ok(templates::templates(workspace.clock.now(), deadline, inspector))
 }
 
 /// Renders a clause of a contract on this order as text.

@@ -1,4 +1,5 @@
-//! Tells both sides of a delay that counts in a score: the payee before it books one, and the firm that it is held against.
+//! Tells of late payments and deliveries that count in a credit score. The payee is warned before it confirms a late
+//! payment, and the firm that was late gets a task.
 
 use crate::billing::query::invoice::AMOUNT_FIELD;
 use base::error::Result;
@@ -22,7 +23,7 @@ use workspace::signing::types::SigningEffect;
 /// How long a delay is news: 90 days. Older ones are listed only with the credit file.
 const NEWS_MILLIS: i64 = 90 * DAY_MILLIS;
 
-/// Only members have credit files, and the sample's firms.
+/// Only the members of an alliance and the sample company's firms have credit files.
 fn has_credit_file(workspace: &Workspace) -> bool {
     workspace.is_alliance() || workspace.is_sample()
 }
@@ -93,8 +94,9 @@ pub(super) fn signing_effect(signing: &SigningContext<'_>) -> Result<Option<Sign
     let is_late = workspace.node.read_credit_file(signing.us, |file, model| {
         model >= Model::Three && file.would_be_paid_late(&order, record, amount, now)
     })?;
-    let warning = is_late.then(|| party_effect(workspace, "consequence.paid-late", &invoice.buyer));
-    Ok(warning
-        .transpose()?
-        .map(|effect| effect.with_value("number", &invoice.number)))
+    if !is_late {
+        return Ok(None);
+    }
+    let warning = party_effect(workspace, "consequence.paid-late", &invoice.buyer)?;
+    Ok(Some(warning.with_value("number", &invoice.number)))
 }

@@ -1,4 +1,5 @@
-//! Declares when the time alone changes the answers and notes of a contract or dispute.
+//! Tells the read model when to derive a contract or dispute again, because a deadline passes or a penalty grows
+//! without any new record.
 
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
@@ -35,7 +36,7 @@ pub(super) fn declare_moments(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-/// The moments after which the note of a clause may be another.
+/// The moments after which a clause's entry on Home may change.
 fn clause_moments(contract: &ContractState, term: &Term, now: Time) -> [Option<Time>; 5] {
     let deadline = match &term.clause.when {
         Condition::Uncertified { by, .. } | Condition::Due { by, .. } => Some(*by),

@@ -74,11 +74,15 @@ pub(super) fn forwarded_fields(workspace: &Workspace, payload: &Payload) -> Resu
     };
     let mut openings = Vec::new();
     let mut seen = BTreeSet::new();
-    let order = contract.map_or(Ok(None), |contract| contract_order(workspace, contract))?;
+    let order = match contract {
+        Some(contract) => contract_order(workspace, contract)?,
+        None => None,
+    };
     for subject in order.iter().chain(contract) {
-        for one in timeline::history(workspace, subject)?.iter().rev() {
-            if seen.insert(one.stored.record.id()) {
-                openings.extend(private::readable_openings(workspace, &one.stored.record.id())?);
+        for decoded in timeline::history(workspace, subject)?.iter().rev() {
+            let record = decoded.stored.record.id();
+            if seen.insert(record) {
+                openings.extend(private::readable_openings(workspace, &record)?);
             }
         }
     }
@@ -108,8 +112,8 @@ pub(super) fn order_value(workspace: &Workspace, dispute: &Subject, order: &Orde
     Ok(prices.map(prices_total))
 }
 
-/// Adds the order's value and our answers, and fetches the shipments, which name no third party and so do not reach
-/// its desktop by themselves.
+/// Adds the order's value and the answers that we may give. For the third party it also requests the order's shipments
+/// and contract: shipments do not name the third party, so they would not reach its computer by themselves.
 pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Result<()> {
     let subject = view.subject.clone();
     let us = workspace.party();
@@ -120,22 +124,15 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
     {
         view.answers = dispute.answers_of(&us).to_vec();
     }
-    let Some(order) = view
-        .order
-        .as_ref()
-        .map_or(Ok(None), |order| load_order(workspace, order))?
-    else {
+    let Some(order) = &view.order else { return Ok(()) };
+    let Some(order) = load_order(workspace, order)? else {
         return Ok(());
     };
     view.value = order_value(workspace, &subject, &order)?;
     if is_third && view.is_referred {
         let mut missing = Vec::new();
-        for subject in order
-            .shipments
-            .iter()
-            .map(|shipment| &shipment.subject)
-            .chain(&view.contract)
-        {
+        let shipments = order.shipments.iter().map(|shipment| &shipment.subject);
+        for subject in shipments.chain(&view.contract) {
             if workspace.confirmed_state(subject)?.is_none() {
                 missing.push(subject.clone());
             }
@@ -167,6 +164,7 @@ pub(super) fn home_note(view: &DisputeView, us: &Party) -> Option<HomeNote> {
     let referral = view.referral.filter(|_| view.is_referred);
     let third = referral.map(|referral| PartyRef::Party(referral.party));
     let must_reply = own == view.against && !view.replied;
+    // `view.share` is set once the third party has proposed a settlement.
     let (code, column, party) = match (view.stage, view.share) {
         (_, None) if is_deciding(view, us) => ("dispute-to-decide", Now, by),
         (_, Some(_)) if is_deciding(view, us) => ("dispute-proposed", Waiting, by),

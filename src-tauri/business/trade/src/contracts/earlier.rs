@@ -1,4 +1,5 @@
-//! Derives and checks the facts of a contract that is concluded after shipping has begun.
+//! Handles a contract that is concluded after shipping has begun. Its offer is followed by a statement of what has
+//! happened to the order so far, which the other side checks against its own records before it accepts.
 
 use super::sign_preview::ContractPerspective;
 use base::error::{ErrorCode, Result, UserError};
@@ -13,6 +14,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
 use workspace::reads::Lookups;
 use workspace::signing::types::SigningEffect;
+
+const ALL_RECORDS: usize = usize::MAX;
 
 /// Replays the first `count` records of an offer's order; `None` unless shipping has begun without a contract.
 fn replay_order(
@@ -46,24 +49,25 @@ fn payloads_of(workspace: &Workspace, contract: &Subject) -> Result<Vec<Payload>
     Ok(records.into_iter().flatten().map(|one| one.payload).collect())
 }
 
-/// Adds the facts to an offer, or the record that states them to an acceptance.
+/// Completes a payload with the order's earlier facts. For an offer it returns the further record that states them.
+/// A statement gets the current facts, and an acceptance gets the id of the statement that it accepts.
 pub(super) fn complete_payload(workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
     match payload {
         Payload::ContractOffered(offer) => {
             // The rules report a number that is too long.
             let contract = SubjectType::Contract.subject(&workspace.party(), &offer.number).ok();
-            let stated = contract.zip(replay_order(workspace, offer, usize::MAX)?);
-            return Ok(stated.map(|(contract, (_, facts))| {
-                Payload::FactsStated(FactsStated {
+            let replayed = replay_order(workspace, offer, ALL_RECORDS)?;
+            if let (Some(contract), Some((_, facts))) = (contract, replayed) {
+                return Ok(Some(Payload::FactsStated(FactsStated {
                     contract,
                     order: offer.order.clone(),
                     earlier: Box::new(facts),
-                })
-            }));
+                })));
+            }
         }
         Payload::FactsStated(stated) => {
             if let Some(Payload::ContractOffered(offer)) = payloads_of(workspace, &stated.contract)?.first()
-                && let Some((_, facts)) = replay_order(workspace, offer, usize::MAX)?
+                && let Some((_, facts)) = replay_order(workspace, offer, ALL_RECORDS)?
             {
                 *stated.earlier = facts;
             }
@@ -102,7 +106,7 @@ pub(super) fn check_acceptance(workspace: &Workspace, payload: &Payload) -> Resu
     Ok(Some(ErrorCode::ContractFactsDiffer.into()))
 }
 
-/// What would be owed at once.
+/// Says in the review what either side would owe as soon as the contract is concluded.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
     let offer = match signing.payload {
@@ -118,7 +122,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     let Some(Payload::ContractOffered(offer)) = offer else {
         return Ok(Vec::new());
     };
-    let Some((contract, _)) = replay_order(workspace, &offer, usize::MAX)? else {
+    let Some((contract, _)) = replay_order(workspace, &offer, ALL_RECORDS)? else {
         return Ok(Vec::new());
     };
     let perspective = ContractPerspective::new(workspace, signing.us, &offer.order, [&offer.buyer, &offer.seller])?;

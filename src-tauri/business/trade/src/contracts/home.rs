@@ -63,7 +63,10 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
     let is_side = us == view.buyer || us == view.seller;
     let has_news =
         |clause: &ClauseView| clause.claim.is_some() || actions::clause_note(clause, clause.debtor == us).is_some();
-    let Some(party) = parse_party(other).filter(|_| is_side && actions::binding_clauses(view).any(has_news)) else {
+    if !is_side || !actions::binding_clauses(view).any(has_news) {
+        return Ok(Vec::new());
+    }
+    let Some(party) = parse_party(other) else {
         return Ok(Vec::new());
     };
     // An order that cannot be read hides no claim.
@@ -78,17 +81,20 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
     }
     let mut notes = Vec::from_iter(claimed.iter().filter_map(|penalty| set_off_note(penalty, &party)));
     for (index, clause) in (0_u8..).zip(&view.clauses) {
-        // A referred claim has the entry of its dispute.
-        let note = actions::clause_note(clause, clause.debtor == us).filter(|_| !actions::is_referred(clause));
+        let owes = clause.debtor == us;
+        let mut clause_notes = Vec::from_iter(actions::due_part_note(clause, owes));
+        // A claim that is referred to a third party has the entry of its dispute instead.
+        if !actions::is_referred(clause) {
+            clause_notes.extend(actions::clause_note(clause, owes));
+        }
         let penalty = claimed.iter().find(|penalty| penalty.source.clause == index);
         // A set-off covers the part that is due first.
         let mut covered = penalty.map_or(0, Penalty::covered);
-        for (code, column, share, until) in actions::due_part_note(clause, clause.debtor == us)
-            .into_iter()
-            .chain(note)
-        {
+        for (code, column, share, until) in clause_notes {
             let mut amount = values::share_of_value(share, value.as_ref());
-            if let Some(penalty) = penalty.filter(|_| covered > 0) {
+            if let Some(penalty) = penalty
+                && covered > 0
+            {
                 covered -= share.of(penalty.value.amount);
                 if covered >= 0 {
                     continue;

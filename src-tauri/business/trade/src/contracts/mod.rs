@@ -82,8 +82,10 @@ impl SigningHooks for Contracts {
     }
 
     fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
-        sign_preview::agreed_amount(workspace, payload)?
-            .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
+        match sign_preview::agreed_amount(workspace, payload)? {
+            Some(record) => unread_amount_error(workspace, &record),
+            None => Ok(None),
+        }
     }
 }
 

@@ -33,11 +33,8 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
     let contract_records = history.iter().map(|history| &history.stored.record);
     let contract_records = contract_records.filter(|record| record.kind().without_form().starts_with("contracts."));
     let contract_records = contract_records.map(|record| record.id());
-    for record in claims
-        .iter()
-        .flat_map(|claim| claim.records.clone())
-        .chain(contract_records)
-    {
+    let claim_records = claims.iter().flat_map(|claim| claim.records.clone());
+    for record in claim_records.chain(contract_records) {
         if sources.iter().all(|(known, _)| *known != record) {
             sources.push((record, Vec::new()));
         }
@@ -76,7 +73,8 @@ fn clause_claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
         None => vec![line(now, now.outcome.share, ClaimStatus::Running)],
         Some(claim) => claim_entries(claim, line),
     };
-    if let (Some(claim), Some(_)) = (&clause.claim, &now.claim_as_of) {
+    let can_claim_more = now.claim_as_of.is_some();
+    if can_claim_more && let Some(claim) = &clause.claim {
         let before = claim.share.max(clause.met);
         let more = Bps(now.outcome.share.0.saturating_sub(before.0));
         lines.push(Claim {

@@ -85,10 +85,10 @@ impl Penalties {
         for claim in self.claims.iter().filter(|claim| !claim.is_earlier_part) {
             sheet.add_heading(f.translate("clause-number", &[("number", &claim.clause.to_string())]));
             sheet.add_text(f.localize(&claim.text));
-            let steps = claim.steps.iter();
-            let steps = steps.fold(Cell::default(), |cell, step| {
-                cell.with_line(Style::Plain, f.localize(step))
-            });
+            let mut steps = Cell::default();
+            for step in &claim.steps {
+                steps = steps.with_line(Style::Plain, f.localize(step));
+            }
             let before = (claim.claimed_before > Bps(0))
                 .then(|| f.translate("claimed-before", &[("share", &f.percent(claim.claimed_before))]));
             sheet.add_text(steps.with_line(Style::Plain, before.unwrap_or_default()));

@@ -22,18 +22,21 @@ pub(crate) fn replay(workspace: &Workspace, contract: &Subject, height: Option<u
     let mut decoded = timeline::signed_history(workspace, contract)?;
     decoded.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
     let (height, time) = height_and_time(workspace, height, &decoded)?;
-    let FoldResult {
-        records,
-        at_height: then,
-        latest: now,
-    } = fold_records(workspace, contract, &decoded, height)?;
-    let (then, now) = then.zip(now).ok_or_else(unknown)?;
+    let folded = fold_records(workspace, contract, &decoded, height)?;
+    let records = folded.records;
+    let state_at_height = folded.at_height.ok_or_else(unknown)?;
+    let latest_state = folded.latest.ok_or_else(unknown)?;
     decoded.truncate(records.len());
     voided::remove(contract, &mut decoded);
     let committed: Vec<CommittedRecord<'_>> = decoded.iter().map(DecodedRecord::as_committed).collect();
 
-    let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
-    let entry_at_height = texts::open_entry(workspace, Entry { state: then, ..entry })?;
+    let state = Hash::of(&latest_state.to_canonical()).to_string();
+    let ledger = Hash::of(&entry.state.to_canonical()).to_string();
+    let entry_at_height = Entry {
+        state: state_at_height,
+        ..entry
+    };
+    let entry_at_height = texts::open_entry(workspace, entry_at_height)?;
     let contract = Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
         view::contract_view(contract, &entry_at_height, &committed, time, &lookup)
@@ -127,7 +130,8 @@ fn collect_changes(at: &str, before: &Value, after: &Value, changed: &mut BTreeM
         _ if before == after => {}
         (Value::Object(old), Value::Object(new)) => {
             for name in old.keys().chain(new.keys()) {
-                let [old, new] = [old, new].map(|members| members.get(name).unwrap_or(&Value::Null));
+                let old = old.get(name).unwrap_or(&Value::Null);
+                let new = new.get(name).unwrap_or(&Value::Null);
                 collect_changes(&format!("{at}/{name}"), old, new, changed);
             }
         }

@@ -25,7 +25,7 @@ use workspace::signing::types::SigningEffect;
 /// Maximum clauses listed individually; the others appear only in the total.
 const MAX_LISTED_CLAUSES: usize = 3;
 
-/// The record with the private amount that one of our kinds binds its author to.
+/// The record with the order's prices, to which offering or accepting a contract binds the signer.
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
     let order = match payload {
         Payload::ContractOffered(record) => Some(record.order.clone()),
@@ -35,7 +35,7 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
     order.map_or(Ok(None), |order| prices_record(workspace, &order))
 }
 
-/// The effects of signing one of our kinds.
+/// What the review says about a record that concludes a contract or bears on its clauses.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let SigningContext {
         workspace, us, payload, ..
@@ -183,13 +183,13 @@ impl ContractPerspective {
         subject: &Subject,
         [buyer, seller]: [&Party; 2],
     ) -> Result<Self> {
-        let (us, other) = if us == buyer {
+        let (own_side, other) = if us == buyer {
             (Side::Buyer, seller)
         } else {
             (Side::Seller, buyer)
         };
         Ok(Self {
-            own_side: us,
+            own_side,
             counterparty: names::display_name(workspace, &PartyRef::Party(*other))?,
             value: order_total_by_subject(workspace, subject)?,
         })
@@ -220,7 +220,7 @@ impl ContractPerspective {
 
     /// What has accrued under these clauses of a contract already, for each side that owes anything.
     pub(super) fn accrued(&self, contract: &ContractState, terms: &[Term], now: Time) -> Vec<SigningEffect> {
-        let effect = |(code, is_ours): (&str, bool)| {
+        let effect = |code: &str, is_ours: bool| {
             let terms = (terms.iter()).filter(|term| (term.clause.debtor() == self.own_side) == is_ours);
             let by = |term, trust| evaluate_clause(term, contract, now, trust).share.0;
             let share: u32 = terms
@@ -232,11 +232,9 @@ impl ContractPerspective {
             ];
             (share > 0).then(|| effect_message(code, values))
         };
-        let sides = [
-            ("consequence.accrued-costs", true),
-            ("consequence.accrued-brings", false),
-        ];
-        sides.into_iter().filter_map(effect).collect()
+        let we_owe = effect("consequence.accrued-costs", true);
+        let they_owe = effect("consequence.accrued-brings", false);
+        we_owe.into_iter().chain(they_owe).collect()
     }
 
     /// Our obligation under a clause, and its deadline.
@@ -324,10 +322,12 @@ impl ContractPerspective {
             ("party", self.counterparty.clone()),
             ("amount", self.amount_of(remaining)),
         ];
-        match term.clause.debtor() == self.own_side {
-            _ if remaining == Bps(0) => effect_message("consequence.settlement-ends", []),
-            true => effect_message("consequence.settlement-costs", values),
-            false => effect_message("consequence.settlement-brings", values),
+        if remaining == Bps(0) {
+            effect_message("consequence.settlement-ends", [])
+        } else if term.clause.debtor() == self.own_side {
+            effect_message("consequence.settlement-costs", values)
+        } else {
+            effect_message("consequence.settlement-brings", values)
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Checks the line weights by which a shortage is valued against the prices. Validators cannot see the prices, so the
-//! signer is shown whether the two match.
+//! Checks a contract's line weights against the order's prices. A weight is a line's share of the order's value, by
+//! which a shortage is valued. Validators cannot see prices, so the review tells the signer whether the two match.
 
 use base::error::Result;
 use ledger::{Hash, Subject};
@@ -56,8 +56,9 @@ fn match_prices(weights: &[u32], prices: &Prices) -> bool {
     let whole: i128 = weights.iter().copied().map(i128::from).sum();
     let goods = i128::from(prices.goods_total());
     let near = |(weight, price): (&u32, &i64)| {
-        let counts = i128::from(*weight) * 10_000 / whole.max(1);
-        counts.abs_diff(i128::from(*price) * 10_000 / goods.max(1)) <= weights.len() as u128
+        let weight_share = i128::from(*weight) * 10_000 / whole.max(1);
+        let price_share = i128::from(*price) * 10_000 / goods.max(1);
+        weight_share.abs_diff(price_share) <= weights.len() as u128
     };
     weights.len() == prices.lines.len() && weights.iter().zip(&prices.lines).all(near)
 }

@@ -19,6 +19,7 @@ fn is_recent(derivation: &Derivation<'_>) -> Result<bool> {
     Ok(newest.is_some_and(|plan| !derivation.is_past(plan.stored.time.plus_millis(REMINDER_MILLIS))))
 }
 
+/// Warns of a consumer's order for which more than one parcel has left.
 pub(crate) fn derive_parcels(derivation: &Derivation<'_>, parcels: usize) -> Result<()> {
     if parcels > 1 && is_recent(derivation)? {
         derivation.add_task(HomeColumn::Now, home_entry("shipped-twice", None, None, &[]));
@@ -26,7 +27,8 @@ pub(crate) fn derive_parcels(derivation: &Derivation<'_>, parcels: usize) -> Res
     Ok(())
 }
 
-/// Whoever packs a single shipment sees its excess. What replaces lost, missing, rejected or returned goods is none.
+/// Warns of an order whose shipments together hold more than was ordered. A single shipment needs no warning, because
+/// its packer sees the excess. Goods that replace lost, missing, rejected or returned ones are no excess.
 pub(crate) fn derive_order(derivation: &Derivation<'_>, order: &OrderView) -> Result<()> {
     if order.shipments.len() < 2 || order.closed || !is_recent(derivation)? {
         return Ok(());

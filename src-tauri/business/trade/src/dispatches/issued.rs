@@ -1,4 +1,5 @@
-//! Keeps whether the goods of a sale have left, and the goods issues of an invoice without an order.
+//! Stores for which goods of a sale somebody has said whether they have left, and the goods issues of an invoice
+//! without an order. A goods issue is a shipment that books sold goods out of stock without a packing list.
 
 use crate::billing::billed::Goods;
 use crate::billing::types::InvoiceSheet;
@@ -44,7 +45,7 @@ pub(super) fn answered(pending: &PendingView<'_>, sale: &Subject) -> Result<Good
 }
 
 impl Issues {
-    /// Without those that are void.
+    /// The goods issues of an invoice, without those whose packing is void.
     pub(super) fn of(pending: &PendingView<'_>, invoice: &Subject) -> Result<Self> {
         let stored = DetailsReader::sharing(pending)?.read::<Self>(invoice)?;
         let mut standing = BTreeMap::new();
@@ -76,7 +77,8 @@ pub(super) fn link(workspace: &Workspace, invoice: &Subject, added: Issues) -> R
 pub(super) fn issued_goods(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<(Subject, Quantity)>> {
     let mut all = Vec::new();
     for (shipment, booked) in Issues::of(pending, invoice)?.0 {
-        // A packing list reads its lots, so the invoice would be derived again at each of their movements.
+        // With a single packing the stored goods are still right. The packing list is avoided, because it reads the
+        // lots, and the invoice would then be derived again whenever one of them moves.
         if packings(pending, &shipment)? == 1 {
             all.extend(booked);
         } else {

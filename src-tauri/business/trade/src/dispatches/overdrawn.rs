@@ -1,4 +1,4 @@
-//! Finds the packings that took more of a stock than was usable. What they hold instead is unknown.
+//! Finds the packings that took more of a stock than was usable. The lot of the excess goods is unknown.
 
 use crate::shipments::return_numbers::is_return_number;
 use base::error::Result;
@@ -17,7 +17,7 @@ use workspace::query::voided::void_of;
 use workspace::records::subjects::parse_payload;
 use workspace::signing::plan::Step;
 
-/// What one packing has taken too much of one stock.
+/// The amount by which one packing has overdrawn one stock.
 #[derive(Clone)]
 pub struct Overdraft {
     pub record: Hash,
@@ -29,7 +29,7 @@ pub struct Overdraft {
     pub unit: Unit,
 }
 
-/// Our standing packing that a record is, or for which it has reserved goods.
+/// The packing behind a record of ours: the record itself, or the packing that used its reservation. `None` if void.
 fn packing_of(pending: &PendingView<'_>, record: &Record) -> Result<Option<Hash>> {
     let mut packing = None;
     match parse_payload(record).filter(|_| *record.party() == pending.workspace.party()) {
@@ -38,7 +38,7 @@ fn packing_of(pending: &PendingView<'_>, record: &Record) -> Result<Option<Hash>
             for reservation in record
                 .subjects()
                 .iter()
-                .filter(|one| one.is_a(SubjectType::Reservation))
+                .filter(|subject| subject.is_a(SubjectType::Reservation))
             {
                 for decoded in pending.history(reservation)? {
                     if matches!(decoded.payload, Payload::Packed(_)) {
@@ -53,7 +53,8 @@ fn packing_of(pending: &PendingView<'_>, record: &Record) -> Result<Option<Hash>
     Ok(void_of(pending.workspace, &packing)?.is_none().then(|| packing.id()))
 }
 
-/// The last packings for customers in a subject's history that cover the excess, each with all that it takes.
+/// The newest packings in a subject's history that together took at least the excess, apart from returns. The `excess`
+/// of each result is all that the packing took of the stock; [`of_stock`] reduces it.
 fn last_packings(workspace: &Workspace, subject: &Subject, overdrawn: &Overdrawn) -> Result<Vec<Overdraft>> {
     let Overdrawn { stock, product, .. } = overdrawn;
     let unit = lot_state(workspace, &stock.lot)?.unit;
@@ -131,10 +132,10 @@ fn of_stock(workspace: &Workspace, overdrawn: &Overdrawn) -> Result<Vec<Overdraf
     Ok(found)
 }
 
-/// Those of each stock are newest first.
+/// The overdrafts of all stocks, newest first within each stock.
 pub fn all(workspace: &Workspace) -> Result<Vec<Overdraft>> {
     let mut found = Vec::new();
-    // A solo firm's one computer knows every receipt and packing.
+    // A solo firm's one computer knows every receipt and packing, so it cannot overdraw a stock.
     if workspace.is_alliance() {
         for stock in overdrawn::all(workspace)? {
             found.extend(of_stock(workspace, &stock)?);

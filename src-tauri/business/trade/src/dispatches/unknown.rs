@@ -1,4 +1,5 @@
-//! Books what was shipped with its lot unknown as moves without a lot, and describes those to recalls and lists.
+//! Goods that were shipped from an unknown lot: books them as stock moves without a lot, and lists them for recalls.
+//! [`UnknownLotCause`] has the ways in which this happens.
 
 use super::overdrawn;
 use super::unpacked::UnpackedSale;
@@ -59,7 +60,7 @@ pub struct UnknownGoods {
     pub at: Time,
     pub sent: i64,
     pub returned: i64,
-    /// `None` for the product's, which a parcel's derivation does not read.
+    /// `None` means the product's unit, which is not read when a parcel is derived.
     unit: Option<Unit>,
     /// The lots that the pick list named.
     pub picked: Vec<Subject>,
@@ -75,7 +76,7 @@ impl UnknownGoods {
         !self.is_deducted && self.cause != UnknownLotCause::Unexplained
     }
 
-    /// One of its amounts, given the product's unit.
+    /// Converts `sent` or `returned` to a quantity in the product's `unit`.
     pub fn quantity(&self, millionths: i64, unit: Unit) -> Quantity {
         let stated = Quantity::from_millionths(millionths, self.unit.unwrap_or(unit));
         Quantity::from_millionths(stated.millionths_in(unit), unit)
@@ -119,8 +120,10 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         return Ok(goods.collect());
     }
     // A parcel's plan is enough, since the order says what is in it.
-    let order = orders.first().filter(|_| is_parcel);
-    let Some(order) = order.map_or(Ok(None), |order| consumers::read(pending, order))? else {
+    let Some(order) = orders.first().filter(|_| is_parcel) else {
+        return Ok(Vec::new());
+    };
+    let Some(order) = consumers::read(pending, order)? else {
         return Ok(Vec::new());
     };
     let Some(parcel) = order.parcels.iter().find(|parcel| parcel.shipment == *shipment) else {
@@ -136,8 +139,8 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         .collect())
 }
 
-/// When goods were sent elsewhere: on the day that the export states, or else when we learnt of it. An order that
-/// was shipped when it first came may be years old, and has its own day.
+/// When the shop or its warehouse sent the goods: on the day in the shop's export, or else when we learnt of it. An
+/// order that was already shipped when first imported may be years old, so its order date is used.
 fn left_at(pending: &PendingView<'_>, order: &ConsumerOrder, product: &Subject) -> Result<Time> {
     let ordered = days::end_of(days::parse_day(&order.sale.ordered_on, "ordered")?)?.min(order.entered_at);
     let Some(day) = &order.sale.shipped_on else {
@@ -146,7 +149,7 @@ fn left_at(pending: &PendingView<'_>, order: &ConsumerOrder, product: &Subject) 
     Ok(days::start_of(days::parse_day(day, "shipped")?)?.time.max(ordered))
 }
 
-/// What a consumer has got in no parcel of ours, and from no named lot.
+/// The goods that reached a consumer outside our parcels, less those whose lots have been named since.
 pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<UnknownGoods>> {
     let mut by_product = BTreeMap::<Subject, UnknownGoods>::new();
     for count in order.line_counts() {
@@ -236,7 +239,8 @@ fn add_move(derivation: &Derivation<'_>, stated: &Subject, details: &impl Serial
     Ok(())
 }
 
-/// The customer of an invoice that has no order. What is later packed for it without one is the same goods.
+/// The customer, if the sale is an invoice without an order. Goods that are later packed for that customer without an
+/// order count as the same goods.
 fn direct_customer(subject: &Subject, holder: &PartyRef) -> Option<Subject> {
     subject.is_a(SubjectType::Invoice).then(|| names::subject_of(holder))
 }
@@ -352,7 +356,7 @@ pub fn possible_sales(workspace: &Workspace, product: &Subject) -> Result<Vec<Un
     Ok(sales.collect())
 }
 
-/// The products that may have such goods.
+/// The products of which goods may have been shipped from an unknown lot.
 pub fn products(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     let mut all = BTreeSet::from_iter(overdrawn::all(workspace)?.into_iter().map(|one| one.product));
     let sold = whole_model(workspace)?.products_without_lot()?.into_iter();

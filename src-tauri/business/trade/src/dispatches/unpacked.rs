@@ -29,7 +29,7 @@ use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
 
-/// The most that a customer can have got of one product in this way.
+/// The most that a customer can have got of one product without a packing list.
 #[derive(Serialize, Deserialize)]
 pub struct UnpackedSale {
     /// The order, or an invoice that has none.
@@ -60,7 +60,7 @@ impl SoldLine {
         (self.sold - self.packed).max(0)
     }
 
-    /// The part of that which has certainly left, by time. Packings and answers account for the earliest goods.
+    /// The unpacked goods that have certainly left, by time. Packings and answers account for the earliest goods.
     pub(super) fn left(&self) -> BTreeMap<Time, i64> {
         let mut accounted = self.packed.max(self.answered);
         let mut left = BTreeMap::new();
@@ -80,7 +80,8 @@ fn stands(sheet: &InvoiceSheet) -> bool {
     !sheet.void && !sheet.is_withdrawn()
 }
 
-/// When the goods of an invoice were handed over. A count on a past day of supply follows that.
+/// When the goods of an invoice were handed over. A day of supply before the day of issue counts from its start, so
+/// that a stock count on that day comes after the handover.
 fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
     let stated = sheet
         .billed
@@ -185,7 +186,7 @@ impl Sale {
             has_cargo: cargo.is_some(),
             lines: Vec::new(),
         };
-        // Of an order with a past, closing says only that the rest is given up.
+        // If an order has invoices or deliveries, closing it says only that the rest is given up.
         let is_untouched = invoices.is_empty() && view.shipments.is_empty() && book.opening.lines.is_empty();
         let may_all_be_sent = sale.has_cargo || (is_closed && is_untouched);
         // Finished business ends here, before any lot is read.
@@ -210,10 +211,13 @@ impl Sale {
             let invoiced = shares.iter().map(|(_, share)| *share);
             let invoiced = invoiced.fold(book.opening.invoiced(&line.product), i64::saturating_add);
             let ordered = millionths(&line.ordered);
-            let total = match (is_counted, is_itemised) {
-                (true, _) => millionths(&line.received) + book.opening.delivered(&line.product),
-                (false, true) => invoiced,
-                (false, false) => ordered,
+            // The best evidence of the quantity: the buyer's count, then the invoices, then the order.
+            let total = if is_counted {
+                millionths(&line.received) + book.opening.delivered(&line.product)
+            } else if is_itemised {
+                invoiced
+            } else {
+                ordered
             };
             let sent = (total - credited.get(&line.product).copied().unwrap_or_default()).max(0);
             sale.lines.push(SoldLine {

@@ -51,13 +51,13 @@ impl CorrectionHooks for InvoiceCorrections {
         let voided = correction.voided.iter().rev().filter_map(Replaced::of);
         let (invoices, notes): (Vec<Replaced>, Vec<Replaced>) =
             voided.partition(|document| document.invoiced.is_some());
+        let corrects_a_note = notes.iter().any(|note| correction.target == Some(note.record));
+        // A credit note that was voided only along with the corrected document is issued again.
         for note in &notes {
             let invoice = invoices.iter().find(|invoice| invoice.invoice == note.invoice);
             if let Some(replacement) = invoice.and_then(|invoice| replacement_of(correction, invoice)) {
                 credit_again(correction, note, &replacement.invoice)?;
-            } else if notes.iter().any(|other| correction.target == Some(other.record))
-                && correction.target != Some(note.record)
-            {
+            } else if corrects_a_note && correction.target != Some(note.record) {
                 credit_again(correction, note, &note.invoice)?;
             }
         }
@@ -73,7 +73,7 @@ impl CorrectionHooks for InvoiceCorrections {
                 replacement_of(correction, &document),
             )?);
         }
-        // Steps that take nothing back are new business.
+        // A plan that voids nothing and has no target is new business, and corrects no earlier year.
         if !correction.voided.is_empty() || correction.target.is_some() {
             effects.extend(earlier_years::effects(correction)?);
         }
@@ -81,7 +81,7 @@ impl CorrectionHooks for InvoiceCorrections {
     }
 }
 
-/// Takes back the credit notes that were calculated from the reduction in the one that is corrected.
+/// When a credit note is corrected, voids the later notes whose amounts were calculated from it.
 fn take_back_later_notes(correction: &mut Plan, original: &Step) -> Result<()> {
     let is_target = |note: &Replaced| note.invoiced.is_none() && correction.target == Some(note.record);
     let Some(note) = Replaced::of(original).filter(is_target) else {
@@ -98,11 +98,11 @@ fn take_back_later_notes(correction: &mut Plan, original: &Step) -> Result<()> {
         .take_while(|later| later.record != record)
     {
         let later_has_prices = later.credited.parts.iter().any(|part| part.stated.is_some());
-        // A change of price covers what the notes before it have left.
-        if (credited.changes_prices() && later_has_prices)
-            || (!credited.lines.is_empty() && later.credited.changes_prices())
-            || (has_amount && later.credited.deducted() > 0)
-        {
+        let uses_its_prices = credited.changes_prices() && later_has_prices;
+        // A change of price applies to the goods that earlier notes have not credited.
+        let uses_its_quantities = !credited.lines.is_empty() && later.credited.changes_prices();
+        let deducts_its_amount = has_amount && later.credited.deducted() > 0;
+        if uses_its_prices || uses_its_quantities || deducts_its_amount {
             let id = later.record.parse::<ledger::Hash>().map_err(|_| ErrorCode::BadRecord)?;
             correction.take_back(&id)?;
         }
@@ -110,6 +110,7 @@ fn take_back_later_notes(correction: &mut Plan, original: &Step) -> Result<()> {
     Ok(())
 }
 
+/// The invoice or credit note that the correction issues in place of a voided one.
 fn replacement_of(correction: &Plan, void: &Replaced) -> Option<Replaced> {
     let is_target = correction.is_replaced && correction.target == Some(void.record);
     correction.added.iter().filter_map(Replaced::of).find(|added| {
@@ -171,7 +172,8 @@ fn explain_amounts(void: &Replaced, replacement: &Replaced) -> Vec<SigningEffect
         let after = &part.calculation.fees;
         let added = after.iter().filter(|fee| same_fee(before, fee).is_none());
         for fee in before.iter().chain(added) {
-            let [from, to] = [before, after].map(|fees| same_fee(fees, fee).map_or(0, |same| same.amount));
+            let from = same_fee(before, fee).map_or(0, |same| same.amount);
+            let to = same_fee(after, fee).map_or(0, |same| same.amount);
             if from != to {
                 let mut effect = change("consequence.billing-fee-changes", from, to);
                 effect.names.insert("fee".to_owned(), fee_name(fee));
@@ -190,6 +192,7 @@ fn explain_amounts(void: &Replaced, replacement: &Replaced) -> Vec<SigningEffect
     effects
 }
 
+/// What the review says of one voided invoice or credit note.
 fn explain(workspace: &Workspace, void: &Replaced, replacement: Option<Replaced>) -> Result<Vec<SigningEffect>> {
     let sheet = void.sheet(workspace)?;
     let is_invoice = void.invoiced.is_some();
@@ -209,7 +212,9 @@ fn explain(workspace: &Workspace, void: &Replaced, replacement: Option<Replaced>
         effects.extend(explain_amounts(void, replacement));
     }
     let credit_note = (!is_invoice).then_some(void.number.as_str());
-    if matches!(sheet.buyer, PartyRef::Party(_)) || is_issued(&workspace.without_plan(), &void.invoice, credit_note)? {
+    // A buyer on the ledger sees the document at once; any other may have it once it is issued.
+    let is_on_ledger = matches!(sheet.buyer, PartyRef::Party(_));
+    if is_on_ledger || is_issued(&workspace.without_plan(), &void.invoice, credit_note)? {
         effects.push(about(if is_invoice {
             "consequence.invoice-sent"
         } else {

@@ -1,6 +1,6 @@
 //! Makes a credit note on an invoice, for some of its lines and fees or for an amount, with their discounts and VAT.
 //!
-//! It first reduces what the invoice asks to be paid for an order. Beyond that it frees the deposit that was set off.
+//! A credit first reduces what the invoice asks to be paid for an order. Any more frees the deposit that was set off.
 
 use super::lines::{Whole, assign, fee_key};
 use super::numbers;
@@ -29,6 +29,7 @@ use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
 impl Creditable {
+    /// One for each order of the invoice. An invoice without lines counts as a single amount.
     fn all_of(sheet: &InvoiceSheet, balance: &InvoiceBalance) -> Vec<Self> {
         let amount_only = Billed {
             currency: balance.currency.clone(),
@@ -57,7 +58,7 @@ impl Creditable {
         }
     }
 
-    /// What is not credited yet of one of its sums.
+    /// The invoice's `sum`, such as its total, less the same sum of the earlier credit notes.
     fn left(&self, sum: impl Fn(&BilledPart) -> i64) -> i64 {
         sum(&self.billed) - self.earlier.iter().map(|(_, part)| sum(part)).sum::<i64>()
     }
@@ -72,6 +73,7 @@ impl Creditable {
         (0..whole.covered.len()).map(|at| whole.left(at)).collect()
     }
 
+    /// The note's part for these quantities and fees, at the invoice's prices.
     fn credit(&self, quantities: &[i64], fees: &[i64]) -> Result<BilledPart> {
         let fees: Vec<Option<i64>> = fees.iter().copied().map(Some).collect();
         let calculation = self.billed.calculation.part(Part {
@@ -98,7 +100,7 @@ impl Creditable {
         Ok(part)
     }
 
-    /// Lists its lines in the draft, and says of which the note credits more than is left.
+    /// Lists the invoice's lines in the draft, with a problem for each line that is credited beyond what is left.
     fn list(
         &self,
         workspace: &Workspace,
@@ -127,7 +129,8 @@ impl Creditable {
         Ok(())
     }
 
-    /// Adds an amount, which contains VAT in the proportion of all that stays uncredited, and frees the deposit.
+    /// Adds a lump sum to the note's part. Its VAT is in the same proportion as in all that stays uncredited. Then sets
+    /// the deposit that the part frees: whatever it credits beyond the payable amount.
     fn add_amount(&self, part: &mut BilledPart, amount: i64) {
         let available = self.left(BilledPart::total);
         let mut taxes = Vec::new();
@@ -147,11 +150,10 @@ impl Creditable {
             };
             let gross = share(|group| group.net + group.tax);
             let tax = share(|group| group.tax);
-            taxes.extend((amount != 0 && gross != 0).then_some(TaxGroup {
-                rate,
-                net: gross - tax,
-                tax,
-            }));
+            if amount != 0 && gross != 0 {
+                let net = gross - tax;
+                taxes.push(TaxGroup { rate, net, tax });
+            }
         }
         part.adjust(1, amount, &taxes);
         part.deposit = (part.total().min(available) - self.left(|part| part.total() - part.deposit)).max(0);
@@ -164,7 +166,8 @@ fn too_much(field: &str, most: i64, currency: &str) -> UserError {
         .with("expected", money_text(most, currency))
 }
 
-/// What is to be credited of each fee of each order. `freight` fills those for transport in turn.
+/// What is to be credited of each fee of each order. The input's `freight` is spread over the transport fees
+/// that have no entry of their own, filling one after the other.
 fn entered_fees(
     orders: &[Creditable],
     input: &BillingInput,
@@ -181,9 +184,9 @@ fn entered_fees(
             let key = Some(fee_key(&order.order, fee));
             if let Some(at) = unseen.iter().position(|(_, entry)| entry.key == key) {
                 let (index, entry) = unseen.remove(at);
-                draft
-                    .problems
-                    .extend((entry.amount > left).then(|| too_much(&format!("fees.{index}"), left, currency)));
+                if entry.amount > left {
+                    draft.problems.push(too_much(&format!("fees.{index}"), left, currency));
+                }
                 amounts.push(entry.amount);
             } else {
                 let taken = if fee.kind.is_transport() {
@@ -197,9 +200,11 @@ fn entered_fees(
         }
         all.push(amounts);
     }
-    draft
-        .problems
-        .extend((freight_left > 0).then(|| too_much("freight", freight - freight_left, currency)));
+    if freight_left > 0 {
+        draft
+            .problems
+            .push(too_much("freight", freight - freight_left, currency));
+    }
     match unseen.first() {
         Some((index, entry)) => Err(ErrorCode::BillingLine
             .at(&format!("fees.{index}"))
@@ -272,7 +277,7 @@ fn credit(
     Ok(())
 }
 
-/// The input with what it leaves out taken from the replaced note.
+/// Fills in what the input leaves out from the credit note that it replaces.
 fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced) -> Result<BillingInput> {
     if let Some(former) = &replaced.billed {
         input.day.get_or_insert_with(|| former.day.clone());
@@ -346,8 +351,9 @@ fn require_no_prices(input: &BillingInput) -> Result<()> {
     stated.map_or(Ok(()), |(field, _)| Err(ErrorCode::BillingCreditRepriced.at(&field)))
 }
 
-/// What only the seller knows of a new note. Goods that have come back and a cancelled invoice are billed again, but
-/// for chosen goods or fees, and for a waiver, either answer is common.
+/// The questions that only the seller can answer for a new note: are the credited goods to be invoiced again, and
+/// was a waived amount a cash discount? Returned goods and a cancelled invoice can always be invoiced again, so nothing
+/// is asked about them. For chosen goods or fees, and for a waiver, either answer is common.
 fn open_questions(input: &BillingInput, draft: &BillingDraft) -> Vec<UserError> {
     let has_chosen_goods = input.returned != Some(true) && input.lines.as_ref().is_some_and(|lines| !lines.is_empty());
     let is_chosen = has_chosen_goods || input.fees.is_some() || input.freight.is_some();
@@ -415,7 +421,8 @@ pub(super) fn prepare(
         number: draft.number.clone(),
     };
     let mut changes: Vec<Change> = vec![(Payload::Credited(record), billed_fields(CREDITED_FIELD, &draft.billed))];
-    if sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() && draft.billed.payable() >= balance.open {
+    let leaves_nothing_to_pay = draft.billed.payable() >= balance.open;
+    if sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() && leaves_nothing_to_pay {
         changes.push(settlement(workspace, invoice, &sheet.payments)?);
     }
     Ok((draft, changes))

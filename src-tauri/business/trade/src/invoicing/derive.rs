@@ -147,6 +147,7 @@ impl Sale<'_> {
         }
     }
 
+    /// Lists the confirmed payments, each given with its currency, under the customer and under their bank receipt.
     fn relate_receipts<'l>(&self, lines: impl Iterator<Item = (&'l str, &'l PaymentLine)>) {
         let derivation = self.derivation;
         let buyer = self.buyer.as_str();
@@ -179,7 +180,7 @@ impl Sale<'_> {
         }
     }
 
-    /// No rule sees amounts, so only this shows that two clerks have used the same money.
+    /// Validators see no amounts, so only this task on Home shows that two clerks have used the same money.
     fn warn_of_excess(&self, code: &str, excess: i64, currency: &str) {
         if excess > 0 {
             self.derivation
@@ -253,7 +254,8 @@ impl Sale<'_> {
         }
     }
 
-    /// Money that we have passed on to a lender counts on its invoice, and must leave the customer's account.
+    /// Warns if a payment of a pledged invoice is also still on the customer's account. Money that we have passed on to
+    /// the lender counts on the invoice, so it would count twice.
     fn warn_of_forwarded(&self, sheet: &InvoiceSheet) -> Result<()> {
         let Some(balance) = sheet
             .balance
@@ -322,7 +324,7 @@ impl Sale<'_> {
         if balance.is_incomplete.is_none() {
             self.warn_of_excess("money-used-twice", -held, &balance.currency);
         }
-        // It may be forfeited, so the reminder ends.
+        // The deposit of an ended order may be forfeited, so the reminder ends once the order is dormant.
         if (view.stage == OrderStage::Cancelled || view.closed)
             && held > 0
             && balance.is_incomplete.is_none()
@@ -339,13 +341,11 @@ impl Sale<'_> {
     }
 
     fn remind_of_deposit(&self, book: &OrderBook, balance: &OrderBalance) -> Result<()> {
-        let is_unpaid = book
-            .invoices
-            .iter()
-            .any(|sheet| sheet.standing != InvoiceStatus::Settled);
-        if !self.derivation.row.has_status(OrderStage::Agreed) && !self.derivation.row.has_status(RowStatus::Delivered)
-            || !(is_unpaid || book.invoices.is_empty())
-        {
+        let row = self.derivation.row;
+        let is_in_force = row.has_status(OrderStage::Agreed) || row.has_status(RowStatus::Delivered);
+        let is_settled = |sheet: &InvoiceSheet| sheet.standing == InvoiceStatus::Settled;
+        let is_paid = !book.invoices.is_empty() && book.invoices.iter().all(is_settled);
+        if !is_in_force || is_paid {
             return Ok(());
         }
         if balance.is_incomplete.is_some() {
@@ -366,7 +366,7 @@ impl Sale<'_> {
 
 fn remind_of_credit(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
     let is_due = order_returns(derivation.pending, book)?.is_some_and(|returns| !returns.to_credit.is_empty());
-    // The seller may owe nothing for them, so the reminder ends.
+    // The seller may owe nothing for the returned goods, so the reminder ends once the order is dormant.
     if is_due && !derivation.is_dormant() {
         derivation.add_task(HomeColumn::Now, home_entry("return-to-credit", None, None, &[]));
     }
@@ -382,7 +382,8 @@ fn list_invoice(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-/// Returns whether it is known not to be overdue: the goods may have left later, or we have paid it as the buyer.
+/// Returns whether the invoice is known not to be overdue. That can hold after its signed due date: the goods may have
+/// left later than planned, or we have paid it as the buyer.
 fn derive_invoice(derivation: &Derivation<'_>) -> Result<bool> {
     let (Some(found), Some(View::Invoice(view))) = (derivation.found()?, derivation.view()?) else {
         return Ok(false);

@@ -1,4 +1,4 @@
-//! Names the lines and fees of a draft, and finds those that an input means.
+//! Lists the lines and fees of a draft under stable keys, and matches the entries of an input to them.
 
 use crate::billing::billed::{millionths, same_line};
 use crate::billing::types::{BillableLine, Billed, BillingDraft, BillingFee, BillingQuantity};
@@ -85,8 +85,10 @@ impl EnteredLines<'_> {
     }
 }
 
-/// Gives each entry the lines that it means. What they have no room for goes to the first.
+/// Spreads each entry's quantity over the lines that match it: order by order, and charged lines before free ones. Any
+/// excess goes to the first of those lines.
 pub(super) fn assign<'a>(entered: &'a [BillingQuantity], wholes: &[Whole<'_>]) -> Result<Vec<EnteredLines<'a>>> {
+    // By product: the index of the whole, whether the line is free, and its index. This is also the order of filling.
     let mut places: BTreeMap<&str, Vec<(usize, bool, usize)>> = BTreeMap::new();
     for (part, whole) in wholes.iter().enumerate() {
         for (at, line) in whole.calculation.lines.iter().enumerate() {
@@ -128,7 +130,7 @@ pub(super) fn assign<'a>(entered: &'a [BillingQuantity], wholes: &[Whole<'_>]) -
 }
 
 impl BillingDraft {
-    /// One without a number and without anything to bill.
+    /// An empty draft.
     pub(super) fn new(target: Row, customer: LocalText) -> Self {
         Self {
             target,

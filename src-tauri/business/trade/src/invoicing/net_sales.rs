@@ -46,7 +46,7 @@ impl Revenue {
         }
     }
 
-    /// So much of it, from all products alike.
+    /// The part that amounts to `gross` with VAT, taken from all products in proportion.
     fn share(&self, gross: i64) -> Self {
         let weights = Vec::from_iter(self.net.values().copied());
         let shares = apportion(pro_rata(weights.iter().sum(), gross, self.gross), &weights);
@@ -91,7 +91,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Resul
                 left.add(-1, &credited);
             }
             EntryKind::Waiver if amount != 0 => {
-                // A later credit note takes the place of a waiver.
+                // A waiver is negative. A positive entry reverses it, when a later credit note takes its place.
                 let source = if amount < 0 { &left } else { &waived };
                 let share = source.share(amount.abs());
                 post(day, amount.signum(), &share);

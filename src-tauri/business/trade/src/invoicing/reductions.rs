@@ -47,6 +47,7 @@ impl BilledPart {
         self.adjustment_taxes.retain(|group| group.net != 0 || group.tax != 0);
     }
 
+    /// The part with its `stated` lines as the calculation. The adjustment makes up the difference, so the total stays.
     fn as_stated(&self) -> Self {
         let mut part = self.clone();
         if let Some(stated) = part.stated.take() {
@@ -110,7 +111,7 @@ pub(super) struct Creditable {
     pub earlier: Vec<(i64, BilledPart)>,
 }
 
-/// Refuses a price that names no charged line, or one that an earlier entry names.
+/// Refuses a new price that matches no charged line, or only lines for which an earlier entry has a price.
 pub(super) fn check_prices(orders: &[Creditable], entered: &[BillingPrice]) -> Result<()> {
     for (index, entry) in entered.iter().enumerate() {
         let is_used = |order: &Creditable| {
@@ -131,7 +132,7 @@ impl Creditable {
     pub(super) fn price_of(&self, line: &PricedLine) -> UnitPrice {
         let mut reduced = self.earlier.iter().flat_map(|(_, note)| &note.new_prices);
         reduced
-            .rfind(|one| one.is_of(line))
+            .rfind(|price| price.is_of(line))
             .map_or(line.agreed_price(), ReducedPrice::agreed_price)
     }
 
@@ -170,6 +171,7 @@ impl Creditable {
             };
             let present = self.price_of(line);
             let new = entry.agreed_price(line);
+            // A credit note can only lower a price, and not to zero.
             if !(1..present.0).contains(&new.0) {
                 let limit = if entry.per_selling_unit == Some(true) {
                     present
@@ -213,7 +215,7 @@ impl Creditable {
         Ok(())
     }
 
-    /// The share of earlier reductions without lines that falls on the note's goods, and the VAT in it.
+    /// The share of earlier lump-sum reductions that falls on the note's goods, and the VAT in it.
     pub(super) fn share_of_reductions(&self, note: &BilledPart) -> Result<(i64, Vec<TaxGroup>)> {
         let mut granted = BilledPart::default();
         granted.adjust(-1, self.billed.adjustment.min(0), &[]);

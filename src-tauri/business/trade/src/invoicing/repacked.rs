@@ -1,7 +1,7 @@
 //! Keeps invoices in step with a corrected packing.
 //!
-//! An invoice that billed exactly what was packed is replaced in the same correction. What the seller means by any other
-//! cannot be known, so the review and Home ask for it.
+//! An invoice that billed exactly what was packed is replaced in the same correction. Any other invoice is left
+//! to the seller, whose intent cannot be known: the review and Home ask for its correction.
 
 use super::invoice;
 use super::prepared::records_of;
@@ -32,13 +32,13 @@ use workspace::signing::plan::{Plan, Step};
 struct Repacked {
     order: Subject,
     shipment: Subject,
-    /// The shipment that carries the goods now.
+    /// The shipment that carries the goods after the correction.
     successor: Subject,
     before: Goods,
     after: Goods,
 }
 
-/// What an invoice for a shipment bills of it, also if it names none.
+/// The goods that an invoice bills of a shipment. If the invoice names no shipment, all its goods count.
 fn billed_in(part: &BilledPart, shipment: &Subject) -> Goods {
     if part.shipments.is_empty() {
         part.goods()
@@ -73,6 +73,7 @@ fn packed_shipments(steps: &[Step]) -> BTreeSet<&Subject> {
     shipments.collect()
 }
 
+/// Our sales that have an invoice for this shipment, each with its goods in the shipment.
 fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(OrderBook, Goods)>> {
     let pending = workspace.pending();
     let mut found = Vec::new();
@@ -168,7 +169,8 @@ fn restated(
         }
         for share in &part.shipments {
             match own().find(|change| change.shipment.as_str() == share.shipment) {
-                Some(change) => shipments.extend((!change.after.is_empty()).then(|| change.successor.to_string())),
+                Some(change) if change.after.is_empty() => {}
+                Some(change) => shipments.push(change.successor.to_string()),
                 None => shipments.push(share.shipment.clone()),
             }
         }
@@ -212,7 +214,8 @@ fn replace(correction: &mut Plan, sheet: &InvoiceSheet, changes: &[Repacked]) ->
     let original = Step::read(correction.after(), &record)?;
     let steps = correction.added.len();
     match correction.take_back(&record) {
-        // A pledge, the buyer's consent or this device's mandate must not keep the packing wrong.
+        // The void may be refused: for a pledge, or for lack of the buyer's consent or of this device's mandate. The
+        // packing is corrected all the same.
         Err(_) if correction.added.len() == steps => return Ok(false),
         result => result?,
     }
@@ -268,7 +271,7 @@ pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()
             && let Ok(issued) = last.made.parse::<Time>()
             && was_unpacked_since(derivation.pending, &shipment, issued)?
             && !is_billed(book, &shipment, &packed_goods(&shipped_of(derivation.workspace, &book.view)?, &shipment))
-            // The two sides may have agreed to leave it, so the reminder ends.
+            // The two sides may have agreed to leave it, so the reminder ends once the order is dormant.
             && !derivation.is_dormant()
         {
             let values = [

@@ -1,4 +1,4 @@
-//! Notices an invoice that two computers have both issued. Its lines are private, so no rule can refuse the second.
+//! Notices an invoice that two computers have both issued. Its lines are private, so validators accept both.
 
 use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};
 use crate::billing::query::book::OrderBook;
@@ -26,20 +26,17 @@ fn is_too_much(derivation: &Derivation<'_>, book: &OrderBook, part: &BilledPart)
         );
     }
     for (sign, billed) in book.parts() {
-        add_goods(
-            &mut left,
-            -sign,
-            if is_packed {
-                billed.goods_in(shipment)
-            } else {
-                billed.goods()
-            },
-        );
+        let goods = if is_packed {
+            billed.goods_in(shipment)
+        } else {
+            billed.goods()
+        };
+        add_goods(&mut left, -sign, goods);
     }
     Ok(left.values().any(|quantity| *quantity < 0))
 }
 
-/// The computer that has issued an invoice, where there can be several.
+/// The key of the computer that issued an invoice. `None` for a solo firm, which has only one computer.
 fn signer(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<Option<ledger::PublicKey>> {
     let id = sheet.record.parse::<ledger::Hash>().ok();
     let Some(id) = id.filter(|_| derivation.workspace.is_alliance()) else {
@@ -50,12 +47,11 @@ fn signer(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<Option<le
 
 /// Asks on Home about an invoice that bills the same goods as an earlier one of the order.
 pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
+    if book.invoices.len() < 2 {
+        return Ok(());
+    }
     let mut earlier: Vec<(&InvoiceSheet, BilledPart)> = Vec::new();
-    for sheet in book
-        .invoices
-        .iter()
-        .filter(|sheet| book.invoices.len() > 1 && !sheet.cancelled)
-    {
+    for sheet in book.invoices.iter().filter(|sheet| !sheet.cancelled) {
         let Some(part) = sheet.billed.as_ref().and_then(|billed| billed.part_of(&book.subject)) else {
             continue;
         };
@@ -64,13 +60,13 @@ pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()
         for (first, other) in &earlier {
             let is_equal = other.shipments == part.shipments && other.goods() == goods;
             let overlaps = other.goods().keys().any(|product| goods.contains_key(product));
-            // On one computer, the form has pointed out any other excess.
+            // If one computer issued both, its form has already warned of an overlap that exceeds the order.
             if is_equal || (overlaps && signer(derivation, first)? != signer(derivation, sheet)?) {
                 same = Some(*first);
                 break;
             }
         }
-        // It may be meant, so the reminder ends.
+        // The second invoice may be intended, so the reminder ends once the order is dormant.
         if let Some(first) = same
             && is_too_much(derivation, book, &part)?
             && !derivation.is_dormant()

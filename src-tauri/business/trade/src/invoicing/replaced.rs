@@ -18,7 +18,7 @@ pub(super) struct Replaced {
     pub number: String,
     /// The invoice itself, or the credited one.
     pub invoice: Subject,
-    /// None of a credit note.
+    /// The invoice's record, or `None` if this is a credit note.
     pub invoiced: Option<Invoiced>,
     pub billed: Option<Billed>,
     /// The id of its bank account.
@@ -26,7 +26,7 @@ pub(super) struct Replaced {
 }
 
 impl Replaced {
-    /// `None` if the record is neither.
+    /// `None` if the step is neither an invoice nor a credit note.
     pub(super) fn of(step: &Step) -> Option<Self> {
         let (number, invoice, invoiced, field) = match &step.payload {
             Payload::Invoiced(record) => {
@@ -65,7 +65,7 @@ impl Replaced {
         read_invoice(&workspace.without_plan().pending(), &self.invoice)
     }
 
-    /// A replacement would inherit the credit note that cancels the invoice.
+    /// Refuses to replace a cancelled invoice, since the replacement would inherit the cancelling credit note.
     pub(super) fn require_uncancelled(&self, workspace: &Workspace) -> Result<()> {
         let sheet = self.sheet(workspace)?;
         match sheet.credit_notes.last().filter(|_| sheet.cancelled) {

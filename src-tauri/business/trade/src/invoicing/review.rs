@@ -19,6 +19,7 @@ use workspace::records::details::Change;
 use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review};
 
+/// An input about an invoice makes a credit note, and any other an invoice. A correction keeps the kind of document.
 fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correcting>) -> Result<Prepared> {
     let about = parse_subject(&input.about)?;
     if about.is_a(SubjectType::Partner) && workspace.pending().state(&about)?.is_none() {
@@ -80,10 +81,10 @@ pub(crate) fn review(
     goods: Option<&GoodsIssue>,
 ) -> Result<Review> {
     let plan = Plan::replacing(workspace, corrects)?;
-    let prepared = prepare(plan.after(), input, corrects)?;
-    let warnings = prepared.0.vat.as_ref().map(vat::warnings).unwrap_or_default();
-    let is_unshipped = prepared.0.billed.shipment.is_none() && !prepared.0.billed.lines.is_empty();
-    let changes = records_of(prepared)?;
+    let (draft, changes) = prepare(plan.after(), input, corrects)?;
+    let warnings = draft.vat.as_ref().map(vat::warnings).unwrap_or_default();
+    let is_unshipped = draft.billed.shipment.is_none() && !draft.billed.lines.is_empty();
+    let changes = records_of((draft, changes))?;
     let mut review = match changes.first() {
         Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped => {
             let invoice = own_subject(workspace, SubjectType::Invoice, &record.number)?;

@@ -1,5 +1,5 @@
 //! The available and pending actions on listings, certificates, reviews, orders and invoices. Actions that a side can
-//! never take are omitted.
+//! never take are omitted. An available action is a record kind with the rule that refuses it at present, if any.
 
 use super::derive::RECEIVED_PRODUCT;
 use super::unbilled::millionths;
@@ -40,12 +40,12 @@ pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction
 
 /// The actions available before the order is binding.
 fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<AvailableAction> {
-    let in_time = view.over.then_some("marketplace.offer-over");
+    let expired = view.over.then_some("marketplace.offer-over");
     let mut actions = Vec::new();
     match view.stage {
         OrderStage::Quoted if is_keyless(&view.buyer) => actions.push((KindId::OrderEntered, None)),
-        OrderStage::Quoted if buys => actions.push((KindId::Ordered, in_time)),
-        OrderStage::Ordered if sells => actions.push((KindId::OrderAccepted, in_time)),
+        OrderStage::Quoted if buys => actions.push((KindId::Ordered, expired)),
+        OrderStage::Ordered if sells => actions.push((KindId::OrderAccepted, expired)),
         _ => {}
     }
     if sells {
@@ -78,10 +78,10 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
         actions.push((KindId::ChangeAnswered, None));
     }
     if buys {
-        // The receipt of our own purchase makes a shipment, or says who must.
+        // Receiving our own agreed purchase needs no shipment yet: the receipt makes one, or says who must.
         let needs_shipment = !agreed || is_keyless(&view.buyer);
-        let sent = (needs_shipment && view.shipments.is_empty()).then_some("marketplace.not-delivered");
-        actions.push((KindId::GoodsReceived, sent));
+        let undelivered = (needs_shipment && view.shipments.is_empty()).then_some("marketplace.not-delivered");
+        actions.push((KindId::GoodsReceived, undelivered));
         let mut lines = view.lines.iter();
         if lines.any(|line| millionths(&line.received) > millionths(&line.returned)) {
             actions.push((KindId::ReturnAsked, None));
@@ -111,6 +111,7 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
             .shipments
             .iter()
             .any(|sent| sent.arrived.is_some() && !sent.counted);
+        // One side alone may cancel a binding order only if nothing was received long after the deadline.
         let bound = (!view.in_vain).then_some("marketplace.bound");
         let uncounted = (we_buy && has_uncounted_arrival).then_some("marketplace.uncounted");
         actions.push((KindId::OrderDeclined, bound.or(uncounted)));
@@ -120,7 +121,7 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
 
 /// The actions available to `us` on an invoice.
 pub(crate) fn invoice_actions(viewer: &Viewer<'_>, view: &InvoiceView) -> Vec<AvailableAction> {
-    let text = viewer.us.to_string();
+    let our_id = viewer.us.to_string();
     let we = PartyRef::Party(viewer.us);
     let settled = view.standing == InvoiceStatus::Settled;
     let mut actions = Vec::new();
@@ -129,10 +130,10 @@ pub(crate) fn invoice_actions(viewer: &Viewer<'_>, view: &InvoiceView) -> Vec<Av
         actions.push((KindId::InvoiceAnswered, already_acknowledged));
         actions.push((KindId::InvoicePaid, None));
     }
-    if view.seller == text && !settled {
+    if view.seller == our_id && !settled {
         let pledged = view.lender.as_ref().map(|_| "marketplace.not-payee");
         actions.push((KindId::PaymentConfirmed, pledged));
-    } else if view.lender.as_ref() == Some(&text) && !settled {
+    } else if view.lender.as_ref() == Some(&our_id) && !settled {
         let undrawn = awaits_advance(viewer, view).then_some("marketplace.not-drawn");
         actions.push((KindId::PaymentConfirmed, undrawn));
     }
@@ -205,7 +206,7 @@ pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     let seller = &view.seller;
     let until = view.until.as_ref();
     match view.stage {
-        // The task of a pledge depends on its group order; see `buyers::derive`.
+        // An enquiry that joins a group order (a pledge) gets its task from that group; see `buyers::derive`.
         OrderStage::Enquired if view.answered_with.is_none() => {
             vec![pending_action(KindId::Quoted, seller, buyer, None)]
         }
@@ -229,8 +230,12 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     let mut pending = Vec::new();
     let agreed = view.stage == OrderStage::Agreed;
     if let Some(change) = open_change(view) {
-        let buyers = matches!(buyer, PartyRef::Party(party) if party.to_string() == change.by);
-        let (by, to) = if buyers { (seller, buyer) } else { (buyer, seller) };
+        let is_buyers_proposal = matches!(buyer, PartyRef::Party(party) if party.to_string() == change.by);
+        let (by, to) = if is_buyers_proposal {
+            (seller, buyer)
+        } else {
+            (buyer, seller)
+        };
         pending.push(pending_action(KindId::ChangeAnswered, by, to, None));
     }
     if agreed && view.shipments.is_empty() && !view.closed {

@@ -1,4 +1,4 @@
-//! The actions on a tender, and what signing an opinion, a tender or a pledge makes public.
+//! The actions on a tender, and what signing an opinion, a tender or a pledge to join a group order makes public.
 
 use base::error::Result;
 use ledger::{Party, Subject};
@@ -14,14 +14,16 @@ use workspace::signing::types::SigningEffect;
 pub(super) fn tender_actions(view: &TenderView, us: &Party) -> Vec<AvailableAction> {
     let us = us.to_string();
     let takes_part = view.buyer == us || view.seller.as_ref() == Some(&us);
-    match takes_part {
-        true if !view.closed => vec![(KindId::TenderClosed, None)],
-        false if view.open && view.seller.is_none() => vec![(KindId::QuotationIssued, None)],
-        _ => Vec::new(),
+    if takes_part && !view.closed {
+        vec![(KindId::TenderClosed, None)]
+    } else if !takes_part && view.open && view.seller.is_none() {
+        vec![(KindId::QuotationIssued, None)]
+    } else {
+        Vec::new()
     }
 }
 
-/// Says who learns what, since these records tell others of a trade.
+/// Tells the signer what others will learn from the record.
 pub(super) fn publicity(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
     let (code, seller) = match signing.payload {
         Payload::OpinionStated(record) => match record.stance {

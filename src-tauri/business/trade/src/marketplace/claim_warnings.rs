@@ -1,4 +1,4 @@
-//! Warns a seller of claims that their evidence does not support, before buyers read so.
+//! Warns a seller, before it signs a listing, of each claim that buyers would see as unsupported by its evidence.
 
 use base::error::Result;
 use ledger::{Hash, Subject};
@@ -25,6 +25,7 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
         about: claim.about,
         evidence: claim.evidence.clone(),
     });
+    // The listing as it will be. The hash, counts and words are placeholders.
     let planned = ListingState {
         claims: claims.collect(),
         ended: false,

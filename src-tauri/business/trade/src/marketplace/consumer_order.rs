@@ -47,6 +47,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
         relate(PARCEL_SHIPPED_ON, &days::day_of(at).to_string(), rank);
         let paid = order.paid_sale();
         let is_open = order.stage == ParcelStage::Shipped && !order.is_replaced() && !paid.is_called_off();
+        // The consumer has changed the address after the parcel left.
         if is_open && order.new_address().is_some() && !derivation.is_past(at.plus_millis(RETURNABLE_MILLIS)) {
             derivation.add_task(HomeColumn::Now, home_entry("parcel-new-address", None, None, &[]));
         }

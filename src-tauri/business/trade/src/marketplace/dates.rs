@@ -1,4 +1,4 @@
-//! The dates of invoices and quotations that count by the signer's clock rather than by the witnessed time.
+//! The dates of invoices and quotations that count by the signer's clock rather than by the time of their block.
 
 use base::error::{Result, UserError};
 use ledger::{Subject, Time};
@@ -25,7 +25,7 @@ pub fn payment_period(
     Ok(longest.map(|days| PaymentPeriod { start, days }))
 }
 
-/// Gives today's date to an invoice that states none.
+/// Starts the payment period of an invoice now, unless the invoice states one.
 pub(super) fn date_invoice(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     if let Payload::Invoiced(invoice) = payload
         && invoice.payment_period.is_none()
@@ -36,7 +36,8 @@ pub(super) fn date_invoice(workspace: &Workspace, payload: &mut Payload) -> Resu
     Ok(())
 }
 
-/// The rules take an expired quotation to a partner, but one that has expired before it is signed is mistyped.
+/// Refuses a quotation that has expired before it is signed. The ledger would accept one to a partner, but such a date
+/// is a typing error.
 pub(super) fn expired_quotation_error(workspace: &Workspace, payload: &Payload) -> Option<UserError> {
     let until = match payload {
         Payload::QuotationIssued(quotation) => quotation.until,

@@ -1,5 +1,5 @@
-//! Derives the marketplace's subjects. Its own tasks are expiring certificates, claims that their evidence no longer
-//! supports, and deliveries that no invoice covers.
+//! Derives the read model of orders, listings, certificates, opinions and tenders. Adds tasks to Home for expiring
+//! certificates, unsupported claims, and deliveries that are still to be counted or invoiced.
 
 use super::consumer_order;
 use super::unbilled::awaits_invoice;
@@ -65,12 +65,10 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     };
     buyers::derive::order(derivation, view, reference.as_deref())?;
     let us = PartyRef::Party(derivation.workspace.party());
-    for line in view
-        .lines
-        .iter()
-        .filter(|line| view.buyer == us && line.received.value > 0)
-    {
-        derivation.relate(RECEIVED_PRODUCT, line.product.as_str());
+    if view.buyer == us {
+        for line in view.lines.iter().filter(|line| line.received.value > 0) {
+            derivation.relate(RECEIVED_PRODUCT, line.product.as_str());
+        }
     }
     remind_of_invoice(derivation, view)?;
     remind_of_count(derivation, view)?;
@@ -84,7 +82,7 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 /// Whether a buyer without a key has all its goods by the packing lists. The order's status cannot always tell, since
-/// the tables do not read whose the cartons of a shared shipment are.
+/// the node's tables do not know to which order the cartons of a shared shipment belong.
 fn is_delivered_as_packed(derivation: &Derivation<'_>, view: &OrderView) -> Result<bool> {
     let has_arrived = !view.shipments.is_empty() && view.shipments.iter().all(|shipment| shipment.arrived.is_some());
     Ok(matches!(view.buyer, PartyRef::Partner(_))
@@ -95,7 +93,8 @@ fn is_delivered_as_packed(derivation: &Derivation<'_>, view: &OrderView) -> Resu
             .all(|line| line.open.value == 0))
 }
 
-/// The order does not take the seller's word that the buyer has collected goods, but Home asks the buyer to count them.
+/// Asks us as the buyer to count goods that the seller has recorded as collected. The order itself has no pending
+/// action for them, because it does not rely on the seller's word.
 fn remind_of_count(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
     let is_ours = view.buyer == PartyRef::Party(derivation.workspace.party()) && derivation.is_open();
     if !is_ours || view.shipments.iter().any(|sent| sent.to_count) {
@@ -120,13 +119,18 @@ fn remind_of_count(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> 
     Ok(())
 }
 
+/// Delivered goods without an invoice are a task for the seller, and something that the buyer waits for.
 fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
     let us = PartyRef::Party(derivation.workspace.party());
-    let (code, other, column) = match (view.seller == us, view.buyer == us) {
-        _ if view.invoices.is_empty() && !derivation.is_open() => return Ok(()),
-        (true, _) => ("answer-owed", &view.buyer, HomeColumn::Now),
-        (_, true) => ("answer-awaited", &view.seller, HomeColumn::Waiting),
-        _ => return Ok(()),
+    if view.invoices.is_empty() && !derivation.is_open() {
+        return Ok(());
+    }
+    let (code, other, column) = if view.seller == us {
+        ("answer-owed", &view.buyer, HomeColumn::Now)
+    } else if view.buyer == us {
+        ("answer-awaited", &view.seller, HomeColumn::Waiting)
+    } else {
+        return Ok(());
     };
     let Some(found) = derivation.found()? else {
         return Ok(());
@@ -145,6 +149,7 @@ fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()
     Ok(())
 }
 
+/// Warns around the expiry of a certificate that another firm has issued to us.
 fn certificate(derivation: &Derivation<'_>, state: &CertificateState) {
     let holder = state.links.first().and_then(Subject::owner);
     let end = state.valid_until;

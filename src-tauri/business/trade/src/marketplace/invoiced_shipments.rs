@@ -1,4 +1,4 @@
-//! Tells the shipments that an invoice bills from the others of its order.
+//! Finds the shipments of an order that an invoice certainly does not bill.
 
 use super::cargo::fill_packed_quantities;
 use crate::billing::query::read_invoice;
@@ -8,7 +8,8 @@ use systems::view::OrderView;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
-/// None unless we read the invoice's lines and the shipments that it names hold them all: any other may bring the rest.
+/// The shipments that the invoice does not name. Empty unless we can read its lines and the named shipments hold all
+/// the billed goods, because otherwise any shipment may bring the rest.
 pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -> Result<Vec<Subject>> {
     if order.shipments.len() < 2 {
         return Ok(Vec::new());
@@ -22,17 +23,25 @@ pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -
     if if_here(fill_packed_quantities(pending.workspace, &mut order))?.is_none() {
         return Ok(Vec::new());
     }
-    let (named, others): (Vec<_>, Vec<_>) = order.shipments.iter().partition(|one| part.names(&one.subject));
+    let (named, others): (Vec<_>, Vec<_>) = order
+        .shipments
+        .iter()
+        .partition(|shipment| part.names(&shipment.subject));
     for (index, line) in order.lines.iter().enumerate() {
         let unit = line.ordered.unit;
-        let billed = part.calculation.lines.iter().filter(|one| one.product == line.product);
-        let billed = billed
-            .map(|one| one.quantity.millionths_in(unit))
+        let priced = part.calculation.lines.iter();
+        let billed = priced
+            .filter(|priced| priced.product == line.product)
+            .map(|priced| priced.quantity.millionths_in(unit))
             .fold(0, i64::saturating_add);
-        let held = named.iter().filter_map(|one| one.holds.get(index));
-        if held.map(|one| one.millionths_in(unit)).fold(0, i64::saturating_add) < billed {
+        let held = named
+            .iter()
+            .filter_map(|shipment| shipment.holds.get(index))
+            .map(|quantity| quantity.millionths_in(unit))
+            .fold(0, i64::saturating_add);
+        if held < billed {
             return Ok(Vec::new());
         }
     }
-    Ok(others.into_iter().map(|one| one.subject.clone()).collect())
+    Ok(others.into_iter().map(|other| other.subject.clone()).collect())
 }

@@ -72,7 +72,8 @@ impl PageHooks for Marketplace {
     fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
         match view {
             View::Order(order) => {
-                // On its own page a pledge awaits a price like any enquiry.
+                // An enquiry that joins a group order is answered with that group. Clearing the link lets its own page
+                // show the seller's quotation as pending, as for any enquiry.
                 order.answered_with = None;
                 unbilled::mark(workspace, order)?;
                 cargo::fill_packed_quantities(workspace, order)?;
@@ -120,7 +121,8 @@ impl SigningHooks for Marketplace {
         ratings::name_replaced(workspace, payload)?;
         payer::restore_payment(workspace, payload)?;
         payer::name_partner(workspace, payload)?;
-        dates::date_invoice(workspace, payload).map(|()| None)
+        dates::date_invoice(workspace, payload)?;
+        Ok(None)
     }
 
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
@@ -128,8 +130,10 @@ impl SigningHooks for Marketplace {
     }
 
     fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
-        sign_preview::agreed_amount(workspace, payload)?
-            .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
+        match sign_preview::agreed_amount(workspace, payload)? {
+            Some(theirs) => unread_amount_error(workspace, &theirs),
+            None => Ok(None),
+        }
     }
 
     fn complete_private_fields(

@@ -1,4 +1,4 @@
-//! Completes the records by and about an invoice's payer with what the rules cannot look up.
+//! Adds facts that validators cannot look up to the records that answer an invoice, or void or confirm its payment.
 
 use crate::billing::query::invoice::AMOUNT_FIELD;
 use base::error::Result;
@@ -8,7 +8,8 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 
-/// States the latest other report in the void of a payment, since a contract keeps only one.
+/// When a reported payment is voided, states the time of the latest other report on the invoice. A contract's state
+/// keeps only one such time, so it cannot restore that itself.
 pub(super) fn restore_payment(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     let Payload::MarketplaceVoided(void) = payload else {
         return Ok(());
@@ -38,7 +39,8 @@ pub(super) fn name_partner(workspace: &Workspace, payload: &mut Payload) -> Resu
     Ok(())
 }
 
-/// Marks a confirmation of nothing on a member's invoice, such as a waiver, so that it is no payment in a credit score.
+/// Marks the confirmation of a zero amount on a member's invoice, such as a waiver, so that credit scores do not count
+/// it as a payment.
 pub(super) fn mark_no_money(workspace: &Workspace, payload: &Payload, private: &mut PrivateValues) -> Result<()> {
     let Payload::PaymentConfirmed(confirmed) = payload else {
         return Ok(());

@@ -25,8 +25,10 @@ pub(crate) fn load(workspace: &Workspace, hash: &str, seller: &str) -> Result<Pi
     let seller: Party = seller.parse().map_err(|_| bad("seller"))?;
     let blob_store = BlobStore::in_folder(&workspace.path);
     let mut found = blob_store.picture(&hash)?;
-    if let Some(network) = workspace.network().filter(|_| seller == workspace.party()) {
-        // It may have been listed before there was a mailbox.
+    if let Some(network) = workspace.network()
+        && seller == workspace.party()
+    {
+        // Our picture may have been listed before we joined a network, so the validators may lack it.
         network.publish_pictures(&[hash])?;
     }
     if found.is_none() {

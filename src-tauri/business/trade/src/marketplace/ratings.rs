@@ -1,7 +1,7 @@
 //! Answers what buyers think of a listing, for its page and for the market's list, order and filter.
 //!
-//! Orders and firms cost next to nothing. So each buyer has one voice, its latest review, and the buyers that an operator
-//! stands behind are averaged apart from the others.
+//! Fake orders and firms cost next to nothing. So only each buyer's latest review counts, and the buyers for whom an
+//! operator vouches are averaged apart from the others.
 
 use base::error::{Result, UserError};
 use ledger::{Party, Subject, ValidatorSet};
@@ -51,7 +51,7 @@ impl StarAverage {
 }
 
 impl BuyerRatings {
-    /// Buyers that nobody vouches for do not lift a listing over the bar.
+    /// Whether the listing passes a filter for at least this many stars. Only vouched buyers count.
     pub fn reaches(&self, stars: u8) -> bool {
         self.vouched.rating >= u32::from(stars) * 10
     }
@@ -153,7 +153,7 @@ impl<'a> RatingReader<'a> {
         })
     }
 
-    /// `None` while it is unknown.
+    /// Whether the buyer is an operator, or someone other than the seller vouches for it. `None` while that is unknown.
     fn is_vouched(&mut self, buyer: Party, seller: Option<Party>) -> Result<Option<bool>> {
         if is_operator(&buyer, &self.operators) {
             return Ok(Some(true));

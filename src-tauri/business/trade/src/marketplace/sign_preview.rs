@@ -21,7 +21,7 @@ use workspace::records::private::find_record;
 use workspace::records::subjects::creating_record;
 use workspace::signing::types::SigningEffect;
 
-/// The record with the private amount that one of our kinds binds its author to.
+/// The record that holds the private amount to which the signer of this payload agrees, such as an accepted quotation.
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
     Ok(match payload {
         Payload::Ordered(record) => record.quotation.map_or(Ok(None), |id| find_record(workspace, &id))?,
@@ -35,7 +35,7 @@ pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<
     })
 }
 
-/// The effects of signing one of our kinds.
+/// What the review says about signing a marketplace record.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let SigningContext {
         workspace,
@@ -60,7 +60,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     }
 }
 
-/// Uses the prices being entered, or else those of the accepted quotation.
+/// Says what an order binds the buyer to pay: by the prices being entered, or else by the accepted quotation.
 fn preview_order(
     workspace: &Workspace,
     us: &Party,
@@ -113,8 +113,11 @@ fn preview_further_invoice(workspace: &Workspace, record: &Invoiced) -> Result<V
             }
         }
     }
+    if numbers.is_empty() {
+        return Ok(Vec::new());
+    }
     let effect = effect_message("consequence.invoiced-before", []).with_value("numbers", numbers.join(", "));
-    Ok(Vec::from_iter((!numbers.is_empty()).then_some(effect)))
+    Ok(vec![effect])
 }
 
 /// Within China only a fapiao from the tax authority's system counts as a tax invoice.
@@ -149,15 +152,17 @@ fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswer
     ])
 }
 
-/// Tells the seller which of its books a refund leaves as they are.
+/// Tells the seller what a refund does not do: restock goods without a return shipment, or credit an invoice.
 fn preview_refund(workspace: &Workspace, us: &Party, record: &ReturnClosed) -> Result<Vec<SigningEffect>> {
     let Some(order) = load_order(workspace, &record.order)?.filter(|order| order.seller == PartyRef::Party(*us)) else {
         return Ok(Vec::new());
     };
-    let stock = record
-        .shipment
-        .is_none()
-        .then(|| effect_message("consequence.return-stock", []));
-    let credit = (!order.invoices.is_empty()).then(|| effect_message("consequence.return-credit", []));
-    Ok(stock.into_iter().chain(credit).collect())
+    let mut effects = Vec::new();
+    if record.shipment.is_none() {
+        effects.push(effect_message("consequence.return-stock", []));
+    }
+    if !order.invoices.is_empty() {
+        effects.push(effect_message("consequence.return-credit", []));
+    }
+    Ok(effects)
 }

@@ -25,7 +25,7 @@ use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
-/// The deliveries and invoices that an order had when its reminder was dismissed. Any other brings it back.
+/// The deliveries and invoices that an order had when its reminder was dismissed. A new one brings it back.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Dismissal {
     shipments: Vec<Subject>,
@@ -66,13 +66,13 @@ pub(super) fn millionths(quantity: &Quantity) -> i64 {
     quantity.millionths().unwrap_or_default()
 }
 
-/// Rejected goods are usually also returned, so they are not deducted twice.
+/// What the buyer has counted and kept. Rejected goods are usually also returned, so they are not deducted twice.
 fn retained(line: &OrderLineView) -> i64 {
     millionths(&line.received) - millionths(&line.rejected).max(millionths(&line.returned))
 }
 
-/// Until the buyer counts them, goods are delivered once they have reached the agreed place. That may be weeks earlier,
-/// and a buyer without a key never counts.
+/// Goods count as delivered once they have reached the agreed place. The buyer may count them only weeks later, and a
+/// buyer without a key never does.
 const fn is_delivered_uncounted(shipment: &OrderShipmentView) -> bool {
     shipment.arrived.is_some() && !shipment.counted
 }
@@ -88,16 +88,20 @@ pub(super) fn awaits_invoice(
     book: impl FnOnce() -> Result<Rc<OrderBook>>,
     is_dormant: impl FnOnce() -> bool,
 ) -> Result<bool> {
-    match view.seller {
-        PartyRef::Partner(_) => Ok(false),
-        _ if !has_goods(view) => Ok(false),
-        PartyRef::Party(seller) if seller != pending.workspace.party() => Ok(view.invoices.is_empty()),
-        _ if !has_unbilled_goods(pending, &*book()?, is_dormant)? => Ok(false),
-        PartyRef::Party(_) => {
-            let dismissal = if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&view.subject))?;
-            Ok(dismissal.flatten() != Some(Dismissal::of(view)))
-        }
+    let PartyRef::Party(seller) = view.seller else {
+        return Ok(false);
+    };
+    if !has_goods(view) {
+        return Ok(false);
     }
+    if seller != pending.workspace.party() {
+        return Ok(view.invoices.is_empty());
+    }
+    if !has_unbilled_goods(pending, &*book()?, is_dormant)? {
+        return Ok(false);
+    }
+    let dismissal = if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&view.subject))?;
+    Ok(dismissal.flatten() != Some(Dismissal::of(view)))
 }
 
 /// Sets [`OrderView::unbilled`] for an order's page, which must open even if an invoice cannot be read.
@@ -110,7 +114,7 @@ pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
         || OrderBook::read(&pending, order).map(Rc::new),
         || false,
     ) {
-        // Its billing section says so.
+        // The page's billing section reports the unreadable invoice.
         Err(error) if is_unreadable(&error) => {}
         found => view.unbilled = found?,
     }
@@ -153,22 +157,27 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         return Ok(true);
     }
     let mut named = BTreeSet::new();
+    // An invoice that names no shipment may be for any of them.
+    let mut covers_any_shipment = false;
     let mut quantities = BTreeMap::<Subject, i64>::new();
     for sheet in &book.invoices {
         let Some(billed) = &sheet.billed else { return Ok(false) };
         let Some(part) = billed.part_of(&view.subject) else {
             continue;
         };
-        named.extend(part.shipments.iter().map(|share| Some(share.shipment.clone())));
-        named.extend(part.shipments.is_empty().then_some(None));
-        for line in part.calculation.lines.iter().filter(|_| !sheet.is_withdrawn()) {
+        named.extend(part.shipments.iter().map(|share| share.shipment.clone()));
+        covers_any_shipment |= part.shipments.is_empty();
+        if sheet.is_withdrawn() {
+            continue;
+        }
+        for line in &part.calculation.lines {
             let sum = quantities.entry(line.product.clone()).or_default();
             *sum = sum.saturating_add(millionths(&line.quantity));
         }
     }
     let invoiced = |line: &OrderLineView| quantities.get(&line.product).copied().unwrap_or_default();
     let is_left_out = |shipment: &OrderShipmentView| {
-        (shipment.counted || is_delivered_uncounted(shipment)) && !named.contains(&Some(shipment.subject.to_string()))
+        (shipment.counted || is_delivered_uncounted(shipment)) && !named.contains(shipment.subject.as_str())
     };
     // Finished business ends here, before any lot is read.
     if view
@@ -192,7 +201,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         .zip(shipped_of(pending.workspace, view)?.shipments);
     for (shipment, part) in parts.filter(|(shipment, _)| is_delivered_uncounted(shipment)) {
         // A goods issue follows its invoice, which therefore cannot name it.
-        if is_left_out(shipment) && !named.contains(&None) && !is_issue_number(&number_of(&part.shipment)) {
+        if is_left_out(shipment) && !covers_any_shipment && !is_issue_number(&number_of(&part.shipment)) {
             return Ok(true);
         }
         for (sum, quantity) in delivered.iter_mut().zip(&part.quantities) {

@@ -27,7 +27,7 @@ pub(crate) fn prices_record(workspace: &Workspace, order: &Subject) -> Result<Op
 
 /// Returns an error if we cannot read the amount in `theirs` yet.
 pub fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Result<Option<UserError>> {
-    let commits = |name: &str| theirs.commits().iter().any(|one| one.name == name);
+    let commits = |name: &str| theirs.commits().iter().any(|commit| commit.name == name);
     let lacks_terms =
         commits(TERMS_FIELD) && read_private_field::<OrderTerms>(workspace, &theirs.id(), TERMS_FIELD)?.is_none();
     let lacks_prices = commits("prices") && read_private_field::<Prices>(workspace, &theirs.id(), "prices")?.is_none();

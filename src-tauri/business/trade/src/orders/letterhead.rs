@@ -26,9 +26,12 @@ pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -
             ..Letterhead::default()
         });
     };
-    let then = issued.map(|_| amendment::view_at(workspace, &subject, issued));
-    let mut then = profile(then.transpose()?.flatten()).unwrap_or_else(|| current.clone());
-    let is_vat = |one: &Identifier| one.scheme == IdentifierScheme::EuVat;
+    let at_issue = match issued {
+        Some(_) => profile(amendment::view_at(workspace, &subject, issued)?),
+        None => None,
+    };
+    let mut then = at_issue.unwrap_or_else(|| current.clone());
+    let is_vat = |identifier: &Identifier| identifier.scheme == IdentifierScheme::EuVat;
     if !then.identifiers.iter().any(is_vat) {
         then.identifiers.extend(current.identifiers.into_iter().filter(is_vat));
     }

@@ -14,7 +14,7 @@ use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Details, Merge};
 
-/// The past of one product of an order.
+/// What was delivered and invoiced of one product before its order was entered.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct OpeningLine {
     pub product: Subject,
@@ -57,12 +57,12 @@ impl OpeningQuantities {
             .unwrap_or(0)
     }
 
-    /// Whether these and the accepted goods complete an order, which the ledger cannot tell.
+    /// Whether the opening quantities and the accepted goods complete the order. The ledger sees only the latter.
     pub(crate) fn completes(&self, order: &OrderView) -> bool {
         let is_complete = |line: &OrderLineView| {
-            let [ordered, received, rejected] =
-                [&line.ordered, &line.received, &line.rejected].map(|amount| amount.millionths_in(line.ordered.unit));
-            (received - rejected).saturating_add(self.delivered(&line.product)) >= ordered
+            let unit = line.ordered.unit;
+            let accepted = line.received.millionths_in(unit) - line.rejected.millionths_in(unit);
+            accepted.saturating_add(self.delivered(&line.product)) >= line.ordered.millionths_in(unit)
         };
         !self.lines.is_empty() && order.lines.iter().all(is_complete)
     }

@@ -47,7 +47,7 @@ impl Details for PriceLists {
 }
 
 const PRICES: Shape = Shape::Rows(&Rows::by(&["number", "from"]));
-/// Prices mean nothing in another currency.
+/// Two edits of a list are merged price by price only if they have the same currency.
 const PRICE_LISTS: Rows = Rows {
     row: Shape::IfSame("currency", &Shape::Group(&[("prices", PRICES)])),
     ..Rows::by(&["name"])
@@ -190,7 +190,8 @@ pub(crate) fn agreed_pricing(view: &OrderView, prices: Option<&Prices>, terms: &
     Ok(Pricing::plain("", lines, 0).with_details(terms.line_details.as_deref()))
 }
 
-/// The stated commercial lines if they give what both sides have signed, or else one line for each product.
+/// An order's amounts. The detailed lines in `terms` count only if they add up to the signed quantities and `prices`.
+/// Otherwise there is one plain line for each product.
 pub fn calculation_of(view: &OrderView, prices: &Prices, terms: &OrderTerms) -> Result<Calculation> {
     let mut lines = Vec::with_capacity(view.lines.len());
     for (index, (line, amount)) in view.lines.iter().zip(&prices.lines).enumerate() {

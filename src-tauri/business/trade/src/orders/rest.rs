@@ -23,7 +23,7 @@ pub struct Outstanding {
     pub lines: Vec<Quantity>,
     /// All goods have left, so `lines` are those that the buyer misses or has rejected.
     pub(crate) is_shortfall: bool,
-    /// Of a sale, if anything.
+    /// What is left to invoice of a sale, if anything.
     pub uninvoiced: Option<Money>,
     /// This computer lacks an amount, so `uninvoiced` is unknown.
     pub is_incomplete: bool,
@@ -33,7 +33,8 @@ fn awaits_goods(view: &OrderView) -> bool {
     view.stage == OrderStage::Agreed && !view.closed
 }
 
-/// The row cannot tell: it loses its due date once a part of the goods has arrived.
+/// Whether delivery is late or due within a week. The list row cannot tell, because it loses its due date once a part
+/// of the goods has arrived.
 fn is_due_soon(derivation: &Derivation<'_>, view: &OrderView) -> bool {
     let eve = days::day_of_text(&view.by)
         .checked_sub_days(SOON)
@@ -41,7 +42,8 @@ fn is_due_soon(derivation: &Derivation<'_>, view: &OrderView) -> bool {
     eve.is_some_and(|eve| derivation.is_day_past(eve))
 }
 
-/// An order without any shipment is on Home already, as an answer that we owe. So is a change that is on offer.
+/// Reminds the seller of the goods that a part-shipped order still lacks. An order without any shipment is on Home
+/// already as an answer that we owe, and so is a shortfall for which a change is proposed.
 fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView, is_shortfall: bool) {
     let is_closing = is_shortfall && view.change.is_some();
     if !view.shipments.is_empty() && !is_closing {
@@ -73,7 +75,7 @@ impl Outstanding {
         sum_by_unit(self.lines.iter().filter(|open| open.value > 0).cloned())
     }
 
-    /// Lists the order under its chips. Its sort keys keep units and currencies apart.
+    /// Lists the order under its filter chips. Its sort keys keep units and currencies apart.
     pub(crate) fn derive(&self, derivation: &Derivation<'_>, view: &OrderView) {
         let goods = self.goods();
         if !goods.is_empty() {

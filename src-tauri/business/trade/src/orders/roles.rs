@@ -3,8 +3,8 @@
 use systems::SubjectType;
 use workspace::read_model::Role;
 
-/// Every order, under [`CONSUMER`] or [`BUSINESS`]; the latter also under its step, `late`, and its
-/// [chips](CHIPS).
+/// Lists every order under [`CONSUMER`] or [`BUSINESS`]. A business order is also listed under its step, under `late`
+/// if it is, and under the [filter chips](CHIPS) that apply.
 pub const ORDER_KIND: Role = Role::new("order-kind", &[SubjectType::Order]);
 pub const CONSUMER: &str = "consumer";
 pub const BUSINESS: &str = "business";

@@ -44,6 +44,8 @@ pub(crate) fn propose(correction: &mut Plan, view: &OrderView, change: Change, p
     }
 }
 
+/// Cancels, closes or reopens an order. That takes a proposal to the other side, except that an order which is not yet
+/// binding is simply declined.
 pub fn add_step(correction: &mut Plan, view: &OrderView, step: OrderStep) -> Result<()> {
     let note = reason_note(correction);
     let change = match step {

@@ -1,4 +1,4 @@
-//! Validates the terms of orders and customers, which no rule checks.
+//! Validates the terms of orders and customers, which are private, so that validators cannot check them.
 
 use super::payment_terms::schedule::{MAX_INSTALMENTS, MAX_PAYMENT_DAYS, is_valid_schedule};
 use super::types::{CustomerTerms, Instalment, NamedAddress, OrderTerms};

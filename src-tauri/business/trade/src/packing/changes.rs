@@ -47,7 +47,7 @@ pub(super) struct Planned {
     pub(super) draws: Vec<StockDraw>,
     /// What the review says of the expired and suspected lots that were left out, and of recalled ones.
     pub(super) left_out: Vec<SigningEffect>,
-    /// The doubtful lots of its products, packed or not.
+    /// The lots of the packed products that have expired or may hold recalled goods, whether packed or not.
     pub(super) doubtful: BTreeMap<Subject, Doubt>,
 }
 
@@ -70,7 +70,7 @@ pub(super) fn public(payload: Payload) -> Change {
 }
 
 fn new_plan(workspace: &Workspace, target: &Target, input: &PackingInput) -> Result<ShipmentPlanned> {
-    // Under the E and F terms the order's date is that of handing over, not of arrival.
+    // Under the Incoterms of groups E and F the order's date is that of handing over, not of arrival.
     let order = target.orders.first();
     let delivery = order.and_then(|order| order.delivery.as_ref());
     let due = delivery.filter(|delivery| !names_origin(delivery.incoterm));
@@ -96,7 +96,10 @@ fn new_plan(workspace: &Workspace, target: &Target, input: &PackingInput) -> Res
 }
 
 fn with_transport(plan: ShipmentPlanned, input: &PackingInput, details: &PackingDetails) -> ShipmentPlanned {
-    let mut numbers = details.containers.iter().filter_map(|one| one.number.clone());
+    let mut numbers = details
+        .containers
+        .iter()
+        .filter_map(|container| container.number.clone());
     ShipmentPlanned {
         legs: input.legs.clone(),
         container: numbers.next(),
@@ -167,7 +170,8 @@ pub fn lot_records(workspace: &Workspace, lot: &LotToMake, place: &Place, at: &E
     Stocktaking::WHOLE.lot_records(workspace, made)
 }
 
-/// Where and when goods are packed unless the input says: as the packing that this replaces, by the departure, or now.
+/// The default place and time of a packing. The time is that of the packing being replaced; failing that, of a departed
+/// shipment's first movement; otherwise the present. Until departure, the place is the `start` of the route.
 fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> Result<(Place, EventTime)> {
     let shipment = target
         .former
@@ -177,13 +181,11 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> Result<
     let replaced = target.former.as_ref().and_then(|former| former.shipment.last_packing());
     let first = shipment.and_then(|shipment| shipment.view.movements.first());
     let has_departed = shipment.is_some_and(Existing::has_departed);
-    Ok(match replaced.or(first.filter(|_| has_departed)) {
-        Some(event) => (
-            if has_departed { &event.place } else { start }.clone(),
-            event.at.clone(),
-        ),
-        None => (start.clone(), now(workspace)?),
-    })
+    match (replaced, first) {
+        (Some(event), _) | (None, Some(event)) if has_departed => Ok((event.place.clone(), event.at.clone())),
+        (Some(replaced), _) => Ok((start.clone(), replaced.at.clone())),
+        (None, _) => Ok((start.clone(), now(workspace)?)),
+    }
 }
 
 /// The warning that a lot is made although an expired one is in stock.
@@ -207,6 +209,7 @@ fn younger_lot(pending: &PendingView<'_>, product: &Subject, made_by: Time) -> R
     Ok(None)
 }
 
+/// Warns of the lots in stock that are not picked. The wording differs if a new lot must be made in their place.
 fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
     for (product, needed) in demand(cartons) {
@@ -236,7 +239,7 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
     Ok(warnings)
 }
 
-/// `reserved` is the `stock` without what the rows take by name.
+/// What the cartons need of each product, and what is in stock. `reserved` is `stock` less what rows take by name.
 fn stock_draws(stock: &Stock, reserved: &Stock, cartons: &[Cartons]) -> Vec<StockDraw> {
     let picked = BTreeMap::from_iter(demand(cartons));
     let contents = cartons.iter().flat_map(|range| &range.contents);
@@ -292,10 +295,15 @@ fn check_recalled(workspace: &Workspace, target: &Target, cartons: &[Cartons], s
     refuse_recalled(target, cartons)
 }
 
-/// Refuses a recalled product, unless its row names a lot: then that decides.
+/// Refuses a recalled product, unless its row names a lot. A named lot is checked when it is reserved.
 fn refuse_recalled(target: &Target, cartons: &[Cartons]) -> Result<()> {
     for range in cartons {
-        let is_recalled = |product: &&Subject| target.catalogue.article(product).is_some_and(|one| one.is_recalled);
+        let is_recalled = |product: &&Subject| {
+            target
+                .catalogue
+                .article(product)
+                .is_some_and(|article| article.is_recalled)
+        };
         if let Some(product) = unnamed(range).map(|(product, _)| product).find(is_recalled) {
             let field = format!("rows.{}.product", range.row);
             return Err(ErrorCode::PackingRecalled.at(&field).with("value", number_of(product)));

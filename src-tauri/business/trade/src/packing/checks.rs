@@ -1,4 +1,4 @@
-//! Validates a packing as it is entered, since no rule reads its sealed part.
+//! Validates a packing as it is entered, because validators cannot read its sealed details.
 
 use super::numbering::number_through;
 use super::rows::{CartonReader, Cartons};
@@ -23,7 +23,10 @@ const MAX_MARKS: usize = 1_000;
 /// Characters of a container's type or seal.
 const MAX_LABEL: usize = 60;
 
-/// A packing whose valid rows are resolved.
+/// The code for a carton in UN/ECE Recommendation 21.
+const CARTON: &str = "CT";
+
+/// A packing sheet as it was read: the cartons of its valid rows, and the problems of everything else.
 pub(super) struct Packing {
     pub(super) cartons: Vec<Cartons>,
     pub(super) details: PackingDetails,
@@ -81,16 +84,22 @@ fn read_containers(entered: &[Container], problems: &mut Vec<UserError>) -> Vec<
     entered.iter().enumerate().map(read).collect()
 }
 
-/// The products that may be packed: those of the orders, and those that are packed already. None: any.
+/// The products that may be packed: those of the orders and, unless the orders change, those that are packed already.
+/// `None` means that a shipment without orders may hold any product.
 fn allowed_products(target: &Target) -> Option<BTreeSet<&Subject>> {
+    if target.orders.is_empty() {
+        return None;
+    }
     let ordered = target.orders.iter().flat_map(|order| &order.lines);
-    let contents = target.packages().iter().flat_map(|package| &package.contents);
-    let packed = contents
-        .filter(|_| !target.is_moved)
-        .map(|content| target.catalogue.product_of(&content.subject));
-    (!target.orders.is_empty()).then(|| ordered.map(|line| &line.product).chain(packed).collect())
+    let mut allowed: BTreeSet<&Subject> = ordered.map(|line| &line.product).collect();
+    if !target.is_moved {
+        let contents = target.packages().iter().flat_map(|package| &package.contents);
+        allowed.extend(contents.map(|content| target.catalogue.product_of(&content.subject)));
+    }
+    Some(allowed)
 }
 
+/// An order that a row names must be one of the shipment's, and must include the row's product.
 fn check_order(target: &Target, row: &PackingRow) -> Result<()> {
     let Some(number) = trimmed(row.order.as_ref()) else {
         return Ok(());
@@ -127,25 +136,26 @@ fn check_pallets(input: &PackingInput, cartons: &[Cartons], problems: &mut Vec<U
     }
 }
 
-/// A pallet that lies in two containers.
+/// The error for the first pallet whose cartons are in different containers.
 fn split_pallet(list: &PackingList) -> Option<UserError> {
-    let mut containers = BTreeMap::new();
-    let mut loads = list
-        .ranges
-        .iter()
-        .filter_map(|range| Some((range.pallet?, range.container)));
-    let (pallet, _) =
-        loads.find(|(pallet, container)| *containers.entry(*pallet).or_insert(*container) != *container)?;
-    Some(ErrorCode::PackingPalletSplit.at("pallets.count").with("value", pallet))
+    let mut container_of = BTreeMap::new();
+    for range in &list.ranges {
+        let Some(pallet) = range.pallet else { continue };
+        let first_container = *container_of.entry(pallet).or_insert(range.container);
+        if first_container != range.container {
+            return Some(ErrorCode::PackingPalletSplit.at("pallets.count").with("value", pallet));
+        }
+    }
+    None
 }
 
 /// The entry of `count` cartons from number `from` on.
 pub(super) fn package(from: u32, count: u32, contents: Vec<Content>) -> Package {
     Package {
         mark: from.to_string(),
-        kind: "CT".to_owned(),
+        kind: CARTON.to_owned(),
         contents,
-        // It is sealed, so that it can be corrected after weighing.
+        // The mass goes into the sealed details, so that it can be corrected after weighing.
         gross_grams: None,
         count: (count > 1).then_some(count),
     }

@@ -1,4 +1,10 @@
-//! Says which dangerous goods a shipment holds, from what is stated of its products. No list of substances is consulted.
+//! Which dangerous goods does a shipment hold?
+//!
+//! - Only what a firm has stated counts. No list of substances is consulted.
+//! - A product is dangerous if it has a UN number or a hazard class.
+//! - Cargo that is described instead of packed has the entries that the shipment's plan states.
+//! - The review of a packing warns of each dangerous product, and of each product without a statement whose HS code
+//!   usually means dangerous goods.
 
 use crate::shipments::types::PackingList;
 use base::error::{ErrorCode, Result};
@@ -24,7 +30,7 @@ pub const SEPARATOR: &str = "; ";
 enum Statement {
     Unknown,
     NotDangerous,
-    /// As a transport document has it. A question mark stands for a part that is missing.
+    /// The entry for a transport document: `UN 1263, PAINT, 3, PG II`. A question mark stands for a missing part.
     Dangerous(String),
 }
 
@@ -36,19 +42,19 @@ fn statement(pending: &PendingView<'_>, product: &Subject) -> Result<Statement> 
     let values = FIELDS.map(|field| stored.get(field).and_then(|value| value.as_str()));
     let [number, name, class, group] = values.map(|value| value.filter(|text| *text != NOT_DANGEROUS));
     if number.is_none() && class.is_none() {
-        let is_denied = values.contains(&Some(NOT_DANGEROUS));
-        return Ok(if is_denied {
-            Statement::NotDangerous
-        } else {
-            Statement::Unknown
-        });
+        if values.contains(&Some(NOT_DANGEROUS)) {
+            return Ok(Statement::NotDangerous);
+        }
+        return Ok(Statement::Unknown);
     }
-    let [number, name, class] = [number, name, class].map(|part| part.unwrap_or("?"));
+    let number = number.unwrap_or("?");
+    let name = name.unwrap_or("?");
+    let class = class.unwrap_or("?");
     let group = group.map(|group| format!(", PG {group}")).unwrap_or_default();
     Ok(Statement::Dangerous(format!("UN {number}, {name}, {class}{group}")))
 }
 
-/// Those of the packed products, without repeats.
+/// The transport document's entries for the dangerous products of a packing list, without repeats.
 pub fn packed(pending: &PendingView<'_>, list: &PackingList) -> Result<Vec<String>> {
     let mut entries = BTreeSet::new();
     for line in &list.lines {
@@ -59,7 +65,7 @@ pub fn packed(pending: &PendingView<'_>, list: &PackingList) -> Result<Vec<Strin
     Ok(Vec::from_iter(entries))
 }
 
-/// The [`packed`] ones, and those that the plan states of described cargo.
+/// The entries for the [`packed`] products, and for the cargo that the shipment's plan only describes.
 pub fn on_board(pending: &PendingView<'_>, list: &PackingList, fields: &PlanFields) -> Result<Vec<String>> {
     let mut entries = BTreeSet::from_iter(packed(pending, list)?);
     let described = fields.text("dangerous_goods").unwrap_or_default();
@@ -67,7 +73,11 @@ pub fn on_board(pending: &PendingView<'_>, list: &PackingList, fields: &PlanFiel
     Ok(Vec::from_iter(entries))
 }
 
-fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<SigningEffect>> {
+/// The products that the records under review pack, or reserve for a packing.
+fn products_being_packed(workspace: &Workspace, records: &[ReviewRecord]) -> Result<BTreeSet<Subject>> {
+    let has_packing = records
+        .iter()
+        .any(|record| matches!(record.payload, Payload::Packed(_)));
     let mut products = BTreeSet::new();
     let mut lots = BTreeSet::new();
     for record in records {
@@ -75,7 +85,7 @@ fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<Signi
             Payload::Packed(packed) => &packed.packages,
             Payload::PackingReserved(reserved) => &reserved.packages,
             // The packing may make the lot that it takes.
-            Payload::LotMade(lot) if records.iter().any(|one| matches!(one.payload, Payload::Packed(_))) => {
+            Payload::LotMade(lot) if has_packing => {
                 products.insert(lot.product.clone());
                 continue;
             }
@@ -87,10 +97,15 @@ fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<Signi
     for lot in lots {
         products.extend(product_of(workspace, lot)?);
     }
+    Ok(products)
+}
+
+fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<SigningEffect>> {
+    let products = products_being_packed(workspace, records)?;
     let pending = workspace.pending();
     let mut found = Vec::new();
     for product in &products {
-        let state = workspace.pending().state(product)?;
+        let state = pending.state(product)?;
         let is_suspect = matches!(state.as_deref(), Some(State::Product(state))
             if state.hs.as_deref().is_some_and(is_usually_dangerous));
         let effect = match statement(&pending, product)? {
@@ -103,12 +118,15 @@ fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<Signi
     Ok(found)
 }
 
-/// The dangerous goods among a firm's products.
+/// The hooks that normalise a product's dangerous-goods fields for signing, and warn in the review of a packing.
 pub struct DangerousGoods;
 
 impl SigningHooks for DangerousGoods {
     fn complete_private_fields(&self, _: &Workspace, payload: &Payload, private: &mut PrivateValues) -> Result<()> {
-        for field in FIELDS.into_iter().filter(|_| payload.product().is_some()) {
+        if payload.product().is_none() {
+            return Ok(());
+        }
+        for field in FIELDS {
             if let Some(value) = private.get_mut(field) {
                 let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
                 let refusal = || ErrorCode::DangerousGoodsValue.at(field).with("value", &text);

@@ -89,13 +89,10 @@ fn is_country(place: &Place) -> bool {
 /// Our last shipment to this consignee, or else to anybody.
 fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subject, ShipmentView)>> {
     for consignee in [names::subject_of(&target.consignee).as_str(), ANYBODY] {
-        let newest = SHIPPED_TO
-            .page(workspace, consignee, 0, RECENT_SHIPMENTS)?
-            .rows
-            .into_iter();
+        let newest = SHIPPED_TO.page(workspace, consignee, 0, RECENT_SHIPMENTS)?.rows;
         // A goods issue has neither a real route nor marks.
         let is_model = |shipment: &Subject| *shipment != target.subject && !is_issue_number(&number_of(shipment));
-        for last in newest.filter(|related| is_model(&related.subject)) {
+        for last in newest.into_iter().filter(|related| is_model(&related.subject)) {
             let view = shipment_view(&workspace.pending(), &last.subject)?;
             // Returns and parcels state only the country from which they leave.
             if consignee != ANYBODY || !view.legs.first().is_some_and(|leg| is_country(&leg.from)) {
@@ -106,7 +103,8 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
     Ok(None)
 }
 
-/// The last route if it fits the order; else one leg between the order's place and the last route's other end.
+/// Proposes the last shipment's route if that went to the same customer by way of the order's place of delivery.
+/// Otherwise proposes one leg between the order's place and the other end of the last route.
 fn propose_route(
     delivery: Option<&Delivery>,
     last: &[Leg],
@@ -145,8 +143,14 @@ fn propose_route(
     };
 }
 
-/// The customer's references of orders, or else their numbers; then their numbers.
-fn order_references(workspace: &Workspace, orders: &[Subject]) -> Result<[String; 2]> {
+/// The two ways in which shipping marks name orders, each as a list with commas.
+struct OrderNames {
+    /// The customer's references. An order without a reference has its number here.
+    references: String,
+    numbers: String,
+}
+
+fn order_names(workspace: &Workspace, orders: &[Subject]) -> Result<OrderNames> {
     let mut references = Vec::new();
     let mut numbers = Vec::new();
     for order in orders {
@@ -159,19 +163,26 @@ fn order_references(workspace: &Workspace, orders: &[Subject]) -> Result<[String
         numbers.push(number_of(order));
     }
     references.dedup();
-    Ok([references.join(", "), numbers.join(", ")])
+    Ok(OrderNames {
+        references: references.join(", "),
+        numbers: numbers.join(", "),
+    })
 }
 
-/// The marks of earlier orders, which name all or only the first of them, with these references instead.
-fn with_references(workspace: &Workspace, mut marks: String, earlier: &[Subject], new: &[String; 2]) -> Result<String> {
-    // Signed text has no control characters. They keep a new reference from being replaced again.
-    const SLOTS: [&str; 2] = ["\u{1}", "\u{2}"];
+/// Rewrites the marks of an earlier shipment to name the `new` orders. The marks may name all `earlier` orders, or only
+/// the first.
+fn with_references(workspace: &Workspace, mut marks: String, earlier: &[Subject], new: &OrderNames) -> Result<String> {
+    // Placeholders keep a new name from being replaced again. Signed text has no control characters to clash with them.
+    const REFERENCES: &str = "\u{1}";
+    const NUMBERS: &str = "\u{2}";
     for named in [earlier, earlier.get(..1).unwrap_or_default()] {
-        for (old, slot) in order_references(workspace, named)?.iter().zip(SLOTS) {
-            marks = replace_word(&marks, old, slot);
-        }
+        let old = order_names(workspace, named)?;
+        marks = replace_word(&marks, &old.references, REFERENCES);
+        marks = replace_word(&marks, &old.numbers, NUMBERS);
     }
-    Ok(marks.replace(SLOTS[0], &new[0]).replace(SLOTS[1], &new[1]))
+    Ok(marks
+        .replace(REFERENCES, &new.references)
+        .replace(NUMBERS, &new.numbers))
 }
 
 /// Replaces a word or words, but not a part of a longer one: order `7` is not in `C/NO. 1-70`.
@@ -218,8 +229,8 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         let is_by_road = is_overland(home.as_deref(), destination.as_deref());
         propose_route(delivery, legs, to_customer.is_some(), is_by_road, draft);
     }
-    let references = order_references(workspace, &target.order_subjects())?;
-    let reference = order.and(references.first());
+    let new_names = order_names(workspace, &target.order_subjects())?;
+    let reference = order.map(|_| &new_names.references);
     draft.input.marks = Some(standard_marks(&draft.consignee, reference, draft.to.as_ref()));
     let Some((shipment, view)) = to_customer else {
         return Ok(());
@@ -231,8 +242,10 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
     };
     let earlier = orders_of(workspace, shipment)?;
     let inherited: Option<InheritedMarks> = if_here(read_details(workspace, shipment))?.flatten();
-    // Nothing says which words of such marks name another customer or order.
-    if (order.is_none() && !earlier.is_empty()) || inherited.is_some_and(|inherited| inherited.0 == details.marks) {
+    // Such marks may name another customer or order, and nothing says in which words, so the standard marks stay.
+    let has_no_order_to_name = order.is_none() && !earlier.is_empty();
+    let is_inherited = inherited.is_some_and(|inherited| inherited.0 == details.marks);
+    if has_no_order_to_name || is_inherited {
         return Ok(());
     }
     if let Some((last, to)) = view.legs.last().zip(draft.to.as_ref()) {
@@ -242,7 +255,7 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         marks = replace_word(&marks, &format!("{}-{}", first.from, last.to), "1-UP");
     }
     if order.is_some() {
-        marks = with_references(workspace, marks, &earlier, &references)?;
+        marks = with_references(workspace, marks, &earlier, &new_names)?;
     }
     draft.input.marks = Some(marks);
     Ok(())
@@ -268,7 +281,8 @@ fn fill_from_shipment(
     }
     input.orders = Some(target.order_subjects());
     input.rows = packed_rows(target, &details);
-    (input.pallets, input.marks) = (details.pallets, details.marks_text());
+    input.pallets = details.pallets;
+    input.marks = details.marks_text();
     input.containers = current_containers(&existing.view, details.containers);
     // The count follows from the rows if they name their pallets.
     if let Some(pallets) = &mut input.pallets

@@ -1,4 +1,4 @@
-//! Asks on Home for the shipments that have not followed a change of their order's customer.
+//! Adds a task to Home for each shipment that is still addressed to the former customer of its order.
 
 use base::error::Result;
 use systems::marketplace::records::Change;
@@ -15,7 +15,7 @@ fn changes_customer(record: &DecodedRecord) -> bool {
 }
 
 pub(crate) fn remind(derivation: &Derivation<'_>, order: &OrderView, records: &[DecodedRecord]) -> Result<()> {
-    // The goods may have gone to that firm on purpose, so the reminder ends.
+    // The goods may have gone to that firm on purpose, so the reminder ends once the order is dormant.
     if !records.iter().any(changes_customer) || derivation.is_dormant() {
         return Ok(());
     }

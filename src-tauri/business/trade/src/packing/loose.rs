@@ -26,16 +26,16 @@ const LOTS_PER_PACKAGE: usize = 30;
 /// Goods that have left.
 pub(crate) struct Loose<'a> {
     pub(crate) lines: &'a [IssueLine],
-    /// Of the lots that are made because stock is short.
+    /// The country of origin of the lots that are made because stock is short.
     pub(crate) origin: Option<String>,
     pub(crate) at: EventTime,
     /// The end of the day on which they left.
     pub(crate) made_by: Time,
-    /// What the same signature packs before them.
+    /// The packages of earlier steps of the same signature, whose goods cannot be taken again.
     pub(crate) taken: Vec<Package>,
 }
 
-/// The records that pack them.
+/// The records that pack [`Loose`] goods.
 pub(crate) struct LoosePacking {
     pub(crate) changes: Vec<Change>,
     pub(crate) packed: Packed,
@@ -43,6 +43,7 @@ pub(crate) struct LoosePacking {
     pub(crate) warnings: Vec<SigningEffect>,
 }
 
+/// Chooses lots for the goods by planning a packing with one carton for each line.
 fn allocate(
     workspace: &Workspace,
     shipment: &Subject,
@@ -79,16 +80,18 @@ fn allocate(
         });
     }
     let packing = checks::read_packing(&pending, &target, &input)?;
-    let empty = packing.cartons.is_empty().then(|| ErrorCode::PackingEmpty.at("rows"));
-    if let Some(problem) = packing.problems.into_iter().next().or(empty) {
+    if let Some(problem) = packing.problems.into_iter().next() {
         return Err(problem);
+    }
+    if packing.cartons.is_empty() {
+        return Err(ErrorCode::PackingEmpty.at("rows"));
     }
     let mut planned = Planned::of(shipment.clone());
     changes::pack(workspace, &mut target, (&input, place), &packing.cartons, &mut planned)?;
     Ok((target, planned))
 }
 
-/// Removes the packing, which ends the records.
+/// Takes out the `Packed` record, which is the last one that [`allocate`] plans.
 fn take_packed(planned: &mut Planned) -> Result<Packed> {
     match planned.changes.pop() {
         Some((Payload::Packed(packed), _)) => Ok(packed),
@@ -96,7 +99,7 @@ fn take_packed(planned: &mut Planned) -> Result<Packed> {
     }
 }
 
-/// Packs them into a shipment that is planned.
+/// Packs the goods into a planned shipment. A line with more lots than a package can hold gets several packages.
 pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goods: Loose<'_>) -> Result<LoosePacking> {
     let (target, mut planned) = allocate(workspace, shipment, place, goods, false)?;
     let mut packed = take_packed(&mut planned)?;
@@ -133,9 +136,11 @@ pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueL
             .made
             .iter()
             .any(|made| made.number == number_of(&content.subject));
-        let lot = (!is_new)
-            .then(|| carton_number(&pending, &content.subject))
-            .transpose()?;
+        let lot = if is_new {
+            None
+        } else {
+            Some(carton_number(&pending, &content.subject)?)
+        };
         match lines.iter_mut().find(|line| line.product == product && line.lot == lot) {
             Some(line) => line.quantity = plus(&line.quantity, &content.quantity),
             None => lines.push(IssueLine {

@@ -1,4 +1,4 @@
-//! Compares the cartons of a sheet with packages that are signed.
+//! Compares the cartons of a packing sheet with the signed packages, so that unchanged cartons keep their lots.
 
 use super::rows::Cartons;
 use crate::shipments::catalogue::Catalogue;
@@ -13,10 +13,11 @@ pub(super) struct Matched {
     pub(super) kept: BTreeMap<u32, Package>,
     /// The sheet's other cartons.
     pub(super) added: Vec<Cartons>,
-    /// Whether it repeats all packages.
+    /// Whether the sheet repeats every signed package.
     pub(super) is_whole: bool,
 }
 
+/// Whether a signed package holds the same quantities as each carton of the range, and every lot that its rows name.
 fn is_same(package: &Package, range: &Cartons, catalogue: &Catalogue) -> bool {
     let mut held: BTreeMap<&Subject, i64> = BTreeMap::new();
     for content in &package.contents {
@@ -38,15 +39,19 @@ fn is_same(package: &Package, range: &Cartons, catalogue: &Catalogue) -> bool {
     held == BTreeMap::from_iter(stated) && range.lots.iter().all(|(product, named)| holds(product, &named.number))
 }
 
+/// Matches by carton number. If 1–10 are signed and the sheet has 1–12 alike, 1–10 are kept and 11–12 are added.
 pub(super) fn match_cartons(packages: &[Package], catalogue: &Catalogue, cartons: &[Cartons]) -> Matched {
     let signed: BTreeMap<u32, &Package> = first_numbers(packages).into_iter().zip(packages).collect();
     let mut kept = BTreeMap::new();
     let mut added = Vec::new();
     for range in cartons {
         let mut add = |from: u32, to: u32| {
-            let mut part = range.clone();
-            (part.details.from, part.details.to) = (from, to);
-            added.extend((from <= to).then_some(part));
+            if from <= to {
+                let mut part = range.clone();
+                part.details.from = from;
+                part.details.to = to;
+                added.push(part);
+            }
         };
         let mut next = range.details.from;
         let start = signed.range(..=next).next_back().map_or(0, |(first, _)| *first);

@@ -67,8 +67,10 @@ fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)
 
 fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let (target, packing) = read(workspace, input)?;
-    for order in target.orders.iter().filter(|_| target.existing.is_none()) {
-        require_settled(&workspace.pending(), order)?;
+    if target.existing.is_none() {
+        for order in &target.orders {
+            require_settled(&workspace.pending(), order)?;
+        }
     }
     match packing.problems.first() {
         Some(problem) => Err(problem.clone()),
@@ -76,7 +78,7 @@ fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Pa
     }
 }
 
-/// The packing list that an input would give, and all its problems. It reads no stock, so it can follow the typing.
+/// The packing list that an input would give, and all its problems. It reads no stock, so it can run on every edit.
 pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPreview> {
     let (_, Packing { list, problems, .. }) = read(workspace, input)?;
     Ok(PackingPreview { list, problems })
@@ -90,9 +92,9 @@ pub struct Unreviewed {
     pub doubtful: BTreeMap<Subject, Doubt>,
     /// The recalled lots that it takes.
     pub recalled: BTreeSet<Subject>,
-    /// The numbers of lots that were made after it, and in whose place it makes a new one.
+    /// The numbers of the lots that could not be taken because they were made after the packing. A new lot stands in.
     pub younger: Vec<String>,
-    /// Likewise of lots whose pieces are single items.
+    /// The numbers of the lots that could not be taken because their pieces are single items. A new lot stands in.
     pub with_items: Vec<String>,
 }
 
@@ -107,7 +109,7 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput) -> Result<Unrevie
     };
     let younger = lots(changes::MADE_FOR_YOUNGER);
     let with_items = lots(changes::MADE_FOR_ITEMS);
-    // No review would say that these goods may be leaving under a new number.
+    // Expired or suspected goods might leave under the number of a new lot. No review warns of that here, so refuse it.
     for warning in planned.left_out {
         if warning.code == changes::MADE_FOR_EXPIRED {
             let mut refusal = ErrorCode::StockExpired.at("rows");
@@ -146,10 +148,11 @@ pub(crate) fn review(
     if corrects.is_some() && target.existing.is_some() {
         target.corrected = if_here(shipments::packing_list(workspace, &target.subject))?;
     }
-    let is_repacked = corrects.is_some() && repack::is_needed(workspace, &target, input, &packing)?;
-    let (planned, mut review) = match corrects.filter(|_| is_repacked) {
-        Some(corrects) => repack::review(workspace, target, (input, &packing), corrects)?,
-        None => {
+    let (planned, mut review) = match corrects {
+        Some(corrects) if repack::is_needed(workspace, &target, input, &packing)? => {
+            repack::review(workspace, target, (input, &packing), corrects)?
+        }
+        _ => {
             let mut planned = changes::plan(workspace, &mut target, input, &packing)?;
             if !planned.changes.is_empty() {
                 let review = review_changes(workspace, std::mem::take(&mut planned.changes))?;

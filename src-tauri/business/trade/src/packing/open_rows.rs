@@ -22,7 +22,8 @@ struct Share {
     per_carton: Option<i64>,
 }
 
-/// Divides what is open among a product's lines. As on invoices, earlier shipments have taken the first charged ones.
+/// Divides a product's open quantity by the size of carton in which it was sold. As on invoices, earlier shipments
+/// have used up the lines from the top, charged lines before free ones, so the open goods belong to the last lines.
 fn shares(lines: &[CommercialLine], product: &Subject, open: &Quantity) -> Vec<Share> {
     let mut own: Vec<&CommercialLine> = lines.iter().filter(|line| line.product == *product).collect();
     own.order_by_key(|line| line.free);
@@ -65,7 +66,7 @@ fn row(goods: &GoodsToShip, share: &Share, usual: Option<&UsualPacking>) -> Pack
     }
 }
 
-/// The open rows of each order, which they name if there are several.
+/// The rows for the open goods of each order. A row names its order only if the shipment has several.
 pub(super) fn open_rows(workspace: &Workspace, target: &Target, goods: &[GoodsToShip]) -> Result<Vec<PackingRow>> {
     let pending = workspace.pending();
     let reader = DetailsReader::new(workspace)?;

@@ -16,8 +16,8 @@ use workspace::records::details;
 use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review};
 
-/// Whether an input asks for more than further cartons before invoice and departure, or other measures and transport
-/// details.
+/// Whether the signed packings must be voided and replaced. They need not be if the input changes only measures or
+/// transport details, or adds cartons before the shipment is invoiced or has departed.
 pub(super) fn is_needed(
     workspace: &Workspace,
     target: &Target,
@@ -42,6 +42,7 @@ pub(super) fn is_needed(
     Ok(target.is_moved || !is_whole || is_repacked || outdates_invoice)
 }
 
+/// Plans and reviews the correction: the voids, then the new packing.
 pub(super) fn review(
     workspace: &Workspace,
     mut target: Target,
@@ -53,7 +54,8 @@ pub(super) fn review(
     let chosen = known.iter().find(|id| id.to_string() == corrects.record.trim());
     let former_marks = read_packing(workspace, &target.subject, &existing.view)?.marks;
     let mut correction = Plan::with_reason(workspace, corrects.reason.as_deref())?;
-    (correction.target, correction.is_replaced) = (Some(*chosen.ok_or(ErrorCode::SharedVoidAgain)?), true);
+    correction.target = Some(*chosen.ok_or(ErrorCode::SharedVoidAgain)?);
+    correction.is_replaced = true;
     let mut input = input.clone();
     if target.is_moved {
         correction.take_back(&existing.plan)?;

@@ -48,7 +48,7 @@ impl Cartons {
     }
 }
 
-/// An amount in millionths; zero is allowed.
+/// Converts an entered quantity to millionths. Zero is allowed, but a fraction of a piece, pair or set is not.
 pub(super) fn amount(value: Decimal, unit: Unit, field: &str) -> Result<i64> {
     let step = step_of(unit);
     let is_valid = |amount: &i64| amount % step == 0 && Quantity::from_millionths(*amount, unit).millionths().is_some();
@@ -71,6 +71,7 @@ struct Division {
     remainder: i64,
 }
 
+/// Works out the cartons from any two of their number, the row's quantity and the quantity per carton.
 fn divide(row: &PackingRow, count: Option<u32>, unit: Unit) -> Result<Division> {
     let positive = |value: Option<Decimal>, field: &str| match value.map(|value| amount(value, unit, field)) {
         Some(Ok(0)) => Err(ErrorCode::PackingQuantity.at(field).with("value", 0)),
@@ -133,6 +134,7 @@ fn apply_totals(row: &PackingRow, division: &Division, ranges: &mut [Cartons]) -
         ("net_grams", row.net_total_grams, row.net_grams),
         ("gross_grams", row.gross_total_grams, row.gross_grams),
     ] {
+        // A total that contradicts the mass of each full carton is out of date, and is ignored.
         let is_current =
             |total: &i64| division.remainder > 0 || each.is_none_or(|each| each == pro_rata(*total, 1, full));
         let Some(total) = total.filter(is_current) else {
@@ -158,7 +160,8 @@ fn apply_totals(row: &PackingRow, division: &Division, ranges: &mut [Cartons]) -
                 details.net_grams = vec![(row.product.clone(), each)];
                 details.net_total_grams = Vec::from_iter(exact.map(|grams| (row.product.clone(), grams)));
             } else {
-                (details.gross_grams, details.gross_total_grams) = (Some(each), exact);
+                details.gross_grams = Some(each);
+                details.gross_total_grams = exact;
             }
         }
     }
@@ -198,6 +201,7 @@ impl<'a> CartonReader<'a> {
         check_size(row.size, "size")?;
         let from = row.from.unwrap_or(self.next_number);
         let count = stated_count(row, from)?;
+        // A row that repeats the carton numbers of the row above adds its product to those cartons.
         let shares = |last: &&Cartons| row.from == Some(last.details.from) && count.is_none_or(|n| n == last.count());
         let shared = self.cartons.last().filter(shares).map(Cartons::count);
         let division = divide(row, shared.or(count), unit)?;
@@ -223,16 +227,11 @@ impl<'a> CartonReader<'a> {
         };
         let rest = (division.remainder > 0).then(|| self.remainder_of(&full, &division));
         let mut ranges: Vec<Cartons> = (division.full > 0).then_some(full).into_iter().chain(rest).collect();
-        for CartonDetails {
-            from: first,
-            mark: written,
-            ..
-        } in ranges.iter_mut().map(|range| &mut range.details)
-        {
-            *written = mark
-                .as_ref()
-                .map(|mark| mark.after(*first - from))
-                .filter(|mark| *mark != first.to_string());
+        for range in &mut ranges {
+            let first = range.details.from;
+            let written = mark.as_ref().map(|mark| mark.after(first - from));
+            // A mark is stored only if it differs from the carton's number.
+            range.details.mark = written.filter(|written| *written != first.to_string());
         }
         apply_totals(row, &division, &mut ranges)?;
         match (shared, ranges.len()) {
@@ -247,7 +246,9 @@ impl<'a> CartonReader<'a> {
         let part = division.remainder;
         let whole = division.each;
         let mut rest = full.clone();
-        (rest.details.from, rest.details.to, rest.is_remainder) = (full.details.to + 1, full.details.to + 1, true);
+        rest.details.from = full.details.to + 1;
+        rest.details.to = rest.details.from;
+        rest.is_remainder = true;
         for (_, quantity) in &mut rest.contents {
             *quantity = Quantity::from_millionths(part, quantity.unit);
         }
@@ -297,7 +298,8 @@ impl<'a> CartonReader<'a> {
         details.net_grams.extend(more.net_grams);
         details.net_total_grams.extend(more.net_total_grams);
         if details.gross_grams.is_none() {
-            (details.gross_grams, details.gross_total_grams) = (more.gross_grams, more.gross_total_grams);
+            details.gross_grams = more.gross_grams;
+            details.gross_total_grams = more.gross_total_grams;
         }
         details.size = details.size.or(more.size);
         details.pallet = details.pallet.or(more.pallet);
@@ -305,7 +307,8 @@ impl<'a> CartonReader<'a> {
         Ok(())
     }
 
-    /// The position of a container, from 1.
+    /// The position, from 1, of the container that a row names by position or number. An unknown number goes to the
+    /// first container without one, or else to a new container.
     fn container(&mut self, name: &str) -> Result<u32> {
         let is_listed = |position: &u32| (1..=self.containers.len()).contains(&(*position as usize));
         if let Some(position) = name.trim().parse().ok().filter(is_listed) {

@@ -1,4 +1,5 @@
-//! What the import of a product states for its packing: its carton and the gross mass of one unit.
+//! Reads the packing data that a spreadsheet import stored in a product's private fields: its carton and the gross
+//! mass of one unit.
 
 use super::rows::Cartons;
 use crate::shipments::types::{Dimensions, UsualPacking};
@@ -11,6 +12,9 @@ use workspace::query::amendment::private_fields;
 use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 
+const NANOGRAMS_PER_GRAM: i128 = 1_000_000_000;
+
+/// A private field of the product. A value of the wrong type counts as missing.
 fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, field: &str) -> Result<Option<T>> {
     let Some(found) = pending.find(product)? else {
         return Ok(None);
@@ -28,11 +32,9 @@ pub fn gross_kg(pending: &PendingView<'_>, product: &Subject) -> Result<Option<D
 pub(super) fn gross_grams(pending: &PendingView<'_>, cartons: &Cartons) -> Result<Option<i64>> {
     Lookups::run(|lookups| {
         cartons.contents.iter().try_fold(0_i64, |sum, (product, quantity)| {
-            let milligrams = lookups
-                .value(stated::<Decimal>(pending, product, "gross_kg"))?
-                .to_minor(6)?;
+            let milligrams = lookups.value(gross_kg(pending, product))?.to_minor(6)?;
             let nanograms = i128::from(quantity.millionths()?) * i128::from(milligrams);
-            let grams = i64::try_from((nanograms + 500_000_000) / 1_000_000_000).ok();
+            let grams = i64::try_from((nanograms + NANOGRAMS_PER_GRAM / 2) / NANOGRAMS_PER_GRAM).ok();
             sum.checked_add(grams.filter(|grams| *grams > 0)?)
         })
     })

@@ -37,7 +37,7 @@ const NUMBER_PREFIX: usize = 50;
 #[derive(Clone)]
 struct StockLot {
     lot: Subject,
-    /// Of a surplus or a single item, the lot whose labels it bears.
+    /// For a surplus or a single item: the lot whose number is on its labels.
     found_with: Option<Subject>,
     /// The shipment that brought it, if it was bought or returned.
     received_in: Option<Subject>,
@@ -79,23 +79,23 @@ pub struct Stock {
     free: BTreeMap<Subject, VecDeque<StockLot>>,
     /// What is set aside for rows that name a lot, by product and number. A lot may have come in several shipments.
     named: BTreeMap<(Subject, String), VecDeque<StockLot>>,
-    /// By product, those that are left out because their last inspection failed.
+    /// By product, the lots that are left out because their last inspection failed.
     failed: BTreeMap<Subject, Vec<Subject>>,
-    /// By product, those that are packed only if a row names them, each with its expiry date.
+    /// By product, the expired lots with their expiry dates. They are packed only if a row names them.
     expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
-    /// Likewise those that may hold recalled goods, each with its carton number.
+    /// By product, the lots that may hold recalled goods, with their carton numbers. A row must name these too.
     suspected: BTreeMap<Subject, Vec<(StockLot, String)>>,
-    /// By product, the recalled ones.
+    /// By product.
     recalled: BTreeMap<Subject, Vec<RecalledLot>>,
-    /// By product, the counts since the packing that missed goods.
+    /// By product, the stock counts after the packing's date that found a shortage, which the packing may explain.
     short_counts: BTreeMap<Subject, Vec<LaterCount>>,
-    /// The deliveries that stand in for earlier ones, and state a making after the packing.
+    /// The lots that can be picked although they are dated after the packing. See [`Self::redating`].
     made_later: BTreeSet<Subject>,
     /// When the youngest of the lots that were taken was made.
     youngest: Option<Time>,
 }
 
-/// The product of the catalogue for which a stock counts: its lot's own, or else our article for that.
+/// The product under which a stock is packed: the lot's product if the catalogue has it, or else our matching article.
 fn product_in(pending: &PendingView<'_>, catalogue: &Catalogue, found: &Candidate) -> Result<Option<Subject>> {
     let Some(product) = found
         .state
@@ -120,6 +120,16 @@ pub fn is_made_for(lot: &Subject, shipment: &Subject) -> bool {
     number
         .rsplit_once('-')
         .is_some_and(|(start, serial)| start == prefix && serial.parse::<u32>().is_ok())
+}
+
+/// Whether the lots that match a row's number are different goods, since two firms may use the same lot number.
+fn is_ambiguous(workspace: &Workspace, first: &StockLot, lots: &[&mut StockLot]) -> Result<bool> {
+    let owner = first.labelled().owner();
+    if lots.iter().all(|lot| lot.labelled().owner() == owner) {
+        return Ok(false);
+    }
+    let same = same_lots(workspace, [first.labelled()])?;
+    Ok(lots.iter().any(|lot| !same.contains(lot.labelled())))
 }
 
 /// The contents for which no lot is named.
@@ -221,7 +231,7 @@ impl Stock {
             .collect()
     }
 
-    /// The record that must precede a packing of this lot, if any.
+    /// For a lot that is dated after the packing: the correction of its date, which must be signed first.
     pub(super) fn redating(&self, workspace: &Workspace, lot: &Subject, at: &EventTime) -> Result<Option<Change>> {
         if !self.made_later.contains(lot) {
             return Ok(None);
@@ -241,7 +251,7 @@ impl Stock {
         lots
     }
 
-    /// Asks about the later counts that missed goods which these cartons may have taken.
+    /// Asks the user about each later stock count whose shortage may be the goods in these cartons.
     pub(super) fn ask_about_counts(&self, workspace: &Workspace, cartons: &[Cartons]) {
         for range in cartons {
             for (product, _) in &range.contents {
@@ -254,7 +264,8 @@ impl Stock {
         }
     }
 
-    /// Puts first what void packages held and the `kept` ones do not take again, also items and received goods.
+    /// Moves the goods of the voided (`freed`) packages to the front of the picking order, so that a corrected packing
+    /// takes the same lots. What the `kept` packages hold is deducted again.
     pub(super) fn prefer_freed<'a>(
         &mut self,
         catalogue: &Catalogue,
@@ -262,7 +273,7 @@ impl Stock {
         kept: impl Iterator<Item = &'a Package>,
         made: Time,
     ) {
-        // The states of these have their amounts back already.
+        // The void has already given the freed amounts back to our own lots, so they must not be added twice.
         let own = self.free.values().flatten().filter(|known| known.received_in.is_none());
         let loaded: BTreeSet<Subject> = own.map(|known| known.lot.clone()).collect();
         let changes = freed
@@ -361,22 +372,18 @@ impl Stock {
                     }
                     return Err(refusal(ErrorCode::PackingLot));
                 };
-                // Another firm's lot may have the same number.
-                if lots
-                    .iter()
-                    .any(|free| free.labelled().owner() != first.labelled().owner())
-                {
-                    let same = same_lots(pending.workspace, [first.labelled()])?;
-                    if lots.iter().any(|free| !same.contains(free.labelled())) {
-                        return Err(refusal(ErrorCode::PackingLotAmbiguous));
-                    }
+                if is_ambiguous(pending.workspace, first, &lots)? {
+                    return Err(refusal(ErrorCode::PackingLotAmbiguous));
                 }
                 let reserved = self.named.entry((product.clone(), named.number.clone())).or_default();
                 let mut needed = each.millionths_in(each.unit).saturating_mul(range.count().into());
                 for free in lots {
                     let left = needed.min(free.left.max(0));
-                    (free.left, needed) = (free.left - left, needed - left);
-                    reserved.extend((left > 0).then(|| StockLot { left, ..free.clone() }));
+                    free.left -= left;
+                    needed -= left;
+                    if left > 0 {
+                        reserved.push_back(StockLot { left, ..free.clone() });
+                    }
                 }
                 if needed > 0 {
                     recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;

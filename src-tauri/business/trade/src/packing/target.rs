@@ -48,7 +48,7 @@ impl Existing {
     }
 }
 
-/// A shipment as it was before a correction voided these of its packages.
+/// A shipment as it was before a correction, and the packages that the correction voids.
 pub(super) struct Former {
     pub(super) shipment: Existing,
     pub(super) packages: Vec<Package>,
@@ -70,7 +70,7 @@ pub(super) struct Target {
     /// The packing list that the input corrects.
     pub(super) corrected: Option<PackingList>,
     pub(super) orders: Vec<OrderView>,
-    /// Whether they, or the consignee, are not those of the existing shipment.
+    /// Whether the orders or the consignee differ from the existing shipment's, which takes a new shipment.
     pub(super) is_moved: bool,
     /// Whether lots are only proposed and nothing is signed, so that a new lot needs no origin yet.
     pub(super) is_proposal: bool,
@@ -95,7 +95,7 @@ impl Target {
         }
     }
 
-    /// Only for allocating lots, which reads no consignee.
+    /// A target that serves only to allocate lots. Its consignee is a placeholder, which allocation does not read.
     pub(super) fn after_leaving(workspace: &Workspace, shipment: &Subject, has_left: HasLeft) -> Self {
         Self {
             has_left: Some(has_left),
@@ -124,6 +124,7 @@ impl Target {
         Ok(target)
     }
 
+    /// Replaces the orders. All must be our sales to one customer, and an order that is added must be agreed and open.
     fn choose_orders(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<()> {
         let orders = BTreeSet::from_iter(orders);
         let present = self.orders.iter().map(|order| &order.subject);

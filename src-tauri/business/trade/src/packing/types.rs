@@ -224,7 +224,7 @@ pub struct LotToMake {
     pub origin: String,
 }
 
-/// What a packing needs of a product's free stock, in millionths of its unit.
+/// A product's free stock (`held`) and what a packing takes of it (`needed`), in millionths of its unit.
 pub struct StockDraw {
     pub product: Subject,
     pub held: i64,

@@ -13,7 +13,7 @@ use workspace::records::details::{self, Change, DetailsReader};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
-/// Products that one signature remembers, so that it stays within the records of a review. The next takes the rest.
+/// The most products remembered with one packing, to stay within the records of a review. The next packing adds more.
 const MAX_REMEMBERED: usize = 200;
 
 /// Whether a list has a carton of a product that is packed as usual.
@@ -42,7 +42,7 @@ fn net_grams(list: &PackingList, product: &Subject, usual: &UsualPacking) -> Opt
 }
 
 /// Whether a correction has changed all cartons of a product that were packed as usual.
-fn is_corrected([before, after]: [&PackingList; 2], product: &Subject, mut usual: UsualPacking) -> bool {
+fn is_corrected(before: &PackingList, after: &PackingList, product: &Subject, mut usual: UsualPacking) -> bool {
     usual.net_grams = usual.net_grams.or(net_grams(before, product, &usual));
     has_carton(before, product, &usual) && !has_carton(after, product, &usual)
 }
@@ -66,12 +66,12 @@ pub(super) fn remember(
         }
         let is_complete = |usual: UsualPacking| usual.gross_grams.is_some() && usual.size.is_some();
         let is_new = match reader.read::<UsualPacking>(product) {
-            // A complete imported one stays in force, so that the next import can change it.
+            // A complete imported packing stays in force, so that the next import can change it.
             Ok(None) => !stated::carton(&pending, product)?.is_some_and(is_complete),
             // A single carton with another quantity may be part-filled.
             Ok(Some(usual)) if range.count() == 1 && each.millionths() != usual.per_carton.millionths() => false,
-            Ok(Some(usual)) => corrected.is_some_and(|before| is_corrected([before, &packing.list], product, usual)),
-            // One that has not reached this device is not overwritten.
+            Ok(Some(usual)) => corrected.is_some_and(|before| is_corrected(before, &packing.list, product, usual)),
+            // A usual packing that has not reached this device is not overwritten.
             Err(_) => false,
         };
         if is_new {
@@ -107,10 +107,8 @@ pub(crate) fn set_usual(workspace: &Workspace, product: &Subject, usual: &UsualP
     check_mass(usual.net_grams, "net_grams")?;
     check_mass(usual.gross_grams, "gross_grams")?;
     check_size(usual.size, "size")?;
-    if let Some((net, _)) = usual
-        .net_grams
-        .zip(usual.gross_grams)
-        .filter(|(net, gross)| gross < net)
+    if let Some(net) = usual.net_grams
+        && usual.gross_grams.is_some_and(|gross| gross < net)
     {
         return Err((ErrorCode::PackingGross.at("gross_grams")).with("expected", Decimal::from_minor(net, 3)));
     }

@@ -12,14 +12,11 @@ use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
 
-/// The products whose quantities differ.
+/// A message for each product whose billed and packed quantities differ.
 fn quantities(list: &Consignment, invoices: &[&TradeDocument], language: Language) -> Vec<String> {
     // An invoice over several shipments does not show what it bills of this one.
-    if invoices.is_empty()
-        || invoices
-            .iter()
-            .any(|invoice| !invoice.consignment.more_transports.is_empty())
-    {
+    let covers_several = |invoice: &&TradeDocument| !invoice.consignment.more_transports.is_empty();
+    if invoices.is_empty() || invoices.iter().any(covers_several) {
         return Vec::new();
     }
     let billed = invoices.iter().flat_map(|invoice| &invoice.consignment.lines);
@@ -34,10 +31,8 @@ fn quantities(list: &Consignment, invoices: &[&TradeDocument], language: Languag
     for product in billed.keys().chain(packed.keys()).collect::<BTreeSet<_>>() {
         let billed = billed.get(product);
         let packed = packed.get(product);
-        if !billed
-            .zip(packed)
-            .is_some_and(|(billed, packed)| is_same_quantity(billed, packed))
-        {
+        let agree = matches!((billed, packed), (Some(billed), Some(packed)) if is_same_quantity(billed, packed));
+        if !agree {
             let article = Row::from_subject(product).number;
             let billed = text(billed);
             let packed = text(packed);
@@ -48,13 +43,15 @@ fn quantities(list: &Consignment, invoices: &[&TradeDocument], language: Languag
     found
 }
 
-/// The labels of the other boxes that differ, as when only one of the documents was revised.
+/// The labels of the boxes that differ between packing list and invoices, as when only one of them was revised.
 fn boxes(list: &Consignment, invoices: &[&TradeDocument]) -> BTreeSet<&'static str> {
     let mut found = BTreeSet::new();
     for document in invoices {
         let invoice = &document.consignment;
         let is_named = list.invoices.iter().any(|(number, _)| *number == document.number);
-        found.extend((!is_named).then_some("paper.invoice-number"));
+        if !is_named {
+            found.insert("paper.invoice-number");
+        }
         if !invoice.more_transports.is_empty() {
             continue;
         }
@@ -62,13 +59,8 @@ fn boxes(list: &Consignment, invoices: &[&TradeDocument]) -> BTreeSet<&'static s
         let packed = list.packing.with_pallets;
         let carriage = |trade: &Consignment| trade.transport.clone().map(|by| (by.document, by.conveyance));
         let containers = |trade: &Consignment| {
-            Vec::from_iter(
-                trade
-                    .packing
-                    .containers
-                    .iter()
-                    .map(|container| (container.number.clone(), container.seal.clone())),
-            )
+            let containers = trade.packing.containers.iter();
+            Vec::from_iter(containers.map(|container| (container.number.clone(), container.seal.clone())))
         };
         let checks = [
             (
@@ -81,17 +73,16 @@ fn boxes(list: &Consignment, invoices: &[&TradeDocument]) -> BTreeSet<&'static s
             ("paper.containers", containers(invoice) != containers(list)),
             ("paper.document", carriage(invoice) != carriage(list)),
         ];
-        found.extend(
-            checks
-                .into_iter()
-                .filter(|(_, differs)| *differs)
-                .map(|(label, _)| label),
-        );
+        for (label, differs) in checks {
+            if differs {
+                found.insert(label);
+            }
+        }
     }
     found
 }
 
-/// The warning for documents that are made together, or for one of them alone.
+/// Warns if the packing list and the invoices among these documents disagree, or if the records behind them do.
 pub(super) fn disagreement(documents: &[TradeDocument]) -> Option<PaperWarning> {
     let list = documents
         .iter()
@@ -145,7 +136,7 @@ fn has_same_price(agreed: &TradeLine, billed: &TradeLine) -> bool {
     }
 }
 
-/// The lines of an invoice whose price the contract of their order does not have.
+/// A message for each invoice line whose price differs from that in the sales contract of its order.
 fn prices(invoice: &Consignment, contract: &TradeDocument, language: Language) -> Vec<String> {
     let sold = &contract.consignment;
     let difference = |line: &TradeLine| {
@@ -198,7 +189,7 @@ pub(super) fn price_disagreement(documents: &[TradeDocument]) -> Option<PaperWar
 pub(super) fn is_only_chinese(name: &LocalText) -> bool {
     let printed = in_language(name, Language::En);
     let is_translated = name.en.is_some() || name.de.is_some();
-    printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
+    printed.contains(is_han) && !(is_translated && printed.contains(|letter: char| letter.is_ascii_alphabetic()))
 }
 
 /// How many of the firms and products that a document prints have only a Chinese name.

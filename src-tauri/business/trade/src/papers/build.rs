@@ -25,7 +25,7 @@ use workspace::query::view_types::View;
 use workspace::query::{names, views};
 use workspace::records::private::{PRINTED_NOTE_FIELDS, printed_note};
 
-/// A document before it is known who prints it.
+/// What a document says, apart from the letterhead and marks of whoever prints it. Issued documents store this.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Content {
     pub(super) kind: TradeKind,
@@ -81,9 +81,8 @@ impl<'a> Builder<'a> {
                 number = Some(match &choice.number {
                     Some(number) => number.clone(),
                     None => {
-                        billing::query::credit_note_sheet(self.pending.workspace, subject, None)?
-                            .0
-                            .number
+                        let (note, _) = billing::query::credit_note_sheet(self.pending.workspace, subject, None)?;
+                        note.number
                     }
                 });
             }
@@ -100,6 +99,7 @@ impl<'a> Builder<'a> {
         Ok((home, PaperChoice { paper, number }))
     }
 
+    /// What the document says by the present data. Fails if the subject has no such document, or not yet.
     pub(super) fn content(&self, choice: &PaperChoice, subject: &Subject) -> Result<Content> {
         use super::types::PdfKind as Kind;
         let pending = &self.pending;
@@ -131,12 +131,14 @@ impl<'a> Builder<'a> {
                     .entry(subject.clone())
                     .or_insert_with(read)
                     .clone()?;
-                let is_ready = shipment_kinds(workspace, &consignment).contains(&kind);
-                let content = is_ready.then(|| of_shipment(workspace, kind, consignment));
-                content.ok_or(ErrorCode::PaperTooEarly)?
+                if !shipment_kinds(workspace, &consignment).contains(&kind) {
+                    return Err(ErrorCode::PaperTooEarly.into());
+                }
+                of_shipment(workspace, kind, consignment)
             }
             _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
         };
+        // A document carries our letterhead if we are the seller, or if it is one that the buyer signs too.
         if is_ours(workspace, &content.consignment)
             || matches!(content.kind, TradeKind::SalesContract(_) | TradeKind::PurchaseOrder)
         {
@@ -147,6 +149,7 @@ impl<'a> Builder<'a> {
         Ok(content)
     }
 
+    /// Our letterhead as of this record; `None` if that has not reached this device.
     fn stationery(&self, letterhead: Option<Hash>) -> Result<Option<Stationery>> {
         let Some(record) = letterhead else {
             return Ok(Some(Stationery::default()));
@@ -193,15 +196,12 @@ pub(super) fn is_ours(workspace: &Workspace, consignment: &Consignment) -> bool 
 pub(super) fn order_kinds(order: &OrderHistory) -> Vec<PdfKind> {
     let stage = order.view.stage;
     let is_open = matches!(stage, OrderStage::Quoted | OrderStage::Ordered | OrderStage::Agreed);
+    let buys_from_partner = matches!(
+        (&order.view.seller, &order.view.buyer),
+        (PartyRef::Partner(_), PartyRef::Party(_))
+    );
     let kinds = [
-        (
-            PdfKind::PurchaseOrder,
-            stage == OrderStage::Agreed
-                && matches!(
-                    (&order.view.seller, &order.view.buyer),
-                    (PartyRef::Partner(_), PartyRef::Party(_))
-                ),
-        ),
+        (PdfKind::PurchaseOrder, stage == OrderStage::Agreed && buys_from_partner),
         (PdfKind::Quotation, order.is_quoted()),
         (PdfKind::ProForma, is_open && order.view.prices.is_some()),
         (PdfKind::OrderConfirmation, stage == OrderStage::Agreed),
@@ -230,7 +230,8 @@ pub(super) fn shipment_kinds(workspace: &Workspace, consignment: &Consignment) -
         .collect()
 }
 
-/// A quotation and a confirmation show a record, with the names of its time. The others are made for the present.
+/// A quotation or order confirmation reproduces a record, so it names firms and products as at that time. An order's
+/// other documents use the present names and bank account.
 fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Result<Content> {
     let mut order = OrderHistory::read(pending, subject)?;
     if !order_kinds(&order).contains(&kind) {
@@ -271,7 +272,7 @@ fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> 
     let Some(View::Contract(view)) = views::build_view(pending, subject, &found.entry, &found.records)? else {
         return Err(ErrorCode::PaperTooEarly.into());
     };
-    let last = |is_wanted: fn(&Payload) -> bool| found.records.iter().rfind(|one| is_wanted(&one.payload));
+    let last = |is_wanted: fn(&Payload) -> bool| found.records.iter().rfind(|record| is_wanted(&record.payload));
     let offer = last(|payload| matches!(payload, Payload::ContractOffered(_))).ok_or(ErrorCode::PaperTooEarly)?;
     let acceptance = last(|payload| matches!(payload, Payload::ContractAccepted(_)));
     let order_subject = &view.order;
@@ -291,9 +292,9 @@ fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> 
         None => None,
     };
     let mut amendments = Vec::new();
-    for one in &found.records {
-        if let Payload::AmendmentAnswered(answer) = &one.payload {
-            amendments.extend(answer.agreed.clone().map(|terms| (one.stored.time, terms)));
+    for record in &found.records {
+        if let Payload::AmendmentAnswered(answer) = &record.payload {
+            amendments.extend(answer.agreed.clone().map(|terms| (record.stored.time, terms)));
         }
     }
     Ok(Content {
@@ -338,14 +339,14 @@ fn of_credit_note(pending: &PendingView<'_>, invoice: &Subject, number: Option<&
 fn of_shipment(workspace: &Workspace, kind: PdfKind, consignment: Consignment) -> Content {
     let transport = consignment.transport.as_ref();
     let (kind, date) = match kind {
-        PdfKind::PackingList => (TradeKind::PackingList, transport.and_then(|one| one.packed)),
+        PdfKind::PackingList => (TradeKind::PackingList, transport.and_then(|transport| transport.packed)),
         PdfKind::OriginApplication => (TradeKind::OriginApplication, None),
         PdfKind::OriginStatement => (TradeKind::OriginStatement, None),
         _ => (TradeKind::ShippingInstruction, None),
     };
     Content {
         kind,
-        number: transport.map(|one| one.number.clone()).unwrap_or_default(),
+        number: transport.map(|transport| transport.number.clone()).unwrap_or_default(),
         date: date.unwrap_or_else(|| today(workspace)),
         consignment,
     }

@@ -16,7 +16,7 @@ use workspace::reads::{if_here, preference};
 #[derive(Serialize, Deserialize)]
 struct Choice {
     language: String,
-    /// The order's own language at the time. An order with another one keeps its own.
+    /// The language agreed in the order when the choice was made. An order that agrees another language keeps its own.
     instead_of: Option<String>,
 }
 
@@ -25,7 +25,7 @@ fn store_key(consignment: &Consignment) -> String {
     buyer.unwrap_or_default()
 }
 
-/// A failure only costs the user a click.
+/// Stores the language chosen for the consignment's buyer. A failure is only logged, since it costs just a click.
 pub fn remember(workspace: &Workspace, consignment: &Consignment, language: &str) {
     let choice = json!(Choice {
         language: language.to_owned(),

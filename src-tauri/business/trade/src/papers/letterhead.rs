@@ -70,16 +70,18 @@ pub(super) fn newest(workspace: &Workspace) -> Result<Option<Hash>> {
     DetailsReader::new(workspace)?.newest::<LetterheadSettings>(&Subject::party(&workspace.party()))
 }
 
-/// Our letterhead as documents take it. A device that may not read it, such as a warehouse's, prints its heading.
+/// Our letterhead for printing. A device that may not read it, such as a warehouse's, gets only logo and contact lines.
 pub fn stationery(workspace: &Workspace) -> Result<Stationery> {
-    let record = newest(workspace)?;
-    match record.map(|record| stationery_of(workspace, &record)).transpose()? {
-        Some(None) => letterhead_copy::stationery(workspace, record),
-        version => Ok(version.flatten().unwrap_or_default()),
+    let Some(record) = newest(workspace)? else {
+        return Ok(Stationery::default());
+    };
+    match stationery_of(workspace, &record)? {
+        Some(whole) => Ok(whole),
+        None => letterhead_copy::stationery(workspace, Some(record)),
     }
 }
 
-/// Makes the heading available to such devices.
+/// Copies the logo and contact lines for the firm's devices that may not read the letterhead.
 pub fn share(workspace: &Workspace) -> Result<()> {
     if letterhead_copy::is_needed(workspace)?
         && let Some(record) = newest(workspace)?

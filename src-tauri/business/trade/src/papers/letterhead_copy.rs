@@ -1,4 +1,5 @@
-//! Gives the logo and contact lines to the firm's computers that read no prices, and so no stamp or signature either.
+//! Shares the letterhead's logo and contact lines with the firm's computers that may not read prices. These cannot read
+//! the letterhead itself, which also holds the stamp and signature.
 
 use super::render::Stationery;
 use super::types::LetterheadSettings;
@@ -25,10 +26,10 @@ struct Heading {
 pub(super) fn is_needed(workspace: &Workspace) -> Result<bool> {
     let state = keys::party_state(workspace, &workspace.party())?;
     let mut mandates = state.iter().flat_map(|state| &state.keys);
-    Ok(mandates.any(|one| keys::is_granted(one) && one.revoked.is_none() && !may_read(&one.kinds, PRICES_SCOPE)))
+    Ok(mandates.any(|key| keys::is_granted(key) && key.revoked.is_none() && !may_read(&key.kinds, PRICES_SCOPE)))
 }
 
-/// Copies the version in a record, once it is here.
+/// Copies the letterhead of a record, unless it is copied already or has not reached this device.
 pub(super) fn write(workspace: &Workspace, record: &Hash) -> Result<()> {
     let store = &workspace.local_store;
     let key = record.to_string();

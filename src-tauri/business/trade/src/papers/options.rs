@@ -20,8 +20,13 @@ use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::private::printed_note;
 
-/// The choices of a subject with its terms and printed lines, and the gaps that only its type has.
-type Found = (Vec<PaperChoice>, Consignment, Vec<PaperGap>);
+/// What a subject has by its type.
+struct Found {
+    papers: Vec<PaperChoice>,
+    /// The terms and printed lines.
+    trade: Consignment,
+    gaps: Vec<PaperGap>,
+}
 
 fn choice(paper: PdfKind, number: Option<&String>) -> PaperChoice {
     let number = number.cloned();
@@ -82,7 +87,11 @@ pub fn options(workspace: &Workspace, subject: &Subject) -> Result<PaperOptions>
     require_known(&pending, subject)?;
     let mut shipment = None;
     let mut e_invoice = None;
-    let (papers, trade, mut gaps) = match subject.subject_type() {
+    let Found {
+        papers,
+        trade,
+        mut gaps,
+    } = match subject.subject_type() {
         SubjectType::Order => of_order(&pending, subject)?,
         SubjectType::Invoice => {
             let sheet = billing::query::invoice_sheet(workspace, subject)?;
@@ -115,6 +124,7 @@ pub fn options(workspace: &Workspace, subject: &Subject) -> Result<PaperOptions>
                 gaps.extend(gaps_at(&line.product, [(Gap::ProductName, true)]));
             }
         }
+        // Only the seller is told what its documents lack.
         _ => gaps.clear(),
     }
     Ok(PaperOptions {
@@ -146,11 +156,11 @@ fn of_order(pending: &PendingView<'_>, subject: &Subject) -> Result<Found> {
     let kinds = order_kinds(&order);
     let lacks_bank =
         kinds.contains(&PdfKind::ProForma) && billing::query::bank_of_order(pending.workspace, subject)?.is_none();
-    Ok((
-        kinds.into_iter().map(|kind| choice(kind, None)).collect(),
-        consignment::of_order(pending, &order, None)?,
-        gaps_at(subject, [(Gap::Bank, lacks_bank)]),
-    ))
+    Ok(Found {
+        papers: kinds.into_iter().map(|kind| choice(kind, None)).collect(),
+        trade: consignment::of_order(pending, &order, None)?,
+        gaps: gaps_at(subject, [(Gap::Bank, lacks_bank)]),
+    })
 }
 
 fn of_invoice(pending: &PendingView<'_>, subject: &Subject, sheet: &InvoiceSheet) -> Result<Found> {
@@ -160,17 +170,13 @@ fn of_invoice(pending: &PendingView<'_>, subject: &Subject, sheet: &InvoiceSheet
     if let Some(printed) = if_here(consignment::of_invoice(pending, sheet))? {
         trade.lines = printed.lines;
     }
-    Ok((
-        std::iter::once(choice(PdfKind::Invoice, None)).chain(notes).collect(),
+    // A pledged invoice is paid to the lender, and a cancelled one not at all.
+    let lacks_bank = sheet.bank.is_none() && sheet.lender.is_none() && !sheet.cancelled;
+    Ok(Found {
+        papers: std::iter::once(choice(PdfKind::Invoice, None)).chain(notes).collect(),
         trade,
-        gaps_at(
-            subject,
-            [(
-                Gap::Bank,
-                sheet.bank.is_none() && sheet.lender.is_none() && !sheet.cancelled,
-            )],
-        ),
-    ))
+        gaps: gaps_at(subject, [(Gap::Bank, lacks_bank)]),
+    })
 }
 
 fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
@@ -193,7 +199,7 @@ fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
         (Gap::Bank, lacks_bank),
         (
             Gap::TransportDocument,
-            trade.transport.iter().any(|one| one.document.is_none()),
+            trade.transport.iter().any(|transport| transport.document.is_none()),
         ),
         (Gap::Weights, totals.net_grams.is_none() || totals.gross_grams.is_none()),
         (Gap::Marks, trade.packing.marks.is_none()),
@@ -203,5 +209,5 @@ fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
     if let Some(line) = trade.lines.iter().find(|line| line.tariff.is_none()) {
         gaps.extend(gaps_at(&line.product, [(Gap::Tariff, true)]));
     }
-    Ok((papers, trade, gaps))
+    Ok(Found { papers, trade, gaps })
 }

@@ -99,7 +99,7 @@ fn write_archive(
     zip_files(files).map_err(|error| ErrorCode::ProgramFault.with("what", error))
 }
 
-/// The files are compressed already. Equal names are numbered.
+/// Packs files without compression, since they are compressed already. Equal names get a number: `a (2).pdf`.
 pub fn zip_files(files: Vec<(String, Vec<u8>)>) -> zip::result::ZipResult<Vec<u8>> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     let mut taken = BTreeSet::new();

@@ -1,4 +1,9 @@
-//! Calculates what is open of one supplier's invoice.
+//! What do we still owe on a supplier's invoice? `open = total − credited − deposit − paid`.
+//!
+//! - Our lines and the supplier's bookings describe the same money, so the greater sum counts (see `tally`).
+//! - A booking does not count here if we have recorded that payment on another item (see `reconcile`).
+//! - A waiver lapses as far as the invoice would otherwise be overpaid.
+//! - Marking an invoice as paid covers its rest, but not what the supplier adds later.
 
 use super::bookings::{Booking, BookingKind};
 use super::documents::Document;
@@ -24,13 +29,13 @@ pub(super) struct Invoice {
     pub holder: Subject,
     pub source: PayableSource,
     pub heading: StatedInvoice,
-    /// The best first.
+    /// The supplier's statements of the invoice. The first counts: a ledger record before a file, then the newest.
     pub documents: Vec<Document>,
-    /// Our entries of it, with their purchases or suppliers.
+    /// The invoice as we have typed or imported it, once for each purchase or supplier that it was entered on.
     pub entered: Vec<(Subject, Entered)>,
     pub lines: Vec<OwnLine>,
     pub removed: Vec<OwnLine>,
-    /// By the id of an entry; under `None` that of the whole invoice, which takes precedence.
+    /// "Paid" marks by the id of the entry that they cover. That under `None` covers the whole invoice and prevails.
     pub marks: BTreeMap<Option<String>, Mark>,
     pub is_cancelled: bool,
     /// Two computers have entered it differently.
@@ -44,7 +49,7 @@ pub(super) struct Balance {
     pub surplus: Vec<Booking>,
     /// The supplier's payments, refunds and credit notes that count beside our lines.
     pub adopted: Vec<Booking>,
-    /// What we have waived although it is no longer owed.
+    /// The part of our waivers that lapses, because that amount was paid or credited after all.
     pub needless_waiver: i64,
     /// Each purchase's deposit that is set off, with its day.
     pub deposit_uses: Vec<(String, i64)>,
@@ -53,6 +58,17 @@ pub(super) struct Balance {
 pub(super) fn day_of_millis(millis: i64) -> String {
     let time = DateTime::from_timestamp_millis(millis).unwrap_or_default();
     time.with_timezone(&firm_zone()).date_naive().to_string()
+}
+
+/// The sum of the supplier's credit notes if ours differs from each in number and amount, and otherwise 0.
+fn other_credit_notes(ours: &SupplierLine, bookings: &[Booking]) -> i64 {
+    let number = &ours.transfer.reference;
+    let mut notes = BookingKind::CreditNote.among(bookings);
+    let is_stated = notes.any(|note| note.amount == ours.amount || is_same(&note.number, number));
+    if is_stated || number.is_empty() {
+        return 0;
+    }
+    BookingKind::CreditNote.sum(bookings)
 }
 
 impl Invoice {
@@ -76,13 +92,19 @@ impl Invoice {
     }
 
     pub fn reference(&self) -> InvoiceRef {
-        let entered = self.entered.first().filter(|_| self.documents.is_empty());
         InvoiceRef {
             number: self.heading.number.clone(),
-            entered: entered.map(|(_, entered)| entered.id.clone()),
+            entered: self.unstated_entry().map(|entered| entered.id.clone()),
         }
     }
 
+    /// Our entry of the invoice, as long as the supplier has not stated the invoice itself.
+    pub fn unstated_entry(&self) -> Option<&Entered> {
+        let (_, entered) = self.entered.first()?;
+        self.documents.is_empty().then_some(entered)
+    }
+
+    /// A cancelled invoice stays listed while payments of ours are recorded on it.
     pub fn is_listed(&self) -> bool {
         !self.is_cancelled || self.lines.iter().any(|own| !own.line.is_credit())
     }
@@ -100,18 +122,18 @@ impl Invoice {
         self.document().map_or(&[], |document| document.bookings.as_slice())
     }
 
-    /// Its purchases, each with what it bills of that. Our entries name those that the supplier has not.
+    /// The amount billed for each purchase, if known. Our entries fill in what the supplier's documents leave out.
     pub fn shares(&self) -> BTreeMap<Subject, Option<i64>> {
         let mut shares = BTreeMap::new();
         for document in self.documents.iter().rev() {
             shares.extend(document.purchase.clone().map(|purchase| (purchase, document.share())));
         }
         if shares.values().flatten().sum::<i64>() < self.heading.total {
-            for (holder, entered) in self
+            let on_purchases = self
                 .entered
                 .iter()
-                .filter(|(holder, _)| holder.is_a(SubjectType::Order))
-            {
+                .filter(|(holder, _)| holder.is_a(SubjectType::Order));
+            for (holder, entered) in on_purchases {
                 shares
                     .entry(holder.clone())
                     .or_default()
@@ -148,17 +170,16 @@ impl Invoice {
     }
 
     pub fn credited(&self) -> i64 {
-        let credits = self.credits();
         if self.is_cancelled {
-            0
-        } else {
-            credits.own + credits.unrecorded(0)
+            return 0;
         }
+        let credits = self.credits();
+        credits.own + credits.unrecorded(0)
     }
 
     fn stated_refunds(&self) -> i64 {
         match self.document() {
-            // Sums alone show a refund only in that nothing is left of the credit.
+            // A file without bookings shows a refund only in that a credited invoice has nothing open.
             Some(document) if document.share().is_none() && document.invoice.open == 0 => {
                 tally::refunded(&self.lines).min(document.invoice.credited)
             }
@@ -166,14 +187,15 @@ impl Invoice {
         }
     }
 
-    /// The supplier's sum includes the deposit that it has set off.
+    /// Our payments against the supplier's. The supplier's sum includes the deposit that it has set off.
     pub fn payments(&self) -> Tally {
         let stated = self.document().map(|document| &document.invoice);
         let paid = stated.map_or(0, |stated| stated.total - stated.credited - stated.open);
         Tally::of_payments(&self.lines, paid + self.stated_refunds(), self.total())
     }
 
-    /// Finds the lines that cannot be what the supplier states, although they were entered before it did.
+    /// Raises `on_top_of` of the lines that cannot be among the supplier's bookings, so that both count. A line that
+    /// was entered before the supplier's document came could not be compared with it then.
     pub fn set_lines_apart(&mut self) {
         let Some(document) = self.document().cloned() else {
             return;
@@ -185,6 +207,7 @@ impl Invoice {
             .map(|(_, entered)| entered.invoice.total.amount)
             .sum();
         let left_out = document.invoice.total - entered;
+        // We entered the total net of what was paid in advance, so our payments come on top of that advance.
         let is_entered_net = match document.share() {
             Some(_) => left_out == deposit,
             None => left_out <= self.payments().stated && self.documents.len() == self.entered.len(),
@@ -192,20 +215,14 @@ impl Invoice {
         for own in &mut self.lines {
             let line = &own.line;
             let booked = if line.is_credit() {
-                let number = &line.transfer.reference;
-                let mut notes = BookingKind::CreditNote.among(&document.bookings);
-                let is_stated = notes.any(|note| note.amount == line.amount || is_same(&note.number, number));
-                if is_stated || number.is_empty() {
-                    0
-                } else {
-                    BookingKind::CreditNote.sum(&document.bookings)
-                }
+                other_credit_notes(line, &document.bookings)
             } else if is_entered_net && own.invoice.entered.is_some() {
                 left_out
             } else if line.transfer.day > document.invoice.day
                 && line.transfer.moved.is_none()
                 && !is_near(line.gross(), deposit)
             {
+                // Another amount, paid after the invoice's date, is not the deposit that the invoice sets off.
                 deposit
             } else {
                 0
@@ -214,7 +231,7 @@ impl Invoice {
         }
     }
 
-    /// The marks that say that it is paid.
+    /// The "paid" marks in force: that of the whole invoice if there is one, else those of single entries.
     pub fn paid_marks(&self) -> impl Iterator<Item = &Mark> {
         let is_whole = self.marks.contains_key(&None);
         self.marks
@@ -222,7 +239,7 @@ impl Invoice {
             .filter(move |mark| mark.is_paid && mark.invoice.entered.is_none() == is_whole)
     }
 
-    /// How much of what is open its marks cover.
+    /// How much of the `open` amount counts as paid because the invoice is marked so.
     fn marked(&self, open: i64) -> i64 {
         let mut covered = 0_i64;
         let mut added = 0;
@@ -230,12 +247,13 @@ impl Invoice {
             if self.documents.is_empty() {
                 // A corrected typing error stays paid, but not what a revision adds.
                 let is_revised = split_revision(&self.heading.number).1 > split_revision(&mark.invoice.number).1;
-                let raised = mark
-                    .total
-                    .filter(|_| is_revised)
-                    .map_or(0, |total| self.total() - total);
+                let raised = match mark.total {
+                    Some(marked_total) if is_revised => self.total() - marked_total,
+                    _ => 0,
+                };
                 return open - raised.min(open).max(0);
             }
+            // The mark of an entry covers what our lines leave of that entry; any other, what was open when it was set.
             let id = &mark.invoice.entered;
             if let Some((_, entered)) = self
                 .entered
@@ -253,7 +271,8 @@ impl Invoice {
         covered.min(open - added).max(0)
     }
 
-    /// The most that lapses of what we have deducted. A cash discount stays on what later credit notes leave `owed`.
+    /// The most of our waivers that can lapse. After later credit notes, a cash discount lapses only in proportion,
+    /// since it still applies to what remains `owed`.
     fn lapsing_waiver(&self, owed: i64, adopted: &[Booking]) -> i64 {
         let lines = || self.lines.iter().map(|own| &own.line);
         let waived: i64 = lines().map(SupplierLine::waived).sum();
@@ -268,15 +287,17 @@ impl Invoice {
         let stated = BookingKind::CreditNote.among(adopted).filter(|note| note.day >= *since);
         let credited: i64 = own.map(|line| line.amount).chain(stated.map(|note| note.amount)).sum();
         let before = owed + credited;
-        // A larger deduction, or one that is credited exactly, was a claim.
-        if owed > 0 && ![0, waived].contains(&credited) && is_near(before, before - waived) {
+        // A larger deduction than a cash discount, or one that the supplier has credited exactly, was a claim.
+        let is_cash_discount = credited != waived && is_near(before, before - waived);
+        if owed > 0 && credited != 0 && is_cash_discount {
             pro_rata(waived, credited, before)
         } else {
             waived
         }
     }
 
-    /// `elsewhere` is what the supplier has booked here of our payments on other items.
+    /// Fills in the deposit and what is paid and open. `elsewhere` is what the supplier has booked on this invoice of
+    /// the payments that we have recorded on other items.
     fn balance(&self, mut payable: Payable, deposit_uses: Vec<(String, i64)>, elsewhere: i64) -> Balance {
         let day = self
             .document()
@@ -291,18 +312,20 @@ impl Invoice {
         let mut adopted = tally::reduced(&surplus, elsewhere);
         let unrecorded: i64 = adopted.iter().map(|booking| booking.amount).sum();
         let owed = payable.total - payable.credited - payable.deposit;
+        // What is open by our own lines alone; negative if we have overpaid.
         let rest = owed - payments.own + refunded;
-        // The supplier's word alone does not make a payment of ours due again.
+        // A refund that only the supplier states can cancel its own bookings or our overpayment, but never makes a
+        // payment of ours due again.
         let returned = (self.stated_refunds() - refunded)
             .min(unrecorded + (-rest).max(0))
             .max(0);
         adopted.extend(itemise(BookingKind::Refund, returned));
         adopted.extend(itemise(BookingKind::CreditNote, self.credits().unrecorded(0)));
         payable.unrecorded = (unrecorded - returned).max(0);
-        let rest = rest - unrecorded + returned;
-        let needless_waiver = self.lapsing_waiver(owed, &adopted).min(-rest).max(0);
-        payable.marked = self.marked(rest + needless_waiver);
-        payable.open = rest + needless_waiver - payable.marked;
+        let unpaid = rest - unrecorded + returned;
+        let needless_waiver = self.lapsing_waiver(owed, &adopted).min(-unpaid).max(0);
+        payable.marked = self.marked(unpaid + needless_waiver);
+        payable.open = unpaid + needless_waiver - payable.marked;
         payable.paid = owed - payable.open;
         let is_marked = payable.marked != 0 || (self.documents.is_empty() && self.paid_marks().next().is_some());
         payable.is_marked_paid = is_marked && payable.open == 0;

@@ -1,4 +1,5 @@
-//! What a seller has booked on an order and its invoices, in the one form that files carry and members' records yield.
+//! What a seller has booked on an order and its invoices. Suppliers' files carry these bookings, and members' ledger
+//! records are converted to them, so that both are calculated alike.
 
 use super::types::StatedInvoice;
 use crate::billing::query::book::{OrderBook, signed_parts_named};
@@ -53,6 +54,7 @@ pub struct Booking {
 }
 
 impl Booking {
+    /// The booking reduced to `amount`, with its foreign amount in proportion.
     pub(super) fn part(&self, amount: i64) -> Self {
         Self {
             amount,
@@ -63,6 +65,7 @@ impl Booking {
 }
 
 impl BookingKind {
+    /// A booking of this kind on an invoice; an empty number stands for the order's deposit.
     pub fn on(self, invoice: &str, day: &str, amount: i64) -> Booking {
         Booking {
             invoice: invoice.to_owned(),
@@ -84,7 +87,7 @@ impl BookingKind {
     }
 }
 
-/// `None` if this device lacks its amount.
+/// An invoice's number, dates and sums; `None` if this device lacks its amount.
 pub fn heading(sheet: &InvoiceSheet) -> Option<StatedInvoice> {
     let balance = sheet.balance.as_ref()?;
     Some(StatedInvoice {
@@ -133,6 +136,7 @@ fn replaced_numbers(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<V
     Ok(numbers)
 }
 
+/// The bookings of an invoice. Its share and its use of the deposit are those of `order`.
 pub(super) fn of_invoice(
     pending: &PendingView<'_>,
     sheet: &InvoiceSheet,
@@ -146,7 +150,9 @@ pub(super) fn of_invoice(
         .map(|(sign, part)| sign * part.deposit)
         .sum();
     let mut bookings = vec![BookingKind::Share.on(number, &sheet.day, part.map_or(whole, |part| part.total()))];
-    bookings.extend((deposit != 0).then(|| BookingKind::DepositUse.on(number, &sheet.day, deposit)));
+    if deposit != 0 {
+        bookings.push(BookingKind::DepositUse.on(number, &sheet.day, deposit));
+    }
     let confirmed = sheet.payments.iter().filter(|line| line.confirmed);
     bookings.extend(confirmed.map(|line| of_payment(number, line)));
     if let Some(balance) = sheet.balance.as_ref().filter(|balance| balance.written_off > 0) {
@@ -164,6 +170,7 @@ pub(super) fn of_invoice(
     Ok(bookings)
 }
 
+/// The payments of an order's deposit. What was received without a payment line gets the day of the order.
 pub(super) fn of_deposit(pending: &PendingView<'_>, order: &Subject, balance: &OrderBalance) -> Result<Vec<Booking>> {
     let mut bookings = Vec::from_iter(balance.deposits.iter().map(|line| of_payment("", line)));
     let under_contract = balance.deposit_received - balance.deposits.iter().map(PaymentLine::gross).sum::<i64>();
@@ -176,7 +183,7 @@ pub(super) fn of_deposit(pending: &PendingView<'_>, order: &Subject, balance: &O
     Ok(bookings)
 }
 
-/// Those of our sale, for its buyer.
+/// All bookings of our sale, to be sent to its buyer.
 pub fn of_sale(pending: &PendingView<'_>, book: &OrderBook) -> Result<Vec<Booking>> {
     let mut bookings = Vec::new();
     if let Some(balance) = order_balance(pending, book)? {

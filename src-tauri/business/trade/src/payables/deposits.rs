@@ -1,4 +1,5 @@
-//! Calculates the deposit of a purchase and sets it off against its invoices; likewise money on account, which stays.
+//! Calculates the deposit of a purchase and sets it off against the purchase's invoices. Money on a supplier's account
+//! is calculated in the same way, but is never set off.
 
 use super::balance::{Invoice, day_of_millis};
 use super::bookings::{Booking, BookingKind};
@@ -22,10 +23,12 @@ pub(super) struct Deposit {
     pub advance: SupplierAdvance,
     pub lines: Vec<OwnLine>,
     pub bookings: Vec<Booking>,
-    /// The day and the amount that each invoice sets off, by its id; negative if a cancelled one gives its payments.
+    /// The day and amount that each invoice sets off, by its id. The payments of a cancelled invoice are a negative
+    /// use.
     pub uses: BTreeMap<String, (String, i64)>,
-    /// As of an invoice's `Balance`.
+    /// The payments that only the supplier has booked here, including those that we have recorded on another item.
     pub surplus: Vec<Booking>,
+    /// The supplier's payments and refunds that count beside our lines.
     pub adopted: Vec<Booking>,
     /// What the supplier has booked neither here nor on the purchase's invoices.
     pub unconfirmed: i64,
@@ -41,7 +44,7 @@ fn share_of(invoice: &Invoice, purchase: &Subject, amount: i64) -> i64 {
     parts.find(|(other, _)| *other == purchase).map_or(0, |(_, part)| part)
 }
 
-/// The most that an invoice takes of a purchase's deposit, where the supplier has not said so.
+/// The most that an invoice can take of a purchase's deposit.
 fn capacity(invoice: &Invoice, purchase: &Subject) -> i64 {
     let payments = invoice.payments();
     // A credit note after the last payment leaves its amount on the invoice, to be refunded there.
@@ -80,7 +83,8 @@ impl Deposit {
         }
     }
 
-    /// First as the supplier has, then the oldest invoice first. What the supplier keeps for later invoices stays.
+    /// Sets the deposit off: first as each invoice states, then against the oldest open invoice. What the supplier
+    /// keeps for later invoices is not set off against those that it has stated.
     fn set_off(&mut self, purchase: &Subject, invoices: &[&Invoice]) {
         let (cancelled, standing): (Vec<&Invoice>, Vec<&Invoice>) =
             invoices.iter().copied().partition(|invoice| invoice.is_cancelled);
@@ -93,13 +97,13 @@ impl Deposit {
         for invoice in &standing {
             let stated = invoice.stated_deposit(purchase);
             kept -= stated;
-            let entered = invoice.entered.first().filter(|_| invoice.documents.is_empty());
-            let printed = entered.and_then(|(_, entered)| entered.invoice.deposit);
+            let printed = invoice.unstated_entry().and_then(|entered| entered.invoice.deposit);
             let deducted = printed.map_or(stated, |deposit| deposit.min(invoice.total() - invoice.credited()));
             self.add_use(invoice, deducted.min(self.advance.free).max(0));
         }
         for invoice in &standing {
-            let available = self.advance.free - invoice.document().map_or(0, |_| kept.max(0));
+            let reserved = if invoice.document().is_some() { kept.max(0) } else { 0 };
+            let available = self.advance.free - reserved;
             let wanted = capacity(invoice, purchase) - self.used_by(invoice);
             self.add_use(invoice, wanted.min(available).max(0));
             let refunded = excess_refund(invoice, purchase, self.used_by(invoice));
@@ -110,6 +114,7 @@ impl Deposit {
         }
     }
 
+    /// Fills in what is paid and free. `elsewhere` is what the supplier has booked here of payments on other items.
     fn calculate(&mut self, holder: &Subject, invoices: &[&Invoice], as_of: i64, elsewhere: i64) {
         let payments = Tally::of_payments(&self.lines, BookingKind::Payment.sum(&self.bookings), i64::MAX);
         let refunded = tally::refunded(&self.lines);
@@ -121,7 +126,7 @@ impl Deposit {
             let stated = invoice.stated_deposit(holder);
             let further = self.used_by(invoice).max(0) - stated;
             let paid = invoice.payments();
-            // Each is accounted for on the invoice.
+            // Where we and the supplier set off different amounts, the invoice's balance accounts for the difference.
             unrecorded -= (-further).max(0);
             self.unconfirmed -= further.min(paid.stated - stated - paid.own).max(0);
         }
@@ -151,6 +156,7 @@ impl Deposit {
         advance.lines = self.lines.iter().map(|own| own.line.clone()).collect();
     }
 
+    /// Fills in what the payment terms ask for now, and the most that the purchase can still take.
     fn add_terms(&mut self, purchase: &Subject, sources: &Sources, invoices: &[&Invoice]) {
         let Some(order) = sources.balance.as_ref().filter(|_| sources.takes_deposit) else {
             return;
@@ -180,7 +186,7 @@ impl Deposit {
 }
 
 impl Reader<'_> {
-    /// By currency; that of a purchase first.
+    /// A holder's deposits, one for each currency, beginning with the currency of the purchase.
     pub fn deposits(&mut self, holder: &Subject) -> Result<Rc<Vec<Deposit>>> {
         if let Some(known) = self.deposits.get(holder) {
             return Ok(Rc::clone(known));

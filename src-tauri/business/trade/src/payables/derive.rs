@@ -37,14 +37,14 @@ use workspace::signing::types::SigningEffect;
 
 /// The account of suppliers' invoices.
 pub const PAYABLE: &str = "payable";
-/// That of the invoices on which the supplier owes us money.
+/// The account of the invoices on which the supplier owes us money.
 pub const PAYABLE_CREDIT: &str = "payable-credit";
-/// That of our deposits on purchases.
+/// The account of our deposits on purchases.
 pub const DEPOSITS_PAID: &str = "deposits-paid";
-/// That of the money that we have allocated to nothing.
+/// The account of payments that we have allocated to no invoice or purchase.
 pub const PAID_ON_ACCOUNT: &str = "paid-on-account";
 
-/// What this device lacks an amount of, by supplier.
+/// The purchases and invoices of which this device lacks an amount, by supplier.
 pub const INCOMPLETE_PURCHASE: Role = Role::new("incomplete-purchase", MONEY_HOLDERS);
 /// Each invoice under its id. Its data is the `Payable`.
 pub(super) const INVOICE: Role = Role::new("payable", MONEY_HOLDERS);
@@ -52,7 +52,7 @@ pub(super) const INVOICE: Role = Role::new("payable", MONEY_HOLDERS);
 pub(super) const LISTED: Role = Role::new("payable-listed", MONEY_HOLDERS);
 /// Each invoice under the spelling key of its number. Its data is its id.
 pub(super) const NUMBERED: Role = Role::new("payable-number", MONEY_HOLDERS);
-/// What can take money, by supplier. Its data is the `PayableItem`.
+/// The invoices and purchases that we can pay, by supplier. Its data is the `PayableItem`.
 pub(super) const PAYABLE_TO: Role = Role::new("payable-to", MONEY_HOLDERS);
 /// The invoices and credit notes in our favour, by supplier. Its data is a `PayableItem` with that amount as `open`.
 pub(super) const CREDIT_WITH: Role = Role::new("credit-with", MONEY_HOLDERS);
@@ -60,8 +60,9 @@ pub(super) const CREDIT_WITH: Role = Role::new("credit-with", MONEY_HOLDERS);
 pub(super) const LINES: Role = Role::new("payable-line", MONEY_HOLDERS);
 /// Each item by supplier. Its data is its list of `SupplierEntry`.
 pub(super) const ENTRIES: Role = Role::new("payable-entries", MONEY_HOLDERS);
-/// The scopes of lists beside a supplier and, if empty, all.
+/// The list scope of the invoices that were typed or came by file. Other scopes are a supplier, or empty for all.
 pub(super) const WITHOUT_MEMBERS: &str = "without-members";
+/// The list scope of members' invoices on the ledger.
 pub(super) const MEMBERS: &str = "members";
 /// How long before its due day an invoice requires action.
 const NOTICE: Days = Days::new(7);
@@ -95,7 +96,7 @@ impl DerivationHooks for Payables {
 }
 
 impl CorrectionHooks for Payables {
-    /// No record reports money to a member before there is an invoice for it.
+    /// Warns that a member does not learn of a deposit or payment on account: only invoices' payments are reported.
     fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let pending = correction.after().pending();
         for holder in correction
@@ -111,7 +112,8 @@ impl CorrectionHooks for Payables {
         Ok(Vec::new())
     }
 
-    /// A void purchase frees its number, and the next to take that would get its invoices and payments.
+    /// Refuses to void a purchase on which we have entered invoices or payments. The void frees its number, and the
+    /// next purchase with that number would inherit them.
     fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         let steps = correction.added.iter();
         let voids = steps.filter(|step| matches!(step.payload.voided(), Some(Payload::OrderEntered(_))));
@@ -120,7 +122,9 @@ impl CorrectionHooks for Payables {
             let book = super::book_in(&correction.before().pending(), order)?.unwrap_or_default();
             let number = names::number_of(order);
             let mut invoices = book.invoices.iter();
-            if let Some(own) = invoices.find(|one| one.source == PayableSource::Entered || !one.lines.is_empty()) {
+            if let Some(own) =
+                invoices.find(|invoice| invoice.source == PayableSource::Entered || !invoice.lines.is_empty())
+            {
                 return Err(ErrorCode::SupplierInvoiceInTheWay
                     .with("value", &own.number)
                     .with("number", number));
@@ -133,6 +137,7 @@ impl CorrectionHooks for Payables {
     }
 }
 
+/// Writes one holder's part of a supplier's account into the read model.
 struct Account<'a> {
     derivation: &'a Derivation<'a>,
     supplier: Subject,
@@ -140,16 +145,12 @@ struct Account<'a> {
 }
 
 impl Account<'_> {
-    /// Returns whether all its amounts are here.
+    /// Derives the holder's invoices and deposits, and returns whether this device has all their amounts.
     fn add_holder(&mut self) -> Result<bool> {
         let holder = self.derivation.subject;
         let sources = self.reader.sources(holder)?.unwrap_or_default();
-        for invoice in self
-            .reader
-            .invoices(holder)?
-            .iter()
-            .filter(|invoice| invoice.holder == *holder)
-        {
+        let invoices = self.reader.invoices(holder)?;
+        for invoice in invoices.iter().filter(|invoice| invoice.holder == *holder) {
             let balance = self.reader.balance(invoice)?;
             let payable = &balance.payable;
             let account = if payable.open < 0 { PAYABLE_CREDIT } else { PAYABLE };
@@ -169,8 +170,8 @@ impl Account<'_> {
         Ok(!sources.is_incomplete || (sources.documents.is_empty() && self.has_own_copy()?))
     }
 
-    /// A member's invoice from before we were linked comes without its amount. Our entry or its file stands for it, and
-    /// Home asks for one.
+    /// A member's invoice from before we were linked comes without its amount. Returns whether we have typed it or have
+    /// it from a file; if not, Home asks for that while it is unsettled.
     fn has_own_copy(&mut self) -> Result<bool> {
         let derivation = self.derivation;
         let state = derivation.pending.state(derivation.subject)?;
@@ -267,10 +268,12 @@ impl Account<'_> {
         Ok(entry)
     }
 
+    /// Lists our lines on an item, and warns of a payment that may have been recorded twice.
     fn add_lines(&self, item: &str, number: &str, lines: &[OwnLine]) -> Result<()> {
         for OwnLine { line, record, .. } in lines.iter().rev() {
-            if let Some(record) =
-                record.filter(|_| line.kind == SupplierLineKind::Payment && line.transfer.is_new_money())
+            if let Some(record) = record
+                && line.kind == SupplierLineKind::Payment
+                && line.transfer.is_new_money()
             {
                 let part = PaymentLine {
                     record: record.to_string(),
@@ -308,6 +311,7 @@ impl Account<'_> {
         Ok(())
     }
 
+    /// Adds the Home entries of an invoice: a conflict, a refund to await, a dispute, or a payment that falls due.
     fn remind(&self, invoice: &Invoice, payable: &Payable) -> Result<()> {
         let derivation = self.derivation;
         let reminder = |code: &str| self.reminder(code, &payable.number, payable.open, &payable.currency);
@@ -362,6 +366,7 @@ impl Account<'_> {
         Ok(())
     }
 
+    /// Hands `reconcile` the payments of an invoice that only we or only the supplier have.
     fn report_unmatched(&mut self, invoice: &Invoice, balance: &Balance) -> Result<()> {
         let payable = &balance.payable;
         let as_of = invoice.document().map_or(0, |document| document.as_of);
@@ -422,14 +427,23 @@ impl Account<'_> {
             self.derivation.add_task(HomeColumn::Now, entry);
         }
         let is_left_over = !deposit.uses.is_empty() && (advance.free >= deposit.uninvoiced || !sources.awaits_goods);
-        if is_purchase && (is_left_over || !sources.takes_deposit) && advance.free > 0 && !self.derivation.is_dormant()
-        {
+        // No further invoice will use up the deposit, so the supplier holds money of ours.
+        let is_held = is_left_over || !sources.takes_deposit;
+        if is_purchase && is_held && advance.free > 0 && !self.derivation.is_dormant() {
             let entry = self.reminder("supplier-deposit-held", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Waiting, entry);
         }
         if !deposit.surplus.is_empty() {
             self.ask_about_booking(&advance.id, "", &advance.currency)?;
         }
+        self.report_unmatched_deposit(deposit, sources);
+        Ok(())
+    }
+
+    /// Hands `reconcile` the payments of a deposit that only we or only the supplier have.
+    fn report_unmatched_deposit(&self, deposit: &Deposit, sources: &Sources) {
+        let advance = &deposit.advance;
+        let is_purchase = !advance.number.is_empty();
         let is_current = sources.is_on_ledger || !is_purchase;
         let unmatched = Unmatched {
             item: advance.id.clone(),
@@ -439,13 +453,8 @@ impl Account<'_> {
             unbooked_on: if is_current { i64::MAX } else { 0 },
             ..Unmatched::default()
         };
-        unmatched.report_surplus(self.derivation, self.supplier.as_str(), &deposit.surplus);
-        unmatched.report_unconfirmed(
-            self.derivation,
-            self.supplier.as_str(),
-            &deposit.lines,
-            deposit.unconfirmed,
-        );
-        Ok(())
+        let account = self.supplier.as_str();
+        unmatched.report_surplus(self.derivation, account, &deposit.surplus);
+        unmatched.report_unconfirmed(self.derivation, account, &deposit.lines, deposit.unconfirmed);
     }
 }

@@ -86,13 +86,13 @@ pub(super) struct Document {
 }
 
 impl Document {
-    /// Its own, and those of its credit notes and of the invoices that it replaces.
+    /// The invoice's number, and the numbers of its credit notes and of the invoices that it replaces.
     pub fn numbers(&self) -> impl Iterator<Item = &String> {
         let others = self.bookings.iter().map(|booking| &booking.number);
         others.filter(|number| !number.is_empty()).chain([&self.invoice.number])
     }
 
-    /// None in a file of release 0.2.0, which has only sums.
+    /// What the invoice bills of the purchase. `None` in a file of release 0.2.0, which has sums but no bookings.
     pub fn share(&self) -> Option<i64> {
         BookingKind::Share
             .among(&self.bookings)
@@ -110,10 +110,11 @@ pub(super) struct Report {
     pub is_confirmed: bool,
 }
 
-/// What a purchase or a member's invoice has beside the journal.
+/// All that is known of a purchase or a member's invoice apart from our journal.
 #[derive(Default)]
 pub(super) struct Sources {
     pub documents: Vec<Document>,
+    /// The invoices that were entered with release 0.2.0.
     pub released: Vec<ReleasedInvoice>,
     pub reports: Vec<Report>,
     /// Our partners under which the supplier's files may have come.
@@ -170,10 +171,17 @@ impl Sources {
         Ok(())
     }
 
+    /// Adds the invoices of a supplier's file. The newest file gives the deposits, unless the order is on the ledger.
     fn add_file(&mut self, purchase: &Subject, link: &FileLink) {
         let as_of = link.as_of.map_or(0, Time::millis);
-        let booked_on =
-            |number: &str| Vec::from_iter(link.bookings.iter().filter(|one| one.invoice == number).cloned());
+        let booked_on = |number: &str| {
+            Vec::from_iter(
+                link.bookings
+                    .iter()
+                    .filter(|booking| booking.invoice == number)
+                    .cloned(),
+            )
+        };
         let document = |invoice: StatedInvoice, is_void: bool| Document {
             holder: purchase.clone(),
             purchase: Some(purchase.clone()),
@@ -272,6 +280,7 @@ impl Sources {
         Ok(())
     }
 
+    /// Our purchase for a member's order that was first exchanged by file.
     fn our_copy(&self, pending: &PendingView<'_>, twin: &Subject) -> Result<Option<Subject>> {
         let Some(partner) = self.partners.first() else {
             return Ok(None);
@@ -284,7 +293,8 @@ impl Sources {
     }
 }
 
-/// An unconfirmed report is on top of the deposit, and of the other amounts that the seller had confirmed before it.
+/// Our payment report as a line. While it is unconfirmed, it counts on top of the deposit and of the other payments
+/// that the seller had confirmed before it.
 fn reported_line(sheet: &InvoiceSheet, currency: &str, report: PaymentLine) -> OwnLine {
     let mut on_top_of = 0;
     if let Some(position) = sheet.payments.iter().position(|line| line.record == report.record) {

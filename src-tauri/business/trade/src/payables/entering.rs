@@ -28,6 +28,7 @@ pub(super) const MAX_NUMBER_CHARS: usize = 64;
 #[derive(Default)]
 struct Editing(Mutex<()>);
 
+/// Signs the records that `changes` makes from the holder's current facts, one call at a time.
 pub(super) fn edit(
     workspace: &Workspace,
     holder: &Subject,
@@ -57,6 +58,7 @@ impl SupplierInvoiceInput {
         }
     }
 
+    /// Validates and normalises the input. A negative total is a credit note, which a purchase cannot take.
     pub(super) fn checked(self, holder: &Subject) -> Result<Self> {
         let number = check_text(&self.number, 1, MAX_NUMBER_CHARS, "number")?;
         let day = days::parse_day(&self.day, "day")?;
@@ -87,7 +89,8 @@ impl SupplierInvoiceInput {
     }
 }
 
-/// The entered `INV-2` that `INV-2-R2` replaces, unless credit notes have cancelled it. The reverse is refused.
+/// The entered invoice that `new` revises, such as `INV-2` for `INV-2-R2`, unless credit notes have cancelled it.
+/// Entering a revision after a later one is an error.
 fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoiceInput) -> Result<Option<Invoice>> {
     let (stem, revision) = split_revision(&new.number);
     let Some(mut reader) = Reader::find(&workspace.pending(), holder)? else {
@@ -146,7 +149,7 @@ fn instalment_links(workspace: &Workspace, holder: &Subject, number: &str) -> Re
     ])
 }
 
-/// The same for a checked invoice, which replaces `earlier`.
+/// The records of a validated invoice: a new entry, or the next version of `earlier`.
 fn entry_changes(
     workspace: &Workspace,
     holder: &Subject,
@@ -197,7 +200,8 @@ fn entry_changes(
     Ok(changes)
 }
 
-/// Refuses a number that the holder has or, unless that is allowed, another purchase from its supplier.
+/// Refuses a number that the holder has already. Without `allow_repeat`, also refuses one that any other invoice of the
+/// supplier has.
 fn check_new_number(reader: &mut Reader<'_>, holder: &Subject, number: &str, allow_repeat: bool) -> Result<()> {
     let refusal =
         |code: ErrorCode, known: &str, place: &str| code.at("number").with("value", known).with("number", place);
@@ -216,7 +220,10 @@ fn check_new_number(reader: &mut Reader<'_>, holder: &Subject, number: &str, all
         }
     }
     let others = find(reader.pending.workspace, &names::subject_of(&reader.supplier), number)?;
-    let Some(known) = others.iter().find(|known| !allow_repeat && !known.is_cancelled) else {
+    if allow_repeat {
+        return Ok(());
+    }
+    let Some(known) = others.iter().find(|known| !known.is_cancelled) else {
         return Ok(());
     };
     Err(match known.shares.first() {
@@ -243,7 +250,7 @@ pub(super) fn revise(
             id: entered.id.clone(),
             version: entered.version.saturating_add(1),
             invoice: SupplierInvoiceInput {
-                // A total that was entered after the deposit stays so.
+                // A deposit of 0 means that the total was entered net of the deposit, which a correction keeps.
                 deposit: new.deposit.or(entered.invoice.deposit.filter(|deposit| *deposit == 0)),
                 ..new.clone()
             },
@@ -261,7 +268,7 @@ pub(super) fn revise(
     Ok(changes)
 }
 
-/// A member issues the invoices of its orders itself.
+/// Whether we may enter invoices on a holder. A member issues the invoices of its orders itself.
 pub(super) fn takes_invoices(workspace: &Workspace, holder: &Subject) -> Result<bool> {
     if !holder.is_a(SubjectType::Order) {
         return Ok(!holder.is_a(SubjectType::Invoice));
@@ -269,6 +276,17 @@ pub(super) fn takes_invoices(workspace: &Workspace, holder: &Subject) -> Result<
     Ok(load_order(workspace, holder)?.is_some_and(|view| !view.void && matches!(view.seller, PartyRef::Partner(_))))
 }
 
+/// Refuses a credit note that is recorded already as a line of one of the supplier's invoices.
+fn check_new_credit_note(workspace: &Workspace, supplier: &Subject, number: &str) -> Result<()> {
+    let (lines, _) = super::lines(workspace, Some(supplier), 0, u32::MAX)?;
+    let mut credits = lines.iter().filter(|placed| placed.line.is_credit());
+    if credits.any(|placed| is_same(&placed.line.transfer.reference, number)) {
+        return Err(ErrorCode::SupplierInvoiceTwice.at("number").with("value", number));
+    }
+    Ok(())
+}
+
+/// Enters `input` as a new invoice, or corrects the invoice `replaces` to it. Without `input`, removes that invoice.
 pub(super) fn save(
     workspace: &Workspace,
     holder: &Subject,
@@ -281,69 +299,72 @@ pub(super) fn save(
             return Err(ErrorCode::SupplierInvoiceNoPurchase.at("order").with("value", holder));
         }
         let input = input.map(|input| input.checked(holder)).transpose()?;
-        let Some(number) = replaces else {
-            let input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
-            check_new_number(reader, holder, &input.number, allow_repeat)?;
-            if input.total.amount < 0 && !allow_repeat {
-                let (lines, _) = super::lines(workspace, Some(holder), 0, u32::MAX)?;
-                let mut credits = lines.iter().filter(|placed| placed.line.is_credit());
-                if credits.any(|placed| is_same(&placed.line.transfer.reference, &input.number)) {
-                    return Err(ErrorCode::SupplierInvoiceTwice
-                        .at("number")
-                        .with("value", &input.number));
-                }
-            }
-            return invoice_changes(workspace, holder, input, None);
-        };
-        let known = reader
-            .invoice(holder, number)?
-            .filter(|known| known.source == PayableSource::Entered);
-        let known = known.ok_or_else(|| ErrorCode::SupplierInvoiceGone.with("value", number))?;
-        if let Some(input) = input.as_ref().filter(|input| !is_same(&input.number, number)) {
-            // Under its right number it is the invoice that the supplier has stated meanwhile.
-            if reader
-                .invoice(holder, &input.number)?
-                .is_none_or(|other| other.source == PayableSource::Entered)
-            {
-                check_new_number(reader, holder, &input.number, allow_repeat)?;
-            }
+        if let Some(number) = replaces {
+            return correction_changes(reader, holder, number, input.as_ref(), allow_repeat);
         }
-        let keeps_lines = match &input {
-            Some(input) => input.total.currency == known.heading.currency,
-            None => !known.documents.is_empty(),
-        };
-        if !keeps_lines && !known.lines.is_empty() {
-            return Err(ErrorCode::SupplierInvoiceHasPostings.into());
+        let input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
+        check_new_number(reader, holder, &input.number, allow_repeat)?;
+        if input.total.amount < 0 && !allow_repeat {
+            check_new_credit_note(workspace, holder, &input.number)?;
         }
-        let mut changes = revise(workspace, &known, input.as_ref())?;
-        if input.is_some_and(|input| input.heading() == known.heading) && known.lines.len() > 1 {
-            changes.push(checked_lines(&known.lines).store_under(workspace, holder, &known.heading.number)?);
-        }
-        Ok(changes)
+        invoice_changes(workspace, holder, input, None)
     })
 }
 
+/// The records that correct the entered invoice `number` to `input`, or remove it if there is no input.
+fn correction_changes(
+    reader: &mut Reader<'_>,
+    holder: &Subject,
+    number: &str,
+    input: Option<&SupplierInvoiceInput>,
+    allow_repeat: bool,
+) -> Result<Vec<Change>> {
+    let workspace = reader.pending.workspace;
+    let known = reader
+        .invoice(holder, number)?
+        .filter(|known| known.source == PayableSource::Entered);
+    let known = known.ok_or_else(|| ErrorCode::SupplierInvoiceGone.with("value", number))?;
+    if let Some(input) = input.filter(|input| !is_same(&input.number, number)) {
+        // A mistyped number may be corrected to that of an invoice which the supplier has stated meanwhile.
+        let other = reader.invoice(holder, &input.number)?;
+        let is_stated = other.is_some_and(|other| other.source != PayableSource::Entered);
+        if !is_stated {
+            check_new_number(reader, holder, &input.number, allow_repeat)?;
+        }
+    }
+    // Our lines need an invoice in their currency to stay on.
+    let keeps_lines = match input {
+        Some(input) => input.total.currency == known.heading.currency,
+        None => !known.documents.is_empty(),
+    };
+    if !keeps_lines && !known.lines.is_empty() {
+        return Err(ErrorCode::SupplierInvoiceHasPostings.into());
+    }
+    let mut changes = revise(workspace, &known, input)?;
+    // Saving an invoice unchanged confirms that its lines are no duplicates.
+    if input.is_some_and(|input| input.heading() == known.heading) && known.lines.len() > 1 {
+        changes.push(checked_lines(&known.lines).store_under(workspace, holder, &known.heading.number)?);
+    }
+    Ok(changes)
+}
+
+/// Marks the rest of an invoice as paid, or takes that mark back.
 pub(super) fn mark(workspace: &Workspace, holder: &Subject, number: &str, is_paid: bool) -> Result<SignResult> {
     edit(workspace, holder, |reader| {
         let unknown = || ErrorCode::UnknownSubject.at("number").with("value", number);
         let invoice = reader.invoice(holder, number)?.ok_or_else(unknown)?;
         let payable = reader.balance(&invoice)?.payable;
+        let last_version = invoice.marks.values().map(|mark| mark.version).max();
         let mut mark = Mark {
             invoice: invoice.reference(),
-            version: invoice
-                .marks
-                .values()
-                .map(|mark| mark.version)
-                .max()
-                .unwrap_or_default()
-                .saturating_add(1),
+            version: last_version.unwrap_or_default().saturating_add(1),
             is_paid,
             day: Some(days::today(workspace).to_string()),
             amount: payable.open + payable.marked,
             deposit: payable.deposit,
             total: Some(payable.total),
         };
-        // Two computers may each have entered and marked it.
+        // Two computers may each have entered and marked the invoice. A mark of the whole invoice overrides both.
         if mark.invoice.entered.is_some() && invoice.marks.keys().any(|id| *id != mark.invoice.entered) {
             mark.invoice.entered = None;
         }
@@ -355,7 +376,7 @@ pub(super) fn mark(workspace: &Workspace, holder: &Subject, number: &str, is_pai
     })
 }
 
-/// Notes that an item is right as it is shown.
+/// Clears an item's conflict: its similar lines are no duplicates, and the version that is shown is right.
 pub(super) fn confirm(workspace: &Workspace, item: &str) -> Result<SignResult> {
     let Located {
         mut reader,

@@ -3,7 +3,7 @@
 use super::balance::Invoice;
 use super::bookings::BookingKind;
 use super::documents::Document;
-use super::journal::{self, Entered, Fact, InvoiceRef, OwnLine};
+use super::journal::{self, Entered, Fact, InvoiceRef, Mark, OwnLine};
 use super::numbers::{invoice_of_instalment, is_same, split_revision, stem_key};
 use super::reader::Facts;
 use super::tally::day_number;
@@ -23,6 +23,7 @@ struct Groups {
     entered: BTreeMap<String, usize>,
 }
 
+/// Starts from the supplier's documents, and attaches our entries, lines and marks. Each step needs those before it.
 pub(super) fn group(mut facts: Facts) -> Vec<Invoice> {
     add_reports(&mut facts);
     let mut groups = Groups::default();
@@ -32,7 +33,9 @@ pub(super) fn group(mut facts: Facts) -> Vec<Invoice> {
     for entry in &facts.entries {
         match &entry.fact {
             Fact::Invoice(entered) => versions.entry(&entered.id).or_default().push((&entry.holder, entered)),
-            Fact::Line(own) => holders.extend([(own.line.id.clone(), &entry.holder)]),
+            Fact::Line(own) => {
+                holders.insert(own.line.id.clone(), &entry.holder);
+            }
             _ => {}
         }
     }
@@ -46,16 +49,8 @@ pub(super) fn group(mut facts: Facts) -> Vec<Invoice> {
         }
     }
     for entry in &facts.entries {
-        if let Fact::Mark(mark) = &entry.fact
-            && let Some(position) = groups.position(&entry.holder, &mark.invoice)
-        {
-            let marks = &mut groups.invoices[position].marks;
-            if marks
-                .get(&mark.invoice.entered)
-                .is_none_or(|known| known.version <= mark.version)
-            {
-                marks.insert(mark.invoice.entered.clone(), mark.clone());
-            }
+        if let Fact::Mark(mark) = &entry.fact {
+            groups.add_mark(&entry.holder, mark);
         }
     }
     for invoice in &mut groups.invoices {
@@ -65,7 +60,8 @@ pub(super) fn group(mut facts: Facts) -> Vec<Invoice> {
     groups.invoices
 }
 
-/// A report is a line of its own, unless it was signed with one.
+/// Turns our payment reports to a member into lines. A report that was signed with a line is attached to that line
+/// instead, and its void removes the line.
 fn add_reports(facts: &mut Facts) {
     let mut reports = std::mem::take(&mut facts.reports);
     let mut added = Vec::new();
@@ -85,7 +81,13 @@ fn add_reports(facts: &mut Facts) {
         }
     }
     reports.retain(|report| !report.is_void);
-    let void = BTreeSet::from_iter(facts.documents.iter().filter(|one| one.is_void).map(|one| &one.holder));
+    let void = BTreeSet::from_iter(
+        facts
+            .documents
+            .iter()
+            .filter(|stated| stated.is_void)
+            .map(|stated| &stated.holder),
+    );
     let mut standing = Vec::from_iter(reports.iter().filter(|report| !void.contains(&report.invoice)));
     for report in &reports {
         // A buyer may report its payment again on the invoice that replaces a void one.
@@ -98,6 +100,7 @@ fn add_reports(facts: &mut Facts) {
             continue;
         }
         let mut own = report.own.clone();
+        // Two reports are no duplicates if the seller has confirmed both, or if their days differ.
         let others = reports.iter().filter(|other| {
             (report.is_confirmed && other.is_confirmed) || other.own.line.transfer.day != report.own.line.transfer.day
         });
@@ -107,6 +110,7 @@ fn add_reports(facts: &mut Facts) {
     facts.entries.extend(added);
 }
 
+/// Whether a document names `number` as one of its credit notes or replaced invoices, according to `kind`.
 fn names(document: &Document, kind: BookingKind, number: &str) -> bool {
     kind.among(&document.bookings)
         .any(|booking| is_same(&booking.number, number))
@@ -159,7 +163,8 @@ impl Groups {
             .position(|invoice| invoice.is_cancelled == is_cancelled && invoice.documents.iter().any(&test))
     }
 
-    /// The supplier's invoice that stands for a number today.
+    /// The position of the supplier's invoice for a number: by that number, as its replacement or revision, or else a
+    /// cancelled one.
     fn stated(&self, number: &str) -> Option<usize> {
         let has_number = |document: &Document| is_same(&document.invoice.number, number);
         let is_revised = |document: &Document| {
@@ -177,6 +182,7 @@ impl Groups {
             .or_else(|| self.stated_where(true, has_number))
     }
 
+    /// The position of the holder's invoice with this number that only we have entered.
     fn unstated(&self, holder: &Subject, number: &str) -> Option<usize> {
         self.invoices.iter().position(|invoice| {
             !invoice.is_cancelled
@@ -206,6 +212,7 @@ impl Groups {
             .or_else(|| self.unstated(holder, &invoice.number))
     }
 
+    /// Attaches the newest version of an entry to the invoice that it is about, or else starts an invoice with it.
     fn add_entered(&mut self, versions: &[(&Subject, &Entered)], lines: &[OwnLine]) {
         let newest = versions.iter().max_by_key(|(_, entered)| entered.version);
         let Some(&(holder, entered)) = newest.filter(|(_, entered)| !entered.is_removed) else {
@@ -213,6 +220,7 @@ impl Groups {
         };
         let heading = entered.invoice.heading();
         let number = &heading.number;
+        // A credit note that the supplier states on an invoice counts there, and must not count twice.
         if heading.total < 0
             && let Some(credited) =
                 self.stated_where(false, |document| names(document, BookingKind::CreditNote, number))
@@ -223,6 +231,7 @@ impl Groups {
         let stated = self
             .stated(number)
             .or_else(|| self.stated(invoice_of_instalment(number)?));
+        // An equal number on another purchase and far apart in time is another invoice (see `SAME_SERIES_DAYS`).
         let stated = stated.filter(|position| {
             let known = &self.invoices[*position];
             let days_apart = (day_number(&known.heading.day) - day_number(&heading.day)).abs();
@@ -254,7 +263,19 @@ impl Groups {
         invoice.entered.push((holder.clone(), entered.clone()));
     }
 
-    /// A line whose invoice is gone, or is now in another currency, stays on a cancelled one.
+    /// Attaches a mark to its invoice, unless that has a later version of the mark.
+    fn add_mark(&mut self, holder: &Subject, mark: &Mark) {
+        let Some(position) = self.position(holder, &mark.invoice) else {
+            return;
+        };
+        let marks = &mut self.invoices[position].marks;
+        let known = marks.get(&mark.invoice.entered);
+        if known.is_none_or(|known| known.version <= mark.version) {
+            marks.insert(mark.invoice.entered.clone(), mark.clone());
+        }
+    }
+
+    /// Attaches a line to its invoice. If that is gone or has changed its currency, a cancelled invoice keeps the line.
     fn add_line(&mut self, holder: &Subject, own: OwnLine) {
         let fits = |invoice: &Invoice| invoice.heading.currency == own.line.currency;
         let known = self

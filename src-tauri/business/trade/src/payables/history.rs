@@ -75,7 +75,7 @@ fn describe(fact: &Fact, entries: &[&JournalEntry]) -> Option<PayableEvent> {
     })
 }
 
-/// Those of a purchase or supplier, or of one of its invoices; the newest first.
+/// The events of a purchase or supplier, or only of its invoice `number`; the newest first.
 pub(super) fn history(workspace: &Workspace, holder: &Subject, number: Option<&str>) -> Result<Vec<PayableEvent>> {
     let Some(mut reader) = Reader::find(&workspace.pending(), holder)? else {
         return Ok(Vec::new());
@@ -89,7 +89,8 @@ pub(super) fn history(workspace: &Workspace, holder: &Subject, number: Option<&s
         holders.insert(&invoice.holder);
         holders.extend(invoice.entered.iter().map(|(place, _)| place));
     }
-    // The reader has opened just the journals of these invoices, which other suppliers' equal numbers share.
+    // The reader has opened only these invoices' journals. Other suppliers' invoices with the same number share a
+    // journal, so the entries are filtered by holder.
     let opened = reader.journals.values().flat_map(|journal| journal.iter());
     let entries: Vec<&JournalEntry> = opened.filter(|entry| holders.contains(&entry.holder)).collect();
     let mut events = Vec::new();

@@ -1,7 +1,7 @@
-//! Stores our own facts, one in each record, so that no computer overwrites another's.
+//! Stores our own facts about what we owe, one in each record, so that no computer overwrites another's.
 //!
-//! Those of an invoice are kept under its number, which a change of channel or a merge of partners leaves as it is.
-//! Deposits are kept under their purchase, and money on account under the supplier.
+//! An invoice's facts are kept under its number, which stays the same when partners are merged or the supplier joins
+//! the ledger. Deposits are kept under their purchase, and money on account under the supplier.
 
 use super::numbers::stem_key;
 use super::types::{SupplierInvoiceInput, SupplierLine};
@@ -35,16 +35,17 @@ pub(super) struct Entered {
     pub is_removed: bool,
 }
 
+/// A payment, refund, credit note or waiver that we have recorded.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct OwnLine {
     pub invoice: InvoiceRef,
     pub line: SupplierLine,
-    /// What the supplier had booked before, and so does not include this line.
+    /// The sum of the supplier's bookings that is known not to include this line, so that the line counts in addition.
     pub on_top_of: i64,
-    /// The similar lines that its author saw.
+    /// The ids of similar lines that its author saw, and which are therefore no duplicates of it.
     pub differs_from: Vec<String>,
-    /// It was signed with a report to the member, and ends with a void of that.
+    /// The line was signed together with a payment report to the member. Voiding that report removes the line.
     pub is_reported: bool,
     /// When it was signed, in milliseconds.
     #[serde(skip)]
@@ -79,7 +80,7 @@ pub(super) enum Fact {
     Mark(Mark),
     /// The id of a line that no longer counts.
     Removed(String),
-    /// The ids of lines that are all right, though they look alike.
+    /// The ids of lines that look alike, but that a user has confirmed to be no duplicates.
     Checked(Vec<String>),
 }
 
@@ -107,10 +108,12 @@ impl Fact {
         }
     }
 
+    /// The record that keeps the fact in the holder's own journal.
     pub fn store_on(self, workspace: &Workspace, holder: &Subject) -> Result<Change> {
         details::change(workspace, holder, &self.of(holder))
     }
 
+    /// The record that keeps the fact in the journal of an invoice number.
     pub fn store_under(self, workspace: &Workspace, holder: &Subject, number: &str) -> Result<Change> {
         details::change(workspace, &subject_of(workspace, number)?, &self.of(holder))
     }
@@ -129,12 +132,12 @@ pub fn holder_in(private: &PrivateValues) -> Option<Subject> {
     entry_in(private).map(|entry| entry.holder)
 }
 
-/// The same if they record a line.
+/// The holder of the line that these private fields record, if they record one.
 pub fn paid_holder(private: &PrivateValues) -> Option<Subject> {
     payment_in(private).and_then(|_| holder_in(private))
 }
 
-/// The id of that line's payment.
+/// The payment id of the line that these private fields record.
 pub fn payment_in(private: &PrivateValues) -> Option<String> {
     match entry_in(private)?.fact {
         Fact::Line(own) => Some(own.line.payment().to_owned()),
@@ -148,7 +151,7 @@ pub(super) fn subject_of(workspace: &Workspace, number: &str) -> Result<Subject>
     own_subject(workspace, SubjectType::Payable, &names::number_of(&key))
 }
 
-/// Oldest first. It is an error if one has not reached this device.
+/// The journal of a subject, oldest first. Fails if an entry has not reached this device.
 pub(super) fn read(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<JournalEntry>> {
     let workspace = pending.workspace;
     let mut entries = Vec::new();

@@ -1,4 +1,8 @@
-//! What we owe suppliers, and on which invoices. A form, a file or a member only supplies facts.
+//! What we owe suppliers, and on which invoices. An invoice may be typed by us, come in a supplier's file, or be a
+//! member's record on the ledger; each source only supplies facts.
+//!
+//! A *holder* is the subject that facts are attached to: a purchase, a member's invoice or a supplier. A *line* is a
+//! payment, credit note or waiver that we have recorded, and a *booking* is one that the supplier states.
 //!
 //! `reader` collects the facts, `grouping` decides which are about one invoice, `balance` and `deposits` calculate, and
 //! `reconcile` finds the payments that a supplier has booked on another item than we have.

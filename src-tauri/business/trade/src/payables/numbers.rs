@@ -3,7 +3,8 @@
 use chrono::NaiveDate;
 use formats::spelling::spelling_key;
 
-/// `INV-7` and 2 of `INV-7-R2`; any other number is its own first revision.
+/// Splits a number into stem and revision: `INV-7-R2` gives `("INV-7", 2)`. A number without such a suffix is revision
+/// 1.
 pub fn split_revision(number: &str) -> (&str, u32) {
     let revised = number.rsplit_once(['-', ' ', '/']).and_then(|(stem, suffix)| {
         let counter = suffix.strip_prefix(['R', 'r'])?;
@@ -18,7 +19,7 @@ pub fn instalment_number(invoice: &str, due: NaiveDate) -> String {
     format!("{invoice} ({due})")
 }
 
-/// The invoice in an [`instalment_number`].
+/// The invoice's number within an [`instalment_number`].
 pub(super) fn invoice_of_instalment(number: &str) -> Option<&str> {
     let (invoice, due) = number.strip_suffix(')')?.rsplit_once(" (")?;
     due.parse::<NaiveDate>().is_ok().then_some(invoice)

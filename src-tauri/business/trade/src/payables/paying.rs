@@ -50,7 +50,7 @@ fn booked_already(line: &SupplierLine, bookings: &[Booking], open: i64) -> i64 {
         .sum()
 }
 
-/// A corrected line is on top of what its original was.
+/// The `on_top_of` of the removed line that this line corrects, if it is a correction.
 fn inherited(line: &SupplierLine, removed: &[OwnLine]) -> Option<i64> {
     removed
         .iter()
@@ -58,13 +58,15 @@ fn inherited(line: &SupplierLine, removed: &[OwnLine]) -> Option<i64> {
         .map(|own| own.on_top_of)
 }
 
-/// Whoever sees what the supplier has booked and enters something else, means a further amount.
+/// The sum of the supplier's bookings that a new line comes on top of. A user who sees those bookings and enters a
+/// different amount means a further payment or credit note.
 pub(super) fn on_top_of(line: &SupplierLine, invoice: &Invoice, payable: &Payable) -> i64 {
     if line.is_credit() {
         let credits = invoice.credits();
         let mut notes = BookingKind::CreditNote.among(invoice.bookings());
         let is_stated = notes.any(|note| note.amount == line.amount || is_same(&note.number, &line.transfer.reference));
-        return if is_stated || [0, line.amount].contains(&credits.unrecorded(0)) {
+        let unrecorded = credits.unrecorded(0);
+        return if is_stated || unrecorded == 0 || unrecorded == line.amount {
             0
         } else {
             credits.stated
@@ -104,6 +106,7 @@ fn report(invoice: &Subject, line: &SupplierLine) -> Result<Change> {
     Ok((Payload::InvoicePaid(paid), fields.into()))
 }
 
+/// The records of a new line on an invoice, with a report to the member if it pays an unsettled ledger invoice.
 pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: SupplierLine) -> Result<Vec<Change>> {
     let workspace = reader.pending.workspace;
     let number = &invoice.heading.number;
@@ -114,7 +117,6 @@ pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: S
     let standing = invoice.document().and_then(|document| document.standing);
     let mut with_line = invoice.clone();
     with_line.lines.push(own.clone());
-    // The seller would book a second time what it has booked already, or holds as another item's money.
     let unconfirmed = with_line.payments().unconfirmed(payable.deposit);
     let mut originals = invoice
         .removed
@@ -122,12 +124,12 @@ pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: S
         .filter(|removed| removed.line.payment() == own.line.payment());
     let has_report = originals.any(|original| original.line.report.is_some());
     let has_no_booking = payable.unrecorded == 0 && reconcile::doubtful(workspace, &payable.id)? == 0;
-    own.is_reported = !has_report
-        && standing.is_some_and(|standing| standing != InvoiceStatus::Settled)
-        && own.line.kind == SupplierLineKind::Payment
-        && own.line.transfer.moved.is_none()
-        && own.line.amount > 0
-        && (has_no_booking || unconfirmed >= own.line.gross());
+    // A report of money that the seller has booked already, here or on another item, would be booked twice.
+    let is_news_to_seller = has_no_booking || unconfirmed >= own.line.gross();
+    let is_new_payment =
+        own.line.kind == SupplierLineKind::Payment && own.line.transfer.moved.is_none() && own.line.amount > 0;
+    let takes_reports = standing.is_some_and(|standing| standing != InvoiceStatus::Settled);
+    own.is_reported = takes_reports && is_new_payment && is_news_to_seller && !has_report;
     let mut changes = Vec::new();
     if own.is_reported {
         changes.push(report(&invoice.holder, &own.line)?);
@@ -170,7 +172,8 @@ pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result
     Ok(vec![Fact::Line(Box::new(own)).store_on(workspace, &holder)?])
 }
 
-/// Returns whether the rules allow that. Our own books must not wait for the supplier's consent.
+/// Voids our payment report unless that needs the supplier's consent, for which our own books must not wait. Returns
+/// whether it was voided.
 fn void_report(correction: &mut Plan, invoice: &Subject, report: &Hash) -> Result<bool> {
     let state = correction.after().pending().state(invoice)?;
     let is_unconfirmed =
@@ -199,14 +202,9 @@ pub fn remove_line(correction: &mut Plan, placed: &PlacedLine) -> Result<()> {
         let effect = effect_message("consequence.supplier-report-stays", []);
         correction.explain(effect.with_value("number", &invoice.heading.number));
     }
-    // Beside the line itself, which may be under an earlier number.
+    // The removal goes into the line's own journal, which may be that of an earlier number of the invoice.
     let own = invoice.lines.iter().find(|own| own.line.id == placed.line.id);
     let number = own.map_or(&invoice.heading.number, |own| &own.invoice.number);
-    correction
-        .add(vec![removed.store_under(
-            correction.after(),
-            &invoice.holder,
-            number,
-        )?])
-        .map(drop)
+    let removal = removed.store_under(correction.after(), &invoice.holder, number)?;
+    correction.add(vec![removal]).map(drop)
 }

@@ -15,11 +15,11 @@ pub struct EntryPlace {
     pub subject: Subject,
     /// The number, if the record holds the invoice itself.
     pub invoice: Option<String>,
-    /// Likewise its date.
+    /// The invoice's date, if the record holds the invoice itself.
     pub day: Option<chrono::NaiveDate>,
 }
 
-/// None for any other record.
+/// `None` if the record holds no journal entry that this device can read.
 pub fn entry_place(workspace: &Workspace, record: &Record) -> Result<Option<EntryPlace>> {
     if record.commits().iter().all(|field| field.name != JournalEntry::NAME) {
         return Ok(None);

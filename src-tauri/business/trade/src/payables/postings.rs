@@ -1,4 +1,5 @@
-//! Adapts the calls `supplier-invoices` and `supplier-posting-*`, which know one invoice and one currency at a time.
+//! Implements the calls `supplier-invoices` and `supplier-posting-*`. A *posting* is their simpler form of a line: a
+//! payment, credit note or refund of one invoice, in that invoice's currency.
 
 use super::balance::Balance;
 use super::bookings::{Booking, BookingKind};
@@ -64,6 +65,8 @@ impl Posting {
         }
     }
 
+    /// Refuses to credit more than was billed, or to refund more than was paid. `adopted` are the bookings that only
+    /// the supplier has: they count already, but we may still record them.
     fn check_amount(&self, payable: &Payable, adopted: &[Booking]) -> Result<()> {
         let refundable = (payable.paid + payable.deposit).max(-payable.open) + BookingKind::Refund.sum(adopted);
         let creditable = payable.total - payable.credited + BookingKind::CreditNote.sum(adopted);
@@ -155,6 +158,7 @@ pub(super) fn page(
     })
 }
 
+/// Records a posting, in place of the credit note `replaces` if given. `confirmed` skips the plausibility checks.
 pub(super) fn add(
     workspace: &Workspace,
     holder: &Subject,
@@ -190,10 +194,9 @@ pub(super) fn add(
         posting.check_amount(&payable, &adopted)?;
         if !confirmed {
             posting.check_plausible(&payable)?;
-            if let Some(note) = posting
-                .reference
-                .as_ref()
-                .filter(|_| posting.kind == PostingKind::CreditNote)
+            // The credit note may have been entered already, as an invoice with a negative total.
+            if posting.kind == PostingKind::CreditNote
+                && let Some(note) = &posting.reference
                 && query::find(workspace, &names::subject_of(&reader.supplier), note)?
                     .iter()
                     .any(|known| known.total < 0)
@@ -201,11 +204,8 @@ pub(super) fn add(
                 return Err(ErrorCode::SupplierPostingRepeated.into());
             }
         }
-        changes.extend(add_to_invoice(
-            reader,
-            &invoice,
-            posting.to_line("", &payable.currency),
-        )?);
+        let line = posting.to_line("", &payable.currency);
+        changes.extend(add_to_invoice(reader, &invoice, line)?);
         Ok(changes)
     })
 }
@@ -217,7 +217,7 @@ pub(super) fn remove(workspace: &Workspace, holder: &Subject, number: &str, id: 
     let connected = reader.connected(holder, number)?;
     let invoice = connected
         .iter()
-        .find(|one| one.lines.iter().any(|own| own.line.id == id))
+        .find(|invoice| invoice.lines.iter().any(|own| own.line.id == id))
         .unwrap_or(&named);
     let own = invoice
         .lines

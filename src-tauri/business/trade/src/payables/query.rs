@@ -1,4 +1,4 @@
-//! Answers what we owe: of one item from its records, of a supplier or of all from the read model.
+//! Answers what we owe. A single item is calculated from its records; lists and sums come from the read model.
 
 use super::balance::Invoice;
 use super::bookings::BookingKind;
@@ -40,7 +40,7 @@ impl Payable {
         }
     }
 
-    /// Half an invoice looks like all of it if two computers have each entered that payment.
+    /// A conflict counts as unsettled: if two computers each record the same half payment, the invoice only looks paid.
     pub(super) const fn is_unsettled(&self) -> bool {
         self.open != 0 || self.has_conflict
     }
@@ -78,7 +78,7 @@ pub struct Item {
 }
 
 impl Item {
-    /// None of money on account.
+    /// `None` for money on account.
     pub fn payable_item(&self) -> Option<PayableItem> {
         let deposit = self.advances.first().filter(|advance| !advance.number.is_empty());
         let invoice = self.invoice.as_ref().map(Payable::payable_item);
@@ -100,6 +100,7 @@ pub(super) struct Located<'a> {
     pub invoice: Option<Invoice>,
 }
 
+/// Resolves the name of an item: a subject, or an invoice's id, which has holder, currency and number on three lines.
 pub(super) fn locate<'a>(workspace: &'a Workspace, item: &str) -> Result<Located<'a>> {
     let mut parts = item.splitn(3, '\n');
     let holder = parse_subject(parts.next().unwrap_or_default())?;
@@ -110,7 +111,7 @@ pub(super) fn locate<'a>(workspace: &'a Workspace, item: &str) -> Result<Located
         invoice = reader
             .connected(&holder, &number)?
             .into_iter()
-            .find(|one| one.id() == item && one.is_listed());
+            .find(|known| known.id() == item && known.is_listed());
         if invoice.is_none() {
             let gone = || ErrorCode::SupplierInvoiceGone.with("value", &number);
             invoice = Some(reader.invoice(&holder, &number)?.ok_or_else(gone)?);
@@ -131,7 +132,7 @@ pub(super) fn with_aliases(workspace: &Workspace, holder: &Subject) -> Result<Ve
     }
 }
 
-/// The caller has called [`current`], once for all the items of a payment.
+/// The figures of one item. Call [`current`] first; once is enough for all the items of a payment.
 pub fn item(workspace: &Workspace, item: &str) -> Result<Item> {
     let Located {
         mut reader,
@@ -159,7 +160,7 @@ pub fn item(workspace: &Workspace, item: &str) -> Result<Item> {
     Ok(found)
 }
 
-/// Like [`book`], for a derivation; of a supplier, without its other subjects.
+/// Like [`book`], but usable in a derivation. It leaves out the other subjects by which we know a supplier.
 pub fn book_in(pending: &PendingView<'_>, holder: &Subject) -> Result<Option<PayableBook>> {
     let Some(mut reader) = Reader::find(pending, holder)? else {
         return Ok(None);
@@ -206,11 +207,9 @@ pub fn owed_on(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<i6
     let book = workspace::reads::if_here(book_in(pending, invoice))?
         .flatten()
         .unwrap_or_default();
-    Ok(book
-        .invoices
-        .iter()
-        .find(|one| !one.is_incomplete && !one.is_cancelled)
-        .map(|one| one.open))
+    let mut invoices = book.invoices.iter();
+    let standing = invoices.find(|payable| !payable.is_incomplete && !payable.is_cancelled);
+    Ok(standing.map(|payable| payable.open))
 }
 
 fn parse<T: DeserializeOwned>(rows: Vec<Related>) -> Result<Vec<T>> {
@@ -267,6 +266,7 @@ pub fn page(workspace: &Workspace, filter: PayableFilter<'_>, offset: u32, limit
         let mut sums = model.account_totals(PAYABLE)?;
         sums.retain(|sum| supplier.as_ref().is_none_or(|supplier| *supplier == sum.party));
         open.extend(sums.into_iter().map(|sum| (sum.currency, sum.amount)));
+        // The account's totals include members' invoices, so those are subtracted.
         if scope == WITHOUT_MEMBERS {
             let left_out: Vec<Listed> = read_all(model, LISTED, &list_name(MEMBERS, true))?;
             open.extend(left_out.into_iter().map(|row| (row.currency, -row.open.max(0))));

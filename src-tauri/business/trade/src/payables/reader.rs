@@ -36,7 +36,7 @@ pub(super) fn supplier_of(pending: &PendingView<'_>, holder: &Subject) -> Result
     named.map(|named| names::resolve(workspace, &named)).transpose()
 }
 
-/// The facts about the numbers that revisions and corrections connect.
+/// The facts about an invoice number, and about the other numbers that revisions and corrections link to it.
 #[derive(Default)]
 pub(super) struct Facts {
     pub entries: Vec<JournalEntry>,
@@ -51,11 +51,11 @@ struct Search {
     holders: BTreeSet<Subject>,
 }
 
-/// Reads the business with one supplier, each part once.
+/// Reads our business with one supplier, and caches each part.
 pub(super) struct Reader<'a> {
     pub pending: PendingView<'a>,
     pub supplier: PartyRef,
-    /// Stem keys with a purchase or invoice that has facts about them, and that other holders may not find.
+    /// Pairs of a number's stem key and a holder with facts about it. `reconcile` lists them for the other holders.
     pub unlisted: BTreeSet<(String, Subject)>,
     pub deposits: BTreeMap<Subject, Rc<Vec<Deposit>>>,
     sources: BTreeMap<Subject, Option<Rc<Sources>>>,
@@ -144,7 +144,8 @@ impl<'a> Reader<'a> {
         Ok(all.into_iter().min_by_key(|invoice| invoice.is_cancelled))
     }
 
-    /// All invoices of the supplier that have or had this number.
+    /// All invoices of the supplier that have or had this number. Numbers lead to holders and holders to further
+    /// numbers, so the search is repeated until it finds nothing new.
     pub fn connected(&mut self, holder: &Subject, number: &str) -> Result<Vec<Invoice>> {
         let mut search = Search::default();
         search.numbers.insert(number.to_owned());
@@ -161,6 +162,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Adds our journal entries under the numbers found so far, and the holders and numbers that they name.
     fn add_journals(&mut self, search: &mut Search, facts: &mut Facts) -> Result<()> {
         let workspace = self.pending.workspace;
         let mut stems = BTreeSet::new();
@@ -189,6 +191,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
+    /// Adds what the holders found so far state about those numbers, and the holders and numbers that this names.
     fn add_holders(&mut self, search: &mut Search, facts: &mut Facts) -> Result<()> {
         let stems = BTreeSet::from_iter(search.numbers.iter().map(|number| stem_key(number)));
         let is_wanted = |number: &String| stems.contains(&stem_key(number));
@@ -229,21 +232,15 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Release 0.2.0 kept no trace of an invoice that the newest file of one of its purchases had dropped.
+    /// Voids an invoice that the newest file of its purchases omits. Release 0.2.0 stored no booking for a withdrawal.
     fn withdraw_if_dropped(&mut self, newest: &Subject, number: &str, facts: &mut Facts) -> Result<()> {
         let Some(sources) = self.sources(newest)? else {
             return Ok(());
         };
-        if sources
-            .documents
-            .iter()
-            .all(|document| document.invoice.number != number)
-        {
-            for document in facts
-                .documents
-                .iter_mut()
-                .filter(|document| document.source == PayableSource::File)
-            {
+        let is_dropped = sources.documents.iter().all(|stated| stated.invoice.number != number);
+        if is_dropped {
+            let documents = facts.documents.iter_mut();
+            for document in documents.filter(|document| document.source == PayableSource::File) {
                 document.is_void |= document.invoice.number == number && document.as_of <= sources.as_of;
             }
         }

@@ -35,6 +35,7 @@ pub(super) fn reassign(
         let supplier = names::subject_of(&Reader::open(&workspace.pending(), target)?.supplier);
         let is_same_supplier = supplier == names::subject_of(&reader.supplier);
         for other in find(workspace, &supplier, &invoice.number)? {
+            // One invoice may bill several purchases, and so have the same number on each.
             let is_other_share = is_same_supplier && other.subject != target.as_str() && invoice.number == number;
             if other.id != known.id() && !other.is_cancelled && !is_other_share {
                 return Err(ErrorCode::SupplierInvoiceTwice

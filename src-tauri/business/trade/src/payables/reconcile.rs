@@ -28,15 +28,15 @@ const HOLDERS: &str = "payable-holders";
 const ELSEWHERE: &str = "payable-elsewhere";
 /// Local store namespace of [`doubtful`], by item.
 const DOUBTFUL: &str = "payable-doubtful";
-/// Under a holder and a stem key, which a line break separates, until [`HOLDERS`] has them.
+/// The holders that [`HOLDERS`] still lacks. The target is the holder and the stem key, on two lines.
 const UNLISTED: Role = Role::new("payable-unlisted", MONEY_HOLDERS);
 /// What only the supplier has booked, by supplier, ranked by day. Its data is the [`Unmatched`].
 const SURPLUS: Role = Role::new("payable-surplus", MONEY_HOLDERS);
-/// Likewise what only we have recorded.
+/// What only we have recorded, in the same form as [`SURPLUS`].
 const UNCONFIRMED: Role = Role::new("payable-unconfirmed", MONEY_HOLDERS);
 /// After this many days, a payment of which we have heard nothing is taken to be booked where we meant it.
 const BOOKING_DAYS: i64 = 30;
-/// A holder that is found may lead to further ones.
+/// How often holders are listed and derived again, since each that is found may lead to further ones.
 const MAX_ROUNDS: usize = 8;
 
 /// Keeps an older answer from overwriting a newer one.
@@ -56,11 +56,11 @@ pub(super) struct Unmatched {
     pub sent: i64,
     /// When it was recorded or stated, in milliseconds.
     pub time: i64,
-    /// Of ours: the last day of which we know that the supplier had not booked it on this item.
+    /// For our payment: the last day on which, as far as we know, the supplier had not booked it on this item.
     pub unbooked_on: i64,
-    /// Of ours: it is on top of what the supplier had booked on the purchase.
+    /// For our payment: it comes on top of what the supplier had booked on the purchase.
     pub is_on_top: bool,
-    /// Of ours: the supplier does not state the invoice, which may have been entered to hold a deposit.
+    /// For our payment: the supplier does not state its invoice, which may have been entered to hold a deposit.
     pub is_unstated: bool,
 }
 
@@ -77,7 +77,7 @@ impl Unmatched {
         }
     }
 
-    /// Divides the amount among our payments, the latest first.
+    /// Reports the amount `left`, which the supplier has not booked, as parts of our payments, the latest first.
     pub fn report_unconfirmed(&self, derivation: &Derivation<'_>, account: &str, lines: &[OwnLine], mut left: i64) {
         left -= lines.iter().map(|own| own.line.waived()).sum::<i64>();
         for own in lines.iter().rev() {
@@ -111,11 +111,11 @@ impl Unmatched {
     }
 
     /// Our amount and the supplier's in one currency: that of both items, or else that of the transfer.
-    fn comparable(&self, surplus: &Self) -> Option<[i64; 2]> {
+    fn comparable(&self, surplus: &Self) -> Option<(i64, i64)> {
         if self.currency == surplus.currency {
-            return Some([self.amount, surplus.amount]);
+            return Some((self.amount, surplus.amount));
         }
-        (self.sent_currency == surplus.sent_currency).then_some([self.sent, surplus.sent])
+        (self.sent_currency == surplus.sent_currency).then_some((self.sent, surplus.sent))
     }
 
     /// Takes off the share `part ÷ whole`, and returns its amount.
@@ -130,8 +130,9 @@ impl Unmatched {
     fn explains(&self, paid: i64, surplus: &Self, booked: i64) -> bool {
         let is_equal = self
             .comparable(surplus)
-            .is_some_and(|[ours, theirs]| is_near(ours, theirs));
+            .is_some_and(|(ours, theirs)| is_near(ours, theirs));
         let is_earlier = paid < booked || self.time <= surplus.time || is_equal;
+        // Of all items, only an invoice has an id of several lines.
         let is_invoice = surplus.item.contains('\n');
         let is_apart = self.is_on_top || (self.is_unstated && is_invoice);
         is_earlier
@@ -164,7 +165,7 @@ pub(super) fn report_holders(derivation: &Derivation<'_>, holders: &BTreeSet<(St
     Ok(())
 }
 
-/// Returns whether there were any.
+/// Stores the holders that derivations have reported as unlisted, and returns whether there were any.
 fn list_holders(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
     let mut by_stem = BTreeMap::<String, BTreeSet<Subject>>::new();
     for (target, _) in model.targets(UNLISTED.name, "")? {
@@ -182,7 +183,7 @@ fn list_holders(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
     Ok(true)
 }
 
-/// Those from a day on, with their days, in an order that all computers share.
+/// A supplier's unmatched amounts from the day `from` on, each with its day, in an order that all computers share.
 fn read_unmatched(model: ReadModel<'_>, role: Role, account: &str, from: i64) -> Result<Vec<(i64, Unmatched)>> {
     let earlier = model.count_below(role.name, account, from)?;
     let mut found = Vec::<(i64, Unmatched)>::new();
@@ -202,6 +203,7 @@ struct Matches {
     doubtful: BTreeMap<String, i64>,
 }
 
+/// Matches our unconfirmed payments to one supplier with what it has booked on other items, the oldest first.
 fn match_account(model: ReadModel<'_>, account: &str, found: &mut Matches) -> Result<()> {
     let mut ours = read_unmatched(model, UNCONFIRMED, account, 0)?;
     let Some(&(first, _)) = ours.first() else { return Ok(()) };
@@ -215,7 +217,7 @@ fn match_account(model: ReadModel<'_>, account: &str, found: &mut Matches) -> Re
                     break;
                 }
                 if (payment.currency == surplus.currency) == is_same_currency
-                    && let Some([own, stated]) = payment.comparable(surplus)
+                    && let Some((own, stated)) = payment.comparable(surplus)
                     && own.min(stated) > 0
                     && payment.explains(*paid, surplus, *booked)
                 {
@@ -231,8 +233,8 @@ fn match_account(model: ReadModel<'_>, account: &str, found: &mut Matches) -> Re
     Ok(())
 }
 
-/// Takes what the supplier has booked next in another currency, on one day, for a payment that nothing else explains.
-/// A debt that stays listed is noticed, and one that the same money has paid twice is not.
+/// Matches each payment that is still unexplained with the supplier's next day of bookings in another currency, as
+/// doubtful. A debt that stays listed is noticed, whereas money that has counted twice is not.
 fn match_without_rate(ours: &[(i64, Unmatched)], theirs: &mut [(i64, Unmatched)], found: &mut Matches) {
     for (paid, payment) in ours.iter().filter(|(_, payment)| payment.amount > 0) {
         let start = theirs.partition_point(|(booked, _)| booked < paid);
@@ -251,7 +253,7 @@ fn match_without_rate(ours: &[(i64, Unmatched)], theirs: &mut [(i64, Unmatched)]
     }
 }
 
-/// Returns whether anything has changed.
+/// Matches the payments of all suppliers, stores the result, and returns whether it has changed.
 fn match_payments(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
     let mut found = Matches::default();
     for (account, _) in model.targets(SURPLUS.name, "")? {

@@ -22,7 +22,7 @@ struct EnteredInvoice {
     #[serde(default)]
     corrections: u32,
     invoice: StatedInvoice,
-    /// A removed one keeps its id.
+    /// By id; `None` for a removed posting.
     #[serde(default)]
     postings: BTreeMap<String, Option<Posting>>,
     is_paid: bool,
@@ -30,7 +30,7 @@ struct EnteredInvoice {
     has_conflict: bool,
 }
 
-/// Those of one purchase. A merge may have left two versions of an invoice.
+/// The invoices that were entered on one purchase. A merge may have left two versions of an invoice.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct EnteredInvoices {
@@ -107,7 +107,7 @@ impl EnteredInvoice {
 
 /// The entries of one version of an invoice.
 pub(super) struct ReleasedInvoice {
-    /// Those of all its versions.
+    /// The numbers of all versions of the invoice.
     pub numbers: Vec<String>,
     pub entries: Vec<JournalEntry>,
 }
@@ -135,7 +135,9 @@ pub(super) fn mark(pending: &PendingView<'_>, partner: &Subject, number: &str) -
     let (stem, revision) = split_revision(number);
     let mut numbers = vec![number.to_owned()];
     numbers.extend((2..revision).rev().map(|earlier| format!("{stem}-R{earlier}")));
-    numbers.extend((revision > 1).then(|| stem.to_owned()));
+    if revision > 1 {
+        numbers.push(stem.to_owned());
+    }
     for marked in numbers {
         if let Some(PaidMark { amount }) = reader.read(&statement_key(pending.workspace, partner, &marked)?)? {
             return Ok(Some(Mark {

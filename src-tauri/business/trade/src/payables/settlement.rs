@@ -14,19 +14,23 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 
-/// What is credited in part is not invoiced again.
+/// Whether an invoice still bills its goods. Only a full credit lets them be invoiced again.
 const fn stands(invoice: &Payable) -> bool {
     invoice.credited < invoice.total
 }
 
-/// What the invoices charge that the order's own balance does not know; `None` if one cannot be compared with it.
+/// The sum of the invoices that the order's own balance lacks, such as typed ones. `None` if one of them is in another
+/// currency, or its share of the order is unknown.
 fn charged(book: &OrderBook, invoices: &[Payable], currency: &str) -> Option<i64> {
     let mut sum = 0_i64;
     for invoice in invoices.iter().filter(|invoice| stands(invoice)) {
         let is_on_order = book.invoices.iter().any(|sheet| sheet.number == invoice.number);
         if invoice.source != PayableSource::Ledger || !is_on_order {
             let share = invoice.shares.iter().find(|share| share.order == book.subject)?;
-            sum = sum.saturating_add(share.amount.filter(|_| invoice.currency == currency)?);
+            if invoice.currency != currency {
+                return None;
+            }
+            sum = sum.saturating_add(share.amount?);
         }
     }
     Some(sum)
@@ -35,7 +39,7 @@ fn charged(book: &OrderBook, invoices: &[Payable], currency: &str) -> Option<i64
 /// What was invoiced of a purchase before it was imported, in minor units.
 #[derive(Default)]
 pub(crate) struct InvoicedBefore {
-    /// By its opening quantities.
+    /// The value of the quantities that the import stated as invoiced.
     pub total: i64,
     /// The part for which we also have the invoices: those that are older than the import.
     pub entered: i64,

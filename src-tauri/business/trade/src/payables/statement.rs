@@ -6,6 +6,7 @@ use super::deposits::Deposit;
 use super::types::{SupplierEntry, SupplierLine, SupplierLineKind};
 use crate::billing::entries::EntryKind;
 
+/// The statement entries of one invoice or deposit. What we owe is positive.
 pub(super) struct Entries<'a> {
     item: &'a str,
     number: &'a str,
@@ -27,9 +28,13 @@ impl<'a> Entries<'a> {
             reference: reference.to_owned(),
             payment: payment.map(str::to_owned),
         };
-        self.all.extend((amount != 0).then_some((kind, entry)));
+        if amount != 0 {
+            self.all.push((kind, entry));
+        }
     }
 
+    /// Adds a line of ours, with its exchange difference, bank charges and cash discount as entries of their own.
+    /// `payment` is the kind of entry that a plain payment gets on this item.
     fn add_line(&mut self, payment: EntryKind, line: &SupplierLine) {
         let transfer = &line.transfer;
         let kind = match line.kind {
@@ -80,20 +85,14 @@ impl<'a> Entries<'a> {
         for (day, amount) in &balance.deposit_uses {
             entries.push(EntryKind::DepositUse, day, -amount, "", None);
         }
-        for line in payable
-            .lines
-            .iter()
-            .filter(|line| !(payable.is_cancelled && line.is_credit()))
-        {
+        // A cancelled invoice has a total of 0, so its credit notes do not count either.
+        let counts = |line: &&SupplierLine| !(payable.is_cancelled && line.is_credit());
+        for line in payable.lines.iter().filter(counts) {
             entries.add_line(EntryKind::Payment, line);
         }
         entries.add_bookings(EntryKind::Payment, &balance.adopted);
-        let last = entries
-            .all
-            .iter()
-            .map(|(_, entry)| entry.day.clone())
-            .max()
-            .unwrap_or_default();
+        let days = entries.all.iter().map(|(_, entry)| &entry.day);
+        let last = days.max().cloned().unwrap_or_default();
         entries.push(EntryKind::Waiver, &last, balance.needless_waiver, "", None);
         // A mark of release 0.2.0 has no day.
         let marked = invoice.paid_marks().find_map(|mark| mark.day.as_ref()).unwrap_or(&last);

@@ -16,7 +16,7 @@ pub(super) fn day_number(day: &str) -> i64 {
     day.parse().map_or(0, |day: NaiveDate| day.num_days_from_ce().into())
 }
 
-/// Whether `booked` can be what has arrived of `sent`.
+/// Whether `booked` can be what bank charges have left of `sent`.
 pub(super) fn is_near(sent: i64, booked: i64) -> bool {
     (0..=sent / FEE_DIVISOR).contains(&(sent - booked))
 }
@@ -30,7 +30,7 @@ impl SupplierLine {
         self.kind == SupplierLineKind::CreditNote
     }
 
-    /// With its cash discount.
+    /// What the line takes off our debt, including its cash discount.
     pub(super) fn settled(&self) -> i64 {
         self.gross() + self.transfer.discount.unwrap_or_default()
     }
@@ -52,7 +52,8 @@ impl SupplierLine {
             && (is_equal || self.payment() == other.payment())
     }
 
-    /// Whether the supplier's booking may be this line, which is entered after it while `open` is to be paid.
+    /// Whether this new line may be the money that the supplier has booked already. `open` is what is still to be paid;
+    /// a line of exactly that amount is more likely a further payment, so its date gets no tolerance.
     pub(super) fn may_be(&self, booking: &Booking, open: i64) -> bool {
         let days_later = day_number(&self.transfer.day) - day_number(&booking.day);
         let tolerance = if self.gross() == open { 0 } else { DATE_TOLERANCE };
@@ -66,7 +67,7 @@ impl SupplierLine {
     }
 }
 
-/// A line that resembles another, though neither's author saw the other.
+/// A probable duplicate: a line that resembles an earlier one, where neither's author saw the other line.
 pub(super) fn repeated(lines: &[OwnLine]) -> Option<&SupplierLine> {
     let found = lines.iter().enumerate().find(|(position, one)| {
         lines.iter().take(*position).any(|other| {
@@ -78,12 +79,12 @@ pub(super) fn repeated(lines: &[OwnLine]) -> Option<&SupplierLine> {
     found.map(|(_, own)| &own.line)
 }
 
-/// The sums of one kind on an item.
+/// Our sum (`own`) and the supplier's (`stated`) of either the payments or the credit notes of an item.
 #[derive(Clone, Copy)]
 pub(super) struct Tally {
     pub own: i64,
     pub stated: i64,
-    /// `stated` with our lines that are on top of it.
+    /// `stated` plus our lines that are known to be on top of it.
     at_least: i64,
 }
 
@@ -139,8 +140,8 @@ pub(super) fn refunded(lines: &[OwnLine]) -> i64 {
         .sum()
 }
 
-/// Divides an amount that only the supplier has booked among its bookings, first those unlike any line of ours.
-/// What is left is a copy of `rest`.
+/// Attributes an amount that only the supplier has booked to its single bookings, first to those that resemble no line
+/// of ours. `rest` gives the kind of booking, and the day of any remainder.
 pub(super) fn itemise(amount: i64, bookings: &[Booking], lines: &[OwnLine], rest: Booking) -> Vec<Booking> {
     let is_credit = rest.kind == BookingKind::CreditNote;
     let mut candidates = Vec::from_iter(bookings.iter().rev().filter(|booking| match booking.kind {
@@ -165,7 +166,7 @@ pub(super) fn itemise(amount: i64, bookings: &[Booking], lines: &[OwnLine], rest
     parts
 }
 
-/// Takes an amount off the money among these bookings.
+/// The bookings with `amount` taken off, from the first on. Waivers and set-offs are no money, and stay as they are.
 pub(super) fn reduced(bookings: &[Booking], mut amount: i64) -> Vec<Booking> {
     let mut bookings = bookings.to_vec();
     for booking in bookings

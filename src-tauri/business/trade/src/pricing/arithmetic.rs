@@ -1,4 +1,5 @@
-//! Rounds and divides amounts in minor units.
+//! How are amounts rounded and divided? Amounts are integers in minor units, such as cents. A single share is rounded
+//! half up. The shares of one amount are rounded by the largest remainder method, so that no cent is lost.
 
 use base::sort::IndirectSort;
 use systems::shared::money::Bps;
@@ -20,13 +21,16 @@ pub(super) fn percentage(amount: i64, rate: Bps) -> i64 {
     fraction(amount, rate.0.into(), Bps::WHOLE.0.into())
 }
 
-/// Divides an amount by weights, or evenly if all are 0. The largest remainders are rounded up, so the shares add up.
+/// Divides an amount by weights, or evenly if no weight is positive. The shares with the largest remainders are rounded
+/// up, so that all add up to the amount: 100 by `[1, 1, 1]` gives `[34, 33, 33]`.
 #[must_use]
 pub fn apportion(amount: i64, weights: &[i64]) -> Vec<i64> {
-    let least = i64::from(weights.iter().all(|weight| *weight <= 0));
-    let weights = || weights.iter().map(|weight| i128::from(least.max(*weight)));
-    let whole: i128 = weights().sum();
-    let exact: Vec<i128> = weights().map(|weight| weight * i128::from(amount)).collect();
+    let is_even = weights.iter().all(|weight| *weight <= 0);
+    let effective = |weight: &i64| if is_even { 1 } else { i128::from(*weight).max(0) };
+    let weights = weights.iter().map(effective);
+    let whole: i128 = weights.clone().sum();
+    // The exact shares are these numerators over `whole`.
+    let exact: Vec<i128> = weights.map(|weight| weight * i128::from(amount)).collect();
     let rounded_down = |share: &i128| i64::try_from(share.div_euclid(whole)).unwrap_or_default();
     let mut shares: Vec<i64> = exact.iter().map(rounded_down).collect();
     let left = usize::try_from(amount - sum(shares.iter().copied())).unwrap_or_default();

@@ -1,4 +1,8 @@
-//! Calculates the amounts of a whole document.
+//! What does a quotation, order or invoice come to?
+//!
+//! - A line's amount is quantity times price, less its discount. A free line has a value but charges nothing.
+//! - The document's discount is apportioned to the lines by their amounts. Fees are not discounted.
+//! - VAT is rounded once for each rate, and then apportioned to the lines and fees with that rate.
 
 use super::arithmetic::{apportion, fraction, percentage, sum};
 use super::types::{
@@ -11,9 +15,9 @@ use base::error::{ErrorCode, Result};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::money::Bps;
 
-/// Fees of one order.
+/// The most fees that an order may have.
 const MAX_FEES: usize = 20;
-/// Characters of the text of a line or fee.
+/// The most characters in the text of a line or fee.
 const MAX_TEXT: usize = 200;
 
 pub(super) fn is_amount(amount: &i64) -> bool {
@@ -30,7 +34,7 @@ fn discount_on(base: i64, discount: Option<Discount>, field: &str) -> Result<(Op
     }
 }
 
-/// How often a key was counted before.
+/// Counts a key, and returns how often it was counted before.
 fn next_ordinal<K: Ord>(counts: &mut BTreeMap<K, u32>, key: K) -> u32 {
     *counts.entry(key).and_modify(|count| *count += 1).or_default()
 }
@@ -53,7 +57,7 @@ impl Pricing {
         }
     }
 
-    /// Its amounts. Errors name its members, such as `lines.2.discount`.
+    /// Checks the input and calculates all amounts. An error names the faulty field, such as `lines.2.discount`.
     pub fn calculate(&self) -> Result<Calculation> {
         check_currency(&self.currency)?;
         self.vat_rate(None, "vat")?;
@@ -84,6 +88,7 @@ impl Pricing {
         calculation.settle(|_, tax| tax)
     }
 
+    /// The rate of a line or fee: its `own`, or else the document's. A document without VAT allows no rate.
     fn vat_rate(&self, own: Option<Bps>, field: &str) -> Result<Option<Bps>> {
         match own.or(self.vat.map(|vat| vat.rate)) {
             Some(rate) if rate > Bps::WHOLE || self.vat.is_none() => Err(ErrorCode::SalesVat.at(field)),
@@ -91,46 +96,51 @@ impl Pricing {
         }
     }
 
+    /// The price per stock unit: derived from the selling unit's price, else as entered, else derived from the amount.
     fn unit_price(&self, line: &CommercialLine) -> Option<UnitPrice> {
         let derived = || UnitPrice::from_amount(line.amount?, &line.quantity, &self.currency);
         let sold = line.selling_unit.as_ref().and_then(SellingUnit::stock_price);
         sold.or(line.price).or_else(derived)
     }
 
-    /// The value of a line at the price of its selling unit. A price or amount beside that must give the same.
+    /// The value of a line at the price of its selling unit; `None` if the line's own price or amount contradicts it.
     fn selling_value(&self, line: &CommercialLine, unit: &SellingUnit) -> Option<i64> {
         let value = unit.value_of(&line.quantity, &self.currency)?;
         let agrees = |price: UnitPrice| {
             unit.stock_price() == Some(price) || price.times(&line.quantity, &self.currency) == Some(value)
         };
-        (line.price.is_none_or(agrees) && line.amount.is_none_or(|amount| amount == value)).then_some(value)
+        let price_agrees = line.price.is_none_or(agrees);
+        let amount_agrees = line.amount.is_none_or(|amount| amount == value);
+        (price_agrees && amount_agrees).then_some(value)
     }
 
-    /// Quantity times price of a line, with that price.
+    /// The price at which the document charges for the product of a free line.
+    fn charged_price(&self, free: &CommercialLine) -> Option<UnitPrice> {
+        let is_charged = |line: &&CommercialLine| {
+            !line.free && line.product == free.product && line.quantity.unit == free.quantity.unit
+        };
+        self.unit_price(self.lines.iter().find(is_charged)?)
+    }
+
+    /// The unit price of a line, and its value before any discount. A free line needs a value too, for customs.
     fn line_value(&self, index: usize) -> Result<(UnitPrice, i64)> {
         let line = &self.lines[index];
         let field = format!("lines.{index}.price");
-        let is_charged = |other: &&CommercialLine| {
-            !other.free && other.product == line.product && other.quantity.unit == line.quantity.unit
-        };
         let selling_unit = line.selling_unit.as_ref().filter(|unit| unit.price.is_some());
-        let price = match line.price {
-            _ if selling_unit.is_some() => self.unit_price(line),
-            None if line.free && line.amount.is_none() => self
-                .lines
-                .iter()
-                .find(is_charged)
-                .and_then(|charged| self.unit_price(charged)),
-            price => price,
+        let price = if selling_unit.is_some() {
+            self.unit_price(line)
+        } else if line.free && line.price.is_none() && line.amount.is_none() {
+            self.charged_price(line)
+        } else {
+            line.price
         };
-        let value = match (price, line.amount) {
-            _ if selling_unit.is_some() => selling_unit.and_then(|unit| self.selling_value(line, unit)),
-            (Some(price), _) => price
-                .times(&line.quantity, &self.currency)
-                .filter(|_| is_amount(&price.0)),
-            (None, Some(amount)) => Some(amount).filter(is_amount),
-            (None, None) if line.free => Some(0),
-            (None, None) => return Err(ErrorCode::SalesPriceMissing.at(&field).with("line", index + 1)),
+        let value = match (selling_unit, price, line.amount) {
+            (Some(unit), _, _) => self.selling_value(line, unit),
+            (None, Some(price), _) if is_amount(&price.0) => price.times(&line.quantity, &self.currency),
+            (None, Some(_), _) => None,
+            (None, None, Some(amount)) => Some(amount).filter(is_amount),
+            (None, None, None) if line.free => Some(0),
+            (None, None, None) => return Err(ErrorCode::SalesPriceMissing.at(&field).with("line", index + 1)),
         };
         let value = value.ok_or_else(|| ErrorCode::SalesAmount.at(&field))?;
         let price = price.or_else(|| self.unit_price(line)).unwrap_or_default();
@@ -190,23 +200,26 @@ impl Pricing {
 }
 
 impl Calculation {
-    /// The highest rate above zero.
-    pub(crate) fn charged_vat(&self) -> Option<super::Vat> {
+    /// The highest VAT rate that is charged; `None` if none is above zero.
+    pub(crate) fn charged_vat(&self) -> Option<Vat> {
         let highest = self.taxes.last().filter(|group| group.rate.0 > 0)?;
-        Some(super::Vat {
+        Some(Vat {
             rate: highest.rate,
             included: self.vat_included,
         })
     }
 
-    /// Apportions the discount and the tax, and adds up. `rounded` may move the tax of a rate.
+    /// Apportions the discount and the VAT, and adds up. `rounded` gets each rate with its tax, and may adjust that
+    /// tax, as the last invoice of an order does to take what rounding has left.
     pub(super) fn settle(mut self, rounded: impl Fn(Bps, i64) -> i64) -> Result<Self> {
         let amounts: Vec<i64> = self.lines.iter().map(|line| line.amount).collect();
         for (line, share) in self.lines.iter_mut().zip(apportion(self.discount, &amounts)) {
-            (line.net, line.tax) = (line.amount - share, 0);
+            line.net = line.amount - share;
+            line.tax = 0;
         }
         for fee in &mut self.fees {
-            (fee.net, fee.tax) = (fee.amount, 0);
+            fee.net = fee.amount;
+            fee.tax = 0;
         }
         let rates: BTreeSet<Bps> = self.charges().filter_map(|(rate, ..)| rate).collect();
         for rate in rates {
@@ -218,10 +231,11 @@ impl Calculation {
                 .fees
                 .iter_mut()
                 .map(|fee| (fee.vat_rate, &mut fee.net, &mut fee.tax));
-            let taxed: Vec<_> = lines.chain(fees).filter(|charge| charge.0 == Some(rate)).collect();
-            let weights: Vec<i64> = taxed.iter().map(|charge| *charge.1).collect();
+            let taxed: Vec<_> = lines.chain(fees).filter(|(own, ..)| *own == Some(rate)).collect();
+            let weights: Vec<i64> = taxed.iter().map(|(_, net, _)| **net).collect();
             let base = sum(weights.iter().copied());
             let points = i64::from(rate.0);
+            // A VAT of 19 % is 19/100 of a net price, and 19/119 of a price that includes it.
             let whole = i64::from(Bps::WHOLE.0) + if self.vat_included { points } else { 0 };
             let group_tax = rounded(rate, fraction(base, points, whole)).min(base).max(0);
             for ((_, net, tax), share) in taxed.into_iter().zip(apportion(group_tax, &weights)) {
@@ -244,7 +258,8 @@ impl Calculation {
         for (rate, net, tax) in self.charges() {
             if let Some(rate) = rate {
                 let group = groups.entry(rate).or_insert(TaxGroup { rate, net: 0, tax: 0 });
-                (group.net, group.tax) = (sum([group.net, net]), sum([group.tax, tax]));
+                group.net = group.net.saturating_add(net);
+                group.tax = group.tax.saturating_add(tax);
             }
         }
         self.taxes = groups.into_values().collect();
@@ -255,7 +270,8 @@ impl Calculation {
         [value, self.total].iter().all(is_amount).then_some(self)
     }
 
-    /// The VAT of each rate as its base gives it. `taxes` may differ by the rounding of single orders or earlier parts.
+    /// The VAT of each rate, calculated afresh from its base. `taxes` may differ, because it carries the rounding of
+    /// single orders or of earlier partial invoices.
     #[must_use]
     pub fn exact_taxes(&self) -> Vec<TaxGroup> {
         let exact = |&TaxGroup { rate, net, tax }: &TaxGroup| {
@@ -286,11 +302,12 @@ impl Calculation {
         let mut parts = parts.into_iter();
         let mut joined = parts.next()?.clone();
         for part in parts {
-            let both_taxed = joined.total != joined.net && part.total != part.net;
+            let is_taxed = part.total != part.net;
+            let both_taxed = is_taxed && joined.total != joined.net;
             if part.currency != joined.currency || (both_taxed && part.vat_included != joined.vat_included) {
                 return None;
             }
-            if part.total != part.net {
+            if is_taxed {
                 joined.vat_included = part.vat_included;
             }
             joined.lines.extend(part.lines.iter().cloned());
@@ -302,7 +319,7 @@ impl Calculation {
         Some(joined)
     }
 
-    /// Whether a stored one is within bounds and adds up. No validator has checked it.
+    /// Whether a stored calculation is within bounds and adds up. Amounts are private, so no validator has checked it.
     #[must_use]
     pub fn is_consistent(&self) -> bool {
         let is_line = |line: &PricedLine| {
@@ -322,8 +339,8 @@ impl Calculation {
             && sum([self.subtotal - self.discount, fees]) == if self.vat_included { self.total } else { self.net }
     }
 
-    /// What gives these amounts again, to be edited. Only the rounding that a last part took in its discount or tax is
-    /// lost.
+    /// The input that yields this calculation, for editing. It loses only the rounding difference that the last part of
+    /// an order has taken in its discount or tax.
     #[must_use]
     pub fn to_pricing(&self) -> Pricing {
         let discount = |rate: Option<Bps>, amount: i64| {

@@ -1,16 +1,19 @@
-//! Stores the selling units and customers' article numbers of lines apart from them, as signed orders have them.
+//! Separates the details of lines (selling unit and customer's article number) from a [`Pricing`], and joins them
+//! again. A signed order stores these details in a list beside its prices.
 
 use super::types::{CommercialLine, LineDetails, Pricing, SellingUnit};
 use crate::checks::check_text;
 use base::error::{ErrorCode, Result};
 
-/// Characters of a customer's article number.
+/// The maximum length of a customer's article number, in characters.
 const MAX_ARTICLE: usize = 60;
 
 impl CommercialLine {
-    /// Checks its details; `index` is its position.
+    /// Checks the selling unit and the customer's article number. `index` is the line's position, for the error.
     pub(crate) fn check_details(&self, index: usize) -> Result<()> {
-        if let Some(unit) = self.selling_unit.as_ref().filter(|unit| !unit.fits(&self.quantity)) {
+        if let Some(unit) = &self.selling_unit
+            && !unit.fits(&self.quantity)
+        {
             let error = ErrorCode::SalesSellingUnit.at(&format!("lines.{index}.selling_unit"));
             return Err(error.with("value", &unit.content));
         }
@@ -20,47 +23,49 @@ impl CommercialLine {
 }
 
 impl Pricing {
-    /// Removes the details of its lines; `None` if there are none.
+    fn has_details(&self) -> bool {
+        self.lines
+            .iter()
+            .any(|line| line.selling_unit.is_some() || line.customer_article.is_some())
+    }
+
+    /// Removes the details from the lines and returns them; `None` if no line has any.
     pub fn take_details(&mut self) -> Option<Vec<LineDetails>> {
+        if !self.has_details() {
+            return None;
+        }
         let take = |line: &mut CommercialLine| LineDetails {
             selling_unit: line.selling_unit.take(),
             customer_article: line.customer_article.take(),
         };
-        let details: Vec<LineDetails> = self.lines.iter_mut().map(take).collect();
-        details
-            .iter()
-            .any(|one| *one != LineDetails::default())
-            .then_some(details)
+        Some(self.lines.iter_mut().map(take).collect())
     }
 
-    /// If it states no details, takes those of the same lines before a change. Cartons stay while they are whole, at
-    /// the price that the new amount gives.
+    /// Carries the details over from the pricing before a change, unless the changed pricing states its own.
     #[must_use]
     pub fn keeping_details_of(self, former: &Self) -> Self {
-        if self
-            .lines
-            .iter()
-            .any(|line| line.selling_unit.is_some() || line.customer_article.is_some())
-        {
+        if self.has_details() {
             return self;
         }
-        let kept = |line: &CommercialLine| {
-            let mut same = former
-                .lines
-                .iter()
-                .filter(|old| old.product == line.product && old.free == line.free && old.text == line.text);
-            let old = same.next().filter(|_| same.next().is_none())?;
-            let unit = old
-                .selling_unit
-                .clone()
-                .filter(|unit| unit.whole_count(&line.quantity).is_some());
-            Some(LineDetails {
-                selling_unit: unit.map(|unit| SellingUnit { price: None, ..unit }),
-                customer_article: old.customer_article.clone(),
-            })
-        };
-        let details: Vec<LineDetails> = self.lines.iter().map(|line| kept(line).unwrap_or_default()).collect();
+        let details = Vec::from_iter(self.lines.iter().map(|line| former.details_for(line)));
         self.with_details(Some(details.as_slice()))
+    }
+
+    /// The details that a changed line inherits, if exactly one line here has the same product, text and `free`.
+    fn details_for(&self, changed: &CommercialLine) -> LineDetails {
+        let is_same = |line: &&CommercialLine| {
+            line.product == changed.product && line.free == changed.free && line.text == changed.text
+        };
+        let [former] = Vec::from_iter(self.lines.iter().filter(is_same))[..] else {
+            return LineDetails::default();
+        };
+        // Cartons stay only while the quantity is a whole number of them. Their price follows from the new amount.
+        let divides_quantity = |unit: &SellingUnit| unit.whole_count(&changed.quantity).is_some();
+        let unit = former.selling_unit.clone().filter(divides_quantity);
+        LineDetails {
+            selling_unit: unit.map(|unit| SellingUnit { price: None, ..unit }),
+            customer_article: former.customer_article.clone(),
+        }
     }
 
     /// Puts stored details back. No validator has checked them, so they count only if they fit the lines and amounts.

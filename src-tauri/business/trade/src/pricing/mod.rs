@@ -1,8 +1,9 @@
-//! The one calculation of quotations, orders, invoices, credit notes and customs values.
+//! Answers "What does an order or invoice come to?", also for quotations, credit notes and customs values.
 //!
-//! A [`Pricing`] is what was agreed, and its [`Calculation`] holds every amount in minor units. Amounts are rounded half
-//! up in this order: each line, its discount, the discount on the total, and the tax of each rate. The last two are then
-//! apportioned over the lines, so every breakdown adds up to the total.
+//! A [`Pricing`] is what was agreed, and its [`Calculation`] holds every amount in minor units (cents). Amounts are
+//! rounded half up in this order: each line, the line's discount, the discount on the total, and the tax of each rate.
+//! The discount on the total and the taxes are then apportioned over the lines, so every breakdown adds up to the
+//! total.
 
 pub mod arithmetic;
 mod calculate;

@@ -1,7 +1,8 @@
-//! Calculates the share of a document that a shipment, an invoice or a credit note covers.
+//! Answers what a part of a document comes to: the share that one shipment, invoice or credit note covers.
 //!
-//! A part is calculated like a document of its own. The one that completes a line, or the whole, takes what rounding has
-//! left. A larger difference is a changed price and stays with the earlier parts.
+//! A part is calculated like a document of its own, so each part rounds. The part that completes a line, or the whole
+//! document, takes what rounding has left: 10.00 in three equal parts is 3.33, 3.33 and 3.34. A difference too large
+//! for rounding comes from a changed price, and stays with the earlier parts.
 
 use super::arithmetic::{fraction, percentage, sum};
 use super::calculate::is_amount;
@@ -17,12 +18,12 @@ pub type Earlier<'a> = [(i64, &'a Calculation)];
 /// What a part covers.
 #[derive(Clone, Copy, Default)]
 pub struct Part<'a> {
-    /// For each line of the whole, in millionths of its unit.
+    /// The quantity of each line of the whole document, in millionths of the line's unit.
     pub quantities: &'a [i64],
     pub earlier: &'a Earlier<'a>,
     /// No part follows although quantities are left, so it takes the rest of the fees.
     pub is_last: bool,
-    /// For each fee of the whole an entered amount; without one it is charged in proportion to the goods.
+    /// The amount entered for each fee of the whole document. Without one, the fee is in proportion to the goods.
     pub fees: &'a [Option<i64>],
 }
 
@@ -40,7 +41,7 @@ fn millionths(line: &PricedLine) -> i64 {
     line.quantity.millionths().unwrap_or_default()
 }
 
-/// `rest` if it differs from `exact` only by rounding.
+/// Chooses the `rest` that earlier parts have left if it differs from the `exact` amount only by rounding.
 fn rest_or(exact: i64, rest: i64, tolerance: i64) -> i64 {
     if rest >= 0 && rest.abs_diff(exact) <= tolerance.unsigned_abs() {
         rest
@@ -67,18 +68,19 @@ impl Calculation {
         positions
     }
 
-    /// An earlier line that a change has removed counts for the first of its product.
+    /// Sums the earlier parts for each line. If a change of the order has removed a line, what was billed for it counts
+    /// for the first line of the same product.
     fn taken(&self, earlier: &Earlier<'_>) -> Vec<Taken> {
         let positions = self.positions();
         let mut taken = vec![Taken::default(); self.lines.len()];
         for (sign, part) in earlier {
             for line in &part.lines {
-                let Some(own) = positions.get(&line.product) else {
+                let Some(indexes) = positions.get(&line.product) else {
                     continue;
                 };
                 let key = |line: &PricedLine| (line.free, line.ordinal);
-                let same = own.iter().find(|index| key(&self.lines[**index]) == key(line));
-                let index = same.copied().unwrap_or(own[0]);
+                let same = indexes.iter().find(|index| key(&self.lines[**index]) == key(line));
+                let index = same.copied().unwrap_or(indexes[0]);
                 let known = &mut taken[index];
                 let unit = self.lines[index].quantity.unit;
                 known.quantity = sum([known.quantity, sign * line.quantity.millionths_in(unit)]);
@@ -102,15 +104,15 @@ impl Calculation {
     pub fn spread(&self, quantity_of: impl Fn(&Subject) -> i64, earlier: &Earlier<'_>) -> Vec<i64> {
         let covered = self.covered(earlier);
         let mut quantities = vec![0; self.lines.len()];
-        for (product, own) in self.positions() {
+        for (product, indexes) in self.positions() {
             let mut left = quantity_of(product).max(0);
-            for &index in &own {
+            for &index in &indexes {
                 quantities[index] = millionths(&self.lines[index])
                     .saturating_sub(covered[index])
                     .clamp(0, left);
                 left -= quantities[index];
             }
-            quantities[own[0]] += left;
+            quantities[indexes[0]] += left;
         }
         quantities
     }
@@ -119,23 +121,24 @@ impl Calculation {
     pub fn part(&self, part: Part<'_>) -> Result<Self> {
         let mut lines = Vec::new();
         let mut is_complete = true;
-        let mut covered = 0;
+        let mut earlier_subtotal = 0;
         for (index, (line, taken)) in self.lines.iter().zip(self.taken(part.earlier)).enumerate() {
             let quantity = part.quantities.get(index).copied().unwrap_or_default();
             // At the agreed price, so that an earlier part at another price shifts no share.
             let agreed = fraction(line.amount, taken.quantity, millionths(line));
             let charged = if line.free { 0 } else { taken.value - taken.discount };
-            covered = sum([covered, rest_or(agreed, charged, 2 * taken.parts)]);
-            // Free goods that follow could not carry a rest.
-            is_complete &=
-                (line.amount == 0 && self.subtotal > 0) || sum([taken.quantity, quantity]) >= millionths(line);
+            // Each earlier part has rounded twice: the line's value and its discount.
+            earlier_subtotal = sum([earlier_subtotal, rest_or(agreed, charged, 2 * taken.parts)]);
+            // The last charged goods complete the document, since free goods that follow could not carry a rest.
+            let is_uncharged = line.amount == 0 && self.subtotal > 0;
+            is_complete &= is_uncharged || sum([taken.quantity, quantity]) >= millionths(line);
             if quantity != 0 {
                 let line = self.part_of_line(line, quantity, taken);
                 lines.push(line.ok_or_else(|| ErrorCode::SalesAmount.at(&format!("lines.{index}")))?);
             }
         }
         let subtotal = sum(lines.iter().map(|line| line.amount));
-        let so_far = sum([covered, subtotal]);
+        let so_far = sum([earlier_subtotal, subtotal]);
         let due = |amount: i64| {
             if is_complete {
                 amount
@@ -143,7 +146,8 @@ impl Calculation {
                 fraction(amount, so_far, self.subtotal).min(amount)
             }
         };
-        let roundings = i64::try_from(part.earlier.len()).unwrap_or_default() * i64::from(is_complete);
+        let rounded_parts = if is_complete { part.earlier.len() } else { 0 };
+        let roundings = i64::try_from(rounded_parts).unwrap_or_default();
         let granted = part.sum_earlier(|earlier| earlier.discount);
         let discount = match self.discount_rate {
             Some(rate) => rest_or(percentage(subtotal, rate), self.discount - granted, roundings),
@@ -158,11 +162,15 @@ impl Calculation {
             vat_included: self.vat_included,
             ..Self::default()
         };
-        // All of an invoice is that invoice, with any rounding that it took.
+        // A part that covers the whole document equals it, including any rounding that the document has taken over.
         if part.earlier.is_empty() && calculation.lines == self.lines && calculation.fees == self.fees {
             return Ok(self.clone());
         }
-        let calculation = calculation.settle(|_, tax| tax)?;
+        self.with_rest_of_tax(calculation.settle(|_, tax| tax)?, part, roundings)
+    }
+
+    /// Adds what `roundings` earlier parts have left of the VAT to the part's largest tax group.
+    fn with_rest_of_tax(&self, calculation: Self, part: Part<'_>, roundings: i64) -> Result<Self> {
         // With several rates, each cent of the discount may fall on another rate than it does in the whole.
         let per_part = if self.taxes.len() > 1 {
             self.lines.len() + self.taxes.len()
@@ -178,17 +186,22 @@ impl Calculation {
         calculation.settle(|rate, tax| if Some(rate) == largest { tax + rounding } else { tax })
     }
 
+    /// Prices `quantity` millionths of a line; `None` if the quantity or its value is out of range.
     fn part_of_line(&self, line: &PricedLine, quantity: i64, taken: Taken) -> Option<PricedLine> {
         let part = Quantity::from_millionths(quantity, line.quantity.unit);
         part.millionths()?;
-        let exact = if line.value_of(&line.quantity, &self.currency) == Some(line.value) {
+        // A line that was agreed as an amount may have only a rounded price, so its value is divided instead.
+        let is_price_exact = line.value_of(&line.quantity, &self.currency) == Some(line.value);
+        let exact = if is_price_exact {
             line.value_of(&part, &self.currency)?
         } else {
             Some(fraction(line.value, quantity, millionths(line))).filter(is_amount)?
         };
         let beyond = sum([taken.quantity, quantity]) - millionths(line);
         let rounded = |exact: i64, rest: i64| {
-            if beyond == 0 || (beyond < 0 && exact > rest) {
+            let completes_line = beyond == 0;
+            let would_exceed_line = beyond < 0 && exact > rest;
+            if completes_line || would_exceed_line {
                 rest_or(exact, rest, taken.parts)
             } else {
                 exact
@@ -219,7 +232,9 @@ impl Calculation {
             if !is_amount(&amount) {
                 return Err(ErrorCode::SalesAmount.at(&format!("fees.{index}.amount")));
             }
-            fees.extend((amount > 0).then(|| PricedFee { amount, ..fee.clone() }));
+            if amount > 0 {
+                fees.push(PricedFee { amount, ..fee.clone() });
+            }
         }
         Ok(fees)
     }

@@ -1,7 +1,7 @@
 //! Sums commercial lines by product: for the ledger, for customs and for sales figures.
 
 use super::arithmetic::{apportion, sum};
-use super::types::{Calculation, FeeKind, PricedFee};
+use super::types::{Calculation, FeeKind};
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
@@ -11,13 +11,13 @@ use systems::shared::money::Prices;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProductValue {
     pub product: Subject,
-    /// Charged and free.
+    /// The charged and the free goods together.
     pub quantity: Quantity,
     /// After all discounts, without VAT and fees.
     pub net: i64,
     /// Its share by value of the fees other than freight and insurance, without VAT.
     pub fees: i64,
-    /// The VAT on both.
+    /// The VAT on `net` and `fees`.
     pub tax: i64,
     /// The stated value of its free goods.
     pub free_value: i64,
@@ -33,7 +33,7 @@ impl ProductValue {
 }
 
 impl Calculation {
-    /// Each product once, in the order of its first line.
+    /// Sums the lines of each product, in the order in which the products first appear.
     #[must_use]
     pub fn by_product(&self) -> Vec<ProductValue> {
         let mut positions = BTreeMap::new();
@@ -59,16 +59,12 @@ impl Calculation {
             products[position].free_value += if line.free { line.value } else { 0 };
         }
         let weights: Vec<i64> = products.iter().map(|product| product.net).collect();
-        let shares = |member: fn(&PricedFee) -> i64| {
-            let on_goods = self.fees.iter().filter(|fee| !fee.kind.is_transport());
-            apportion(sum(on_goods.map(member)), &weights)
-        };
-        for ((product, net), tax) in products
-            .iter_mut()
-            .zip(shares(|fee| fee.net))
-            .zip(shares(|fee| fee.tax))
-        {
-            (product.fees, product.tax) = (net, product.tax + tax);
+        let fees_on_goods = || self.fees.iter().filter(|fee| !fee.kind.is_transport());
+        let fee_shares = apportion(sum(fees_on_goods().map(|fee| fee.net)), &weights);
+        let tax_shares = apportion(sum(fees_on_goods().map(|fee| fee.tax)), &weights);
+        for ((product, fees), tax) in products.iter_mut().zip(fee_shares).zip(tax_shares) {
+            product.fees = fees;
+            product.tax += tax;
         }
         products
     }
@@ -79,7 +75,7 @@ impl Calculation {
         sum(self.fees.iter().filter(|fee| fee.kind == kind).map(|fee| fee.net))
     }
 
-    /// Whether it is only one charged line for each product, and freight.
+    /// Whether the document has only one charged line for each product and perhaps freight: no discount, text or VAT.
     #[must_use]
     pub fn is_plain(&self) -> bool {
         let mut lines = self.lines.iter();
@@ -90,7 +86,7 @@ impl Calculation {
             && self.taxes.is_empty()
     }
 
-    /// Whether it gives the products, quantities and `prices` of a record.
+    /// Whether this calculation gives the products, quantities and `prices` that a signed record states.
     pub fn agrees_with<'a>(&self, lines: impl Iterator<Item = (&'a Subject, &'a Quantity)>, prices: &Prices) -> bool {
         let key = |product: &Subject, quantity: &Quantity| (product.clone(), quantity.unit, quantity.millionths());
         let products = self

@@ -6,9 +6,12 @@ use super::unit_price::UnitPrice;
 use base::error::{ErrorCode, Result};
 use systems::shared::money::Bps;
 
-/// A discount after the amount that it applies to has changed.
+/// Recalculates a discount whose base has changed from `before` to `after`: by its agreed rate, or else in proportion.
 fn scaled(discount: i64, rate: Option<Bps>, before: i64, after: i64) -> i64 {
-    rate.map_or_else(|| fraction(discount, after, before), |rate| percentage(after, rate))
+    match rate {
+        Some(rate) => percentage(after, rate),
+        None => fraction(discount, after, before),
+    }
 }
 
 impl Calculation {

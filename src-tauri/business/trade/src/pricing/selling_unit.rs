@@ -1,7 +1,7 @@
-//! Prices goods by the carton, or by another unit than that of their stock.
+//! Prices goods that are sold in another unit than they are stocked in, such as cartons of 12 pieces.
 //!
-//! A line's `quantity` and `price` always count the unit of the stock. With a selling unit that price is rounded, so
-//! calculate with the *agreed price*: the selling unit's if there is one.
+//! A line's `quantity` and `price` always count the stock unit. At 14.50 a carton, the `price` of a piece is rounded to
+//! 1.2083. So calculate with the *agreed price*: that of the selling unit if the line has one, and otherwise `price`.
 
 use super::arithmetic::fraction;
 use super::calculate::is_amount;
@@ -14,7 +14,7 @@ use systems::shared::goods::Quantity;
 const ONE: i64 = 1_000_000;
 
 impl SellingUnitKind {
-    /// The kind that a written unit names.
+    /// The kind that a written unit names. The package codes are those of UN/ECE Recommendation 21.
     #[must_use]
     pub fn of(measure: Measure) -> Option<Self> {
         Some(match (measure.dimension, measure.size) {
@@ -36,7 +36,7 @@ impl SellingUnitKind {
 }
 
 impl SellingUnit {
-    /// Its content in millionths.
+    /// What one selling unit holds, in millionths of the stock unit.
     #[must_use]
     pub fn size(&self) -> i64 {
         self.content.millionths().unwrap_or_default()
@@ -49,7 +49,7 @@ impl SellingUnit {
             && self.price.is_none_or(|price| is_amount(&price.0))
     }
 
-    /// How many of it a quantity is, in millionths, if that is a whole number.
+    /// The number of selling units in a quantity, in millionths; `None` unless it is a whole number.
     #[must_use]
     pub fn whole_count(&self, quantity: &Quantity) -> Option<i64> {
         let millionths = quantity.millionths_in(self.content.unit);
@@ -79,7 +79,8 @@ impl SellingUnit {
 }
 
 impl ListPrice {
-    /// Its selling unit, unless a program that knows only `price` has changed that.
+    /// The entry's selling unit, if its price still agrees with `price`. A program that knows no selling units may have
+    /// changed only `price`.
     pub(crate) fn valid_selling_unit(&self) -> Option<&SellingUnit> {
         let unit = self.selling_unit.as_ref()?;
         (unit.fits(&unit.content) && unit.stock_price() == Some(self.price)).then_some(unit)
@@ -87,7 +88,8 @@ impl ListPrice {
 }
 
 impl CommercialLine {
-    /// Takes the price of a list, unless it has one.
+    /// Gives a line without a price that of a price list. If both have a selling unit, the price is scaled to the
+    /// line's.
     pub fn apply_list_price(&mut self, entry: &ListPrice) {
         if self.price.or(self.agreed_price()).is_some() {
             return;
@@ -108,7 +110,7 @@ impl CommercialLine {
         self.selling_unit.as_ref().map_or(self.price, |unit| unit.price)
     }
 
-    /// Replaces all that it says of its price.
+    /// Sets the agreed price, and clears any other price or amount that the line states.
     pub(crate) fn set_agreed_price(&mut self, price: UnitPrice) {
         self.amount = None;
         self.price = self.selling_unit.is_none().then_some(price);
@@ -117,7 +119,7 @@ impl CommercialLine {
         }
     }
 
-    /// Its selling unit with a price: the stated one, or else the nearest for a line of this value.
+    /// The line's selling unit with a price: the stated one, or else one derived from the line's `price` or `value`.
     pub(super) fn priced_selling_unit(&self, value: i64, currency: &str) -> Option<SellingUnit> {
         let mut unit = self.selling_unit.clone()?;
         let derived = match self.price {
@@ -130,7 +132,7 @@ impl CommercialLine {
 }
 
 impl PricedLine {
-    /// What its agreed price is for, in millionths.
+    /// The quantity that the agreed price is for, in millionths of the stock unit.
     fn price_basis(&self) -> i64 {
         self.selling_unit.as_ref().map_or(ONE, SellingUnit::size)
     }
@@ -144,7 +146,7 @@ impl PricedLine {
         }
     }
 
-    /// Leaves its amounts as they are.
+    /// Sets the agreed price. The caller must recalculate the line's amounts.
     pub(crate) fn set_agreed_price(&mut self, price: UnitPrice) {
         self.price = self.stock_price(price);
         if let Some(unit) = &mut self.selling_unit {
@@ -157,7 +159,8 @@ impl PricedLine {
         UnitPrice(fraction(agreed.0, ONE, self.price_basis()))
     }
 
-    /// The agreed price that an input means. Repeating the line's own rounded price changes nothing.
+    /// Converts an entered price to an agreed price. Entering the line's rounded stock price again keeps the exact
+    /// price of its selling unit.
     pub(crate) fn entered_price(&self, price: UnitPrice, per_selling_unit: Option<bool>) -> UnitPrice {
         if per_selling_unit == Some(true) || self.selling_unit.is_none() || price.0 < 0 {
             price
@@ -178,7 +181,7 @@ impl PricedLine {
         self.agreed_price().times_per(quantity, self.price_basis(), currency)
     }
 
-    /// A charged line of its value. A price counts only if it gives that value.
+    /// A charged line with the same goods and value. It keeps the unit price only if that gives the value exactly.
     pub(crate) fn to_plain(&self, currency: &str) -> CommercialLine {
         let is_exact = self.value_of(&self.quantity, currency) == Some(self.value);
         let selling_unit = self.selling_unit.clone().map(|unit| SellingUnit {

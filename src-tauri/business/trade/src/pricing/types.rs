@@ -1,4 +1,5 @@
-//! Commercial lines, discounts, fees and VAT as they are agreed, and the amounts that follow from them.
+//! The types of pricing. [`Pricing`], [`CommercialLine`] and [`Fee`] hold what was agreed; [`Calculation`],
+//! [`PricedLine`] and [`PricedFee`] hold the amounts that follow from it, in minor units (cents).
 
 use super::unit_price::UnitPrice;
 use ledger::Subject;
@@ -183,7 +184,8 @@ impl CommercialLine {
         }
     }
 
-    /// A charged line of this amount. The unit price counts only if it gives that amount.
+    /// A charged line that costs `amount`. It states the unit price if that gives the amount exactly, or else the
+    /// amount.
     #[must_use]
     pub fn plain(product: Subject, quantity: Quantity, price: Option<UnitPrice>, amount: i64, currency: &str) -> Self {
         let price = price.filter(|price| price.times(&quantity, currency) == Some(amount));
@@ -316,7 +318,7 @@ pub struct Calculation {
     pub total: i64,
 }
 
-/// Lines of one quotation or order.
+/// The most lines that a quotation or order may have.
 pub const MAX_LINES: usize = 500;
 
 /// The largest amount that JSON holds exactly: 2^53 − 1.

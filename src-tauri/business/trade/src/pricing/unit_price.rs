@@ -26,8 +26,11 @@ impl UnitPrice {
 
     /// Like [`Self::times`], for a price of `basis` millionths of the unit.
     pub(crate) fn times_per(self, quantity: &Quantity, basis: i64, currency: &str) -> Option<i64> {
+        if self.0 < 0 {
+            return None;
+        }
         let product = i128::from(self.0) * i128::from(quantity.millionths()?);
-        divide_half_up(product, Self::divisor(basis, currency)).filter(|_| self.0 >= 0)
+        divide_half_up(product, Self::divisor(basis, currency))
     }
 
     /// The nearest unit price of a line that costs `amount` minor units.
@@ -59,17 +62,19 @@ impl UnitPrice {
         let mut digits = self.0;
         let mut scale = Self::SCALE;
         while scale > minor_digits(currency) && digits % 10 == 0 {
-            (digits, scale) = (digits / 10, scale - 1);
+            digits /= 10;
+            scale -= 1;
         }
         (digits, scale)
     }
 
-    /// Ten-thousandths times millionths in one minor unit.
+    /// Dividing price × quantity (ten-thousandths × millionths) by this number gives minor units.
     fn divisor(basis: i64, currency: &str) -> i128 {
         i128::from(basis) * 10_i128.pow(u32::from(Self::SCALE - minor_digits(currency)))
     }
 }
 
+/// `None` if the dividend is negative, the divisor is zero or the quotient exceeds [`MAX_AMOUNT`].
 pub(crate) fn divide_half_up(dividend: i128, divisor: i128) -> Option<i64> {
     let quotient = i64::try_from((dividend + divisor / 2).checked_div(divisor)?).ok()?;
     (dividend >= 0 && quotient <= MAX_AMOUNT).then_some(quotient)

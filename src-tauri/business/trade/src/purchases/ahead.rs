@@ -1,7 +1,8 @@
-//! Follows up a receipt that was entered before a member had packed its goods.
+//! Handles a *receipt ahead*: one that was entered before the supplier, a member, had packed its goods on the ledger.
 //!
 //! Such a receipt makes its own shipment and bought-in lots, as a typed one does. Only a person can tell whether a
-//! shipment that the member packs afterwards is that delivery or a further one, so it adds no stock until its receipt.
+//! shipment that the member packs afterwards is the same delivery or a further one, so that shipment adds no stock
+//! until it has a receipt of its own.
 
 use super::delivery::Delivery;
 use super::draft::has_receipt;
@@ -13,7 +14,7 @@ use ledger::Subject;
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 
-/// The shipment of such a receipt, if the member's shipment `sent` may repeat its goods.
+/// The shipment that a receipt ahead has made, if the member's shipment `sent` may be the same delivery.
 pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Subject) -> Result<Option<Subject>> {
     let is_ours = |shipment: &Subject| shipment.owner() == Some(workspace.party());
     if is_ours(sent) {
@@ -29,7 +30,7 @@ pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Sub
     Ok(None)
 }
 
-/// Whether a shipment may repeat such a receipt, and has none of its own.
+/// Whether a member's shipment may be the delivery of a receipt ahead, and has no receipt that settles the question.
 pub fn is_undecided(workspace: &Workspace, sent: &Subject) -> Result<bool> {
     let mut may_repeat = false;
     for purchase in if_here(purchases_of(workspace, sent))?.unwrap_or_default() {
@@ -41,7 +42,7 @@ pub fn is_undecided(workspace: &Workspace, sent: &Subject) -> Result<bool> {
     Ok(may_repeat)
 }
 
-/// Takes the lots of such a receipt off the proposed lines, if the purchase has no room for both.
+/// Deducts what was received ahead from the proposed lines, for each product that would otherwise exceed the order.
 pub(super) fn deduct(workspace: &Workspace, delivery: &Delivery<'_>, lines: &mut [Line]) -> Result<()> {
     let purchase = delivery.purchase;
     let Some(earlier) = repeated_by(workspace, purchase, &delivery.shipment)? else {

@@ -1,4 +1,4 @@
-//! Brings a purchase's shipment to where its goods receipt needs it, and takes those steps back.
+//! Plans the shipment records that a goods receipt needs (plan, arrival, delivery), and takes them back.
 
 use super::entry::Entry;
 use super::purchase::Purchase;
@@ -41,7 +41,8 @@ fn cargo(order: &Subject, packages: u32) -> Cargo {
     }
 }
 
-/// Two computers that receive a delivery while apart choose the same number, so only one of them books it.
+/// Numbers a receipt's shipment after its order. Two computers that enter the same delivery while apart choose the same
+/// number, so only one of them books it.
 fn next_shipment(workspace: &Workspace, purchase: &Purchase) -> Result<Subject> {
     let mut position = purchase.shipments.len();
     loop {
@@ -68,16 +69,18 @@ pub(super) fn add_shipment(plan: &mut Plan, purchase: &Purchase, packages: u32) 
     Ok(shipment)
 }
 
-/// Delivers a shipment to us whose movements we record, and notes that in the entry.
+/// Records the delivery of a shipment that is addressed to us and whose movements we record, and notes its time in the
+/// entry. A shipment with containers that are still behind stays undelivered.
 pub(super) fn deliver(plan: &mut Plan, shipment: &Subject, entry: &mut Entry, packages: Option<u32>) -> Result<()> {
     let workspace = plan.after();
     let state = shipment_state(workspace, shipment)?;
     let us = PartyRef::Party(workspace.party());
     let has_custody = state.holder == us || (state.holder_has_no_key() && shipment.owner() == Some(workspace.party()));
     let is_awaited = state.consignee == us && !matches!(state.stage, Stage::Delivered | Stage::Cancelled);
-    let Some(at) = entry.at.as_ref().filter(|_| has_custody && is_awaited) else {
+    if !has_custody || !is_awaited {
         return Ok(());
-    };
+    }
+    let Some(at) = &entry.at else { return Ok(()) };
     let behind = (workspace.systems.questions.containers_behind)(&workspace.pending(), shipment)?;
     if !behind.is_empty() {
         plan.explain(effect_message("consequence.purchase-containers", []).with_value("containers", behind.join(", ")));
@@ -93,7 +96,7 @@ pub(super) fn deliver(plan: &mut Plan, shipment: &Subject, entry: &mut Entry, pa
     Ok(())
 }
 
-/// The sentence that says why we cannot open the stock of an undelivered shipment, if we cannot.
+/// Why the goods of an undelivered shipment cannot be used yet, as the code of a message; `None` if they can.
 pub(super) fn obstacle(workspace: &Workspace, shipment: &Subject, state: &ShipmentState) -> Option<&'static str> {
     if state.consignee != PartyRef::Party(workspace.party()) {
         Some("consequence.purchase-awaits-delivery")

@@ -37,21 +37,21 @@ pub(super) struct Billable {
     pub has_receipt: bool,
     /// Names the products of which we have kept less than was invoiced or sent.
     pub shortages: Vec<SigningEffect>,
-    /// Names those of which we have less than was ordered.
+    /// Names the products of which less is accepted or on its way than was ordered.
     pub backlog: Vec<SigningEffect>,
 }
 
-/// Millionths of one product.
+/// How far the delivery of one product has come, in millionths of the ordered unit.
 #[derive(Default)]
 struct Progress {
-    /// In the shipments that we have received.
+    /// What the supplier has sent in the shipments that have a receipt.
     sent: i64,
-    /// Less what went back.
+    /// What we have accepted and not sent back.
     accepted: i64,
     under_way: i64,
 }
 
-/// None if this computer does not read the prices.
+/// The amounts of a purchase; `None` if this computer cannot read its prices.
 pub(super) fn agreed_prices(workspace: &Workspace, purchase: &Purchase) -> Result<Option<Calculation>> {
     let view = &purchase.view;
     let Some(record) = view.prices.as_ref().and_then(|id| id.parse::<Hash>().ok()) else {
@@ -79,7 +79,7 @@ impl Cost {
     }
 }
 
-/// `cargo` has the goods of each of the purchase's shipments.
+/// `cargo` has the goods of each of the purchase's shipments, in the same order.
 fn progress_of(
     purchase: &Purchase,
     article: &Article,
@@ -96,10 +96,9 @@ fn progress_of(
         }
     }
     for (shipment, goods) in purchase.shipments.iter().zip(cargo) {
-        let own = goods.iter().filter(|one| one.product == article.product);
-        let sent = own.fold(0_i64, |sum, one| {
-            sum.saturating_add(one.sent.millionths_in(article.unit))
-        });
+        let of_product = goods.iter().filter(|lot| lot.product == article.product);
+        let amounts = of_product.map(|lot| lot.sent.millionths_in(article.unit));
+        let sent = amounts.fold(0_i64, i64::saturating_add);
         if purchase.found(shipment, article).is_some() {
             progress.sent = progress.sent.saturating_add(sent);
         } else if goods.is_empty() {
@@ -113,7 +112,8 @@ fn progress_of(
 }
 
 impl Billable {
-    /// If the invoices have lines, only the `billed` goods count: others must not hide an excess.
+    /// Adds the values of a purchase. `billed` has the invoiced quantities if the invoices have lines. Only those goods
+    /// count then, so that goods which are not invoiced yet cannot hide an overcharge.
     pub fn add_purchase(
         &mut self,
         workspace: &Workspace,
@@ -138,7 +138,11 @@ impl Billable {
         for article in &purchase.articles {
             let progress = progress_of(purchase, article, &cargo, &returned);
             let invoiced = billed.map(|billed| billed.get(&article.product).copied().unwrap_or(0));
-            let most = invoiced.unwrap_or(if has_shortage { article.ordered } else { i64::MAX });
+            let most = match invoiced {
+                Some(invoiced) => invoiced,
+                None if has_shortage => article.ordered,
+                None => i64::MAX,
+            };
             let coming = progress.accepted.saturating_add(progress.under_way);
             let wanted = if has_ended { coming } else { article.ordered };
             ordered.insert(article.product.clone(), wanted.min(most));
@@ -155,6 +159,7 @@ impl Billable {
         self.expected.add_goods(prices, &expected)
     }
 
+    /// Adds the sentence that names a product as a cause of an overcharge, if it may be one.
     fn explain(&mut self, article: &Article, progress: &Progress, invoiced: Option<i64>) {
         let sentence = |code: &str, quantity: i64| {
             let quantities = [
@@ -166,7 +171,8 @@ impl Billable {
         let is_short = progress.sent > progress.accepted;
         let coming = progress.accepted.saturating_add(progress.under_way);
         if let Some(invoiced) = invoiced {
-            if invoiced > coming || (is_short && invoiced > progress.accepted && invoiced != coming) {
+            let bills_missing_goods = is_short && invoiced > progress.accepted && invoiced != coming;
+            if invoiced > coming || bills_missing_goods {
                 self.shortages.push(sentence("consequence.match-invoiced", invoiced));
             }
         } else if is_short {

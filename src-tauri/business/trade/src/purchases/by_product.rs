@@ -1,4 +1,5 @@
-//! Books counts that name only products: those of the scanner, bare records, and what a void leaves of a count.
+//! Books stock for a count that names products but no lots: one from the scanner, a `GoodsReceived` record that is
+//! signed on its own, or the count that remains after a recount is voided.
 
 use super::delivery::Delivery;
 use super::entry::{Entry, total};
@@ -18,7 +19,8 @@ use workspace::reads::if_here;
 use workspace::records::details::Details as _;
 use workspace::signing::plan::{Plan, Step};
 
-/// Books the count of a delivery. A product whose lots it does not tell keeps its stock, and Home lists it.
+/// Books the count of a delivery. If it cannot be divided among a product's lots, that product's stock stays as it is,
+/// and Home lists the difference.
 fn book_count(plan: &mut Plan, delivery: &Delivery<'_>, mut entry: Entry) -> Result<()> {
     let mut unsettled = Vec::new();
     entry.lines.clear();
@@ -26,14 +28,16 @@ fn book_count(plan: &mut Plan, delivery: &Delivery<'_>, mut entry: Entry) -> Res
     for article in &delivery.purchase.articles {
         let lines = match delivery.lines_by_lot(article) {
             Some(lines) if receipt::find_overdrawn(plan.after(), delivery, article, &lines)?.is_none() => lines,
-            // The rules refuse to restate a lot of ours below what it has given.
+            // Our own lots need no check here: the rules refuse to reduce one below what has been used.
             Some(lines) if delivery.lots_of(article).all(|lot| lot.source == LotSource::Typed) => lines,
             _ => {
                 unsettled.push(article);
                 delivery.booked_lines(article)
             }
         };
-        if lines.len() == 1 && delivery.lots_of(article).next().is_none() && entry.origin.is_none() {
+        // A new lot needs a country of origin, which a count does not state.
+        let cannot_make_lot = delivery.lots_of(article).next().is_none() && entry.origin.is_none();
+        if lines.len() == 1 && cannot_make_lot {
             entry.untracked.insert(article.product.clone());
         }
         entry.lines.extend(lines);
@@ -119,7 +123,8 @@ pub(super) fn changes_stock(workspace: &Workspace, count: &Received) -> Result<b
     Ok(count.instead.is_some() || !is_as_booked || is_shared || !has_arrived)
 }
 
-/// The counts of our purchases for a shipment that has arrived complete. `delivers`: its delivery is signed before them.
+/// Proposes the counts of our purchases for a shipment that has arrived complete. `delivers` says that its delivery is
+/// signed before the counts. A purchase is left out if only a person can tell what it has received.
 pub fn complete_counts(
     workspace: &Workspace,
     shipment: &Subject,
@@ -134,9 +139,10 @@ pub fn complete_counts(
     for purchase in &purchases {
         let is_countable = delivers || arrival::is_countable(workspace, &purchase.subject, shipment)?;
         let delivery = if_here(Delivery::load(workspace, purchase, shipment))?;
-        let Some(delivery) = delivery.filter(|delivery| is_countable && delivery.arrived().is_none()) else {
+        let Some(delivery) = delivery else { continue };
+        if !is_countable || delivery.arrived().is_some() {
             continue;
-        };
+        }
         // A supplier's file does not say how a product is divided between orders.
         let is_shared = |product| purchases.iter().filter(|one| one.article(product).is_some()).count() > 1;
         let is_guessed = (delivery.lots.iter()).any(|lot| lot.source == LotSource::Advised && is_shared(&lot.product));

@@ -1,4 +1,5 @@
-//! Reads one delivery of a purchase: its lots from every channel, and what its receipt says of each.
+//! Reads one delivery of a purchase: its lots, whether packed by a member, advised by file or typed in the receipt, and
+//! what the receipt says of each.
 
 use super::entry::{Entry, FormerEntry, Line, line_of, total};
 use super::expected::{divide, purchases_of, stated_goods};
@@ -20,15 +21,15 @@ use workspace::query::pending::PendingView;
 /// A lot of the ledger in a delivery. Amounts are millionths of the ordered unit.
 #[derive(Clone, Debug)]
 pub(super) struct DeliveredLot {
-    /// As the purchase names it.
+    /// The product as the purchase names it.
     pub product: Subject,
     /// None for untracked goods.
     pub stock: Option<Stock>,
     pub number: String,
     pub source: LotSource,
-    /// What the ledger has of it for this purchase.
+    /// The quantity of the lot that is meant for this purchase.
     pub sent: i64,
-    /// What the receipts of other purchases have left of it.
+    /// The lot's quantity in the shipment, less what the receipts of other purchases have taken.
     pub available: i64,
     /// What the receipt says, if it names the lot.
     pub found: Option<Amounts>,
@@ -39,7 +40,7 @@ impl DeliveredLot {
         self.stock.as_ref().map(|stock| &stock.lot)
     }
 
-    /// Whether it is here for another purchase only.
+    /// Whether the shipment carries this lot only for other purchases.
     pub const fn is_for_others(&self) -> bool {
         self.sent == 0 && self.found.is_none()
     }
@@ -54,9 +55,9 @@ impl DeliveredLot {
 pub(super) struct Delivery<'a> {
     pub purchase: &'a Purchase,
     pub shipment: Subject,
-    /// The supplier's first, then those that the receipt has made.
+    /// The supplier's lots first, then those that the receipt has made.
     pub lots: Vec<DeliveredLot>,
-    /// What the stock reads.
+    /// The stored receipt by lot, from which the stock is calculated.
     pub receipt: Option<Receipt>,
     /// Whether another purchase has a receipt of the same shipment.
     pub has_other_receipts: bool,
@@ -65,6 +66,7 @@ pub(super) struct Delivery<'a> {
     versions: Vec<Entry>,
 }
 
+/// What these receipts say of one stock; `None` if none of them names it.
 fn found_in<'a>(receipts: impl IntoIterator<Item = &'a Receipt>, stock: &Stock, article: &Article) -> Option<Amounts> {
     let lines = receipts.into_iter().flat_map(|receipt| &receipt.lines);
     lines
@@ -93,6 +95,7 @@ impl<'a> Delivery<'a> {
         };
         delivery.add_stated_lots(&pending, &others)?;
         for line in delivery.receipt.clone().iter().flat_map(|receipt| &receipt.lines) {
+            // A lot that was not packed in the shipment is either advised, and so known already, or typed.
             if line.received_in.is_none() {
                 delivery.add_typed_lot(&pending, &line.lot)?;
             }
@@ -110,20 +113,18 @@ impl<'a> Delivery<'a> {
         Ok(delivery)
     }
 
+    /// Adds the lots that the supplier has packed or advised. `others` are other purchases' receipts of the shipment.
     fn add_stated_lots(&mut self, pending: &PendingView<'_>, others: &[Receipt]) -> Result<()> {
         let workspace = pending.workspace;
         let stated = stated_goods(pending, &self.shipment)?;
-        let mut shares = if orders_of(workspace, &self.shipment)?.len() > 1 {
-            let purchases = purchases_of(workspace, &self.shipment)?;
-            divide(workspace, &self.shipment, stated.clone(), &purchases)?
+        let joint_purchases;
+        let purchases = if orders_of(workspace, &self.shipment)?.len() > 1 {
+            joint_purchases = purchases_of(workspace, &self.shipment)?;
+            joint_purchases.as_slice()
         } else {
-            divide(
-                workspace,
-                &self.shipment,
-                stated.clone(),
-                std::slice::from_ref(self.purchase),
-            )?
+            std::slice::from_ref(self.purchase)
         };
+        let mut shares = divide(workspace, &self.shipment, stated.clone(), purchases)?;
         shares.retain(|share| share.order.as_ref() == Some(&self.purchase.subject));
         for goods in stated {
             let Some(article) = goods.article_in(self.purchase) else {
@@ -148,7 +149,7 @@ impl<'a> Delivery<'a> {
         Ok(())
     }
 
-    /// Returns false for a lot that is void, or fits no line of the purchase.
+    /// Adds a lot that the receipt has made. Returns false if the lot is void or fits no line of the purchase.
     fn add_typed_lot(&mut self, pending: &PendingView<'_>, lot: &Subject) -> Result<bool> {
         if self.lot(lot).is_some() {
             return Ok(true);
@@ -204,16 +205,16 @@ impl<'a> Delivery<'a> {
         self.entry.at.as_ref().or(counted)
     }
 
-    /// What the receipt says of a product. The order may not have its count yet.
+    /// What was received of a product. A count on the order that differs from the entry overrides it.
     pub fn found(&self, article: &Article) -> Amounts {
         let entered = total(&self.entry.lines, article);
-        let counted = self.purchase.counted(&self.shipment, article);
-        counted
-            .filter(|counted| *counted != self.entry.on_order(article))
-            .unwrap_or(entered)
+        match self.purchase.counted(&self.shipment, article) {
+            Some(counted) if counted != self.entry.on_order(article) => counted,
+            _ => entered,
+        }
     }
 
-    /// Whether the receipt counts goods of a product that no lot of this delivery is meant to hold.
+    /// Whether a product of this delivery is received without lots.
     pub fn is_untracked(&self, article: &Article) -> bool {
         if self.lots_of(article).next().is_some() {
             return self.lots_of(article).any(|lot| lot.stock.is_none());
@@ -240,10 +241,10 @@ impl<'a> Delivery<'a> {
         self.lines_with(article, |lot| lot.found.unwrap_or(Amounts::all_accepted(lot.sent)))
     }
 
-    /// Divides what was found of a product among its lots; none if only a person knows how.
+    /// Divides what was received of a product among its lots; `None` if only a person knows how.
     pub fn lines_by_lot(&self, article: &Article) -> Option<Vec<Line>> {
         let found = self.found(article);
-        // An earlier release has put the recount of all shipments on one of them.
+        // Amounts are negative where an older release has stored the recount of all shipments on one of them.
         if found.rejected < 0 || found.accepted() < 0 {
             return None;
         }
@@ -254,6 +255,7 @@ impl<'a> Delivery<'a> {
         if found.received == 0 {
             return Some(self.lines_with(article, |_| found));
         }
+        // An entry with the same total tells the lots, as after the void of a recount.
         if let Some(entry) = self.versions.iter().find(|entry| total(&entry.lines, article) == found) {
             let own = entry.lines.iter().filter(|line| line.product == article.product);
             let renumbered = own.map(|line| {
@@ -266,8 +268,10 @@ impl<'a> Delivery<'a> {
         match booked.as_slice() {
             [] => Some(vec![Line::new(article, None, "", found)]),
             [only] => Some(vec![Line::new(article, only.lot.as_ref(), &only.number, found)]),
-            _ => Some(self.lines_with(article, |lot| Amounts::all_accepted(lot.sent)))
-                .filter(|sent| total(sent, article) == found),
+            _ => {
+                let as_sent = self.lines_with(article, |lot| Amounts::all_accepted(lot.sent));
+                (total(&as_sent, article) == found).then_some(as_sent)
+            }
         }
     }
 

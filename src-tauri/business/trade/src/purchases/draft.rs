@@ -33,7 +33,8 @@ pub(super) fn has_receipt(workspace: &Workspace, purchase: &Purchase, shipment: 
     Ok(newest.is_some_and(|entry| entry.at.is_some()))
 }
 
-/// A member that has packed nothing yet will name its lots later, and ours would double them.
+/// A member's shipment cannot be received while it is only planned: the member will pack its own lots later, and lots
+/// made by our receipt would double the stock.
 fn can_be_received(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     Ok(match shipment_state(workspace, shipment)?.stage {
         Stage::Cancelled => false,
@@ -55,7 +56,8 @@ pub(super) fn open_shipments(workspace: &Workspace, purchase: &Purchase) -> Resu
     Ok(open)
 }
 
-/// Refuses another order's shipment, and a member's goods without one unless they are received ahead.
+/// Checks the shipment of a receipt; `None` means that the receipt makes one. For a member's goods that needs
+/// `is_ahead` (see [`ahead`]).
 pub(super) fn checked_shipment(
     workspace: &Workspace,
     purchase: &Purchase,
@@ -81,7 +83,9 @@ pub(super) fn version(workspace: &Workspace, purchase: &Purchase) -> Result<Stri
     }
     for shipment in &purchase.shipments {
         let entries = Entry::versions(&pending, &purchase.subject, shipment)?.len();
-        parts.extend((entries > 0).then(|| format!("{shipment} {entries}")));
+        if entries > 0 {
+            parts.push(format!("{shipment} {entries}"));
+        }
     }
     Ok(short_hash(parts.join(" ").as_bytes()))
 }
@@ -101,7 +105,7 @@ fn counted_on_arrival(pending: &PendingView<'_>, lot: &Subject) -> Result<Option
     Ok(found)
 }
 
-/// The lines of a delivery that has arrived as its supplier states, or as its lots were counted.
+/// Proposes what the supplier states of each lot, or less if a stock count on arrival has found less.
 pub(super) fn proposed_lines(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<Line>> {
     let pending = workspace.pending();
     let is_whole = |lot: &&DeliveredLot| lot.source == LotSource::Advised && lot.sent == lot.available;
@@ -172,7 +176,7 @@ fn row(pending: &PendingView<'_>, delivery: &Delivery<'_>, article: &Article, li
     })
 }
 
-/// At least one for each product, since any may have come.
+/// The rows of the form. Each ordered product gets at least one, since any may have come.
 fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsReceiptRow>> {
     let pending = workspace.pending();
     let articles = &delivery.purchase.articles;
@@ -185,6 +189,7 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
         Vec::from_iter(articles.iter().flat_map(|article| delivery.standing_lines(article)))
     };
     let is_unstated = is_new && lines.is_empty();
+    // If the supplier has stated nothing, we expect what we have declared to customs, or else the rest of the order.
     let mut declared = Vec::new();
     if is_unstated {
         declared = if_here(declared_goods(workspace, &delivery.shipment))?.unwrap_or_default();
@@ -213,15 +218,15 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
 pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<GoodsReceiptStatus> {
     let Delivery { purchase, shipment, .. } = delivery;
     let state = shipment_state(workspace, shipment)?;
-    let is_closed = !state.is_with_consignee() && delivery.is_packed_for_us(workspace)?;
+    let is_stock_locked = !state.is_with_consignee() && delivery.is_packed_for_us(workspace)?;
     let is_uncounted = !purchase.counts.contains_key(shipment);
-    let can_open = is_closed && arrival::obstacle(workspace, shipment, &state).is_none();
+    let can_unlock = is_stock_locked && arrival::obstacle(workspace, shipment, &state).is_none();
     let can_count = is_uncounted && arrival::is_countable(workspace, &purchase.subject, shipment)?;
     Ok(if delivery.arrived().is_none() {
         GoodsReceiptStatus::New
-    } else if can_open || can_count {
+    } else if can_unlock || can_count {
         GoodsReceiptStatus::ToComplete
-    } else if is_closed {
+    } else if is_stock_locked {
         GoodsReceiptStatus::AwaitingDelivery
     } else if is_uncounted {
         GoodsReceiptStatus::AwaitingArrival
@@ -237,7 +242,10 @@ fn proposed_origin(workspace: &Workspace, purchase: &Purchase) -> Result<Option<
     for article in &purchase.articles {
         origins.insert(if_here(origin::of_product(&pending, &article.our_product))?.flatten());
     }
-    Ok(origins.pop_first().flatten().filter(|_| origins.is_empty()))
+    if origins.len() > 1 {
+        return Ok(None);
+    }
+    Ok(origins.pop_first().flatten())
 }
 
 /// The proposal for a delivery without a shipment.
@@ -294,12 +302,8 @@ pub(super) fn draft(
     let blank = blank(workspace, &purchase)?;
     let mut tracked = purchase.view.shipments.iter().zip(&purchase.shipments);
     let to_count = tracked.find(|(sent, _)| sent.to_count).map(|(_, shipment)| shipment);
-    match checked_shipment(
-        workspace,
-        &purchase,
-        shipment.or(to_count).or(blank.open_shipments.first()),
-        is_ahead,
-    )? {
+    let chosen = shipment.or(to_count).or(blank.open_shipments.first());
+    match checked_shipment(workspace, &purchase, chosen, is_ahead)? {
         Some(shipment) => of_shipment(workspace, &purchase, &shipment, blank),
         None => Ok(blank),
     }

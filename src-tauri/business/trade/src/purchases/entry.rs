@@ -1,4 +1,4 @@
-//! Sealed details of how a receipt was entered: what its correction and its void need, and stock does not.
+//! Stores a goods receipt as it was entered, in sealed details. Its correction and its void read this; stock does not.
 
 use super::purchase::{Amounts, Article};
 use base::error::Result;
@@ -46,7 +46,7 @@ pub(super) fn total(lines: &[Line], article: &Article) -> Amounts {
     Amounts::sum(own.map(Line::amounts))
 }
 
-/// The line that has booked a lot, or the void one that it replaces. The lot may have got another product since.
+/// The line that has booked a lot, or the void lot that it replaces. A correction may have changed the lot's product.
 pub(super) fn line_of<'a>(pending: &PendingView<'_>, lines: &'a [Line], lot: &Subject) -> Result<Option<&'a Line>> {
     if let Some(line) = lines.iter().find(|line| line.lot.as_ref() == Some(lot)) {
         return Ok(Some(line));
@@ -70,19 +70,20 @@ pub(super) fn all_lines(pending: &PendingView<'_>, shipment: &Subject) -> Result
     Ok(newest.into_values().flatten().collect())
 }
 
-/// Details about a shipment. Each record replaces only the entry of its own order.
+/// One purchase's receipt of a shipment, stored on the shipment. Each record replaces only the entry of its own order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Entry {
     pub order: Subject,
     pub lines: Vec<Line>,
-    /// When the goods arrived.
+    /// When the goods arrived; `None` if there is no receipt.
     pub at: Option<EventTime>,
-    /// The origin of the lots that it makes.
+    /// The country of origin of the lots that the receipt makes.
     pub origin: Option<String>,
-    /// When those were made, if that was stated.
+    /// When those lots were manufactured, if that was stated.
     pub made: Option<EventTime>,
     /// The products for which it makes no lots.
     pub untracked: BTreeSet<Subject>,
+    /// The shipment was planned for this receipt, so a void may take it back too.
     pub has_made_shipment: bool,
     /// The time of the arrival and the delivery that were signed with it.
     pub delivered: Option<Time>,
@@ -125,7 +126,7 @@ impl Entry {
         }
     }
 
-    /// Oldest first. A void has left an empty one.
+    /// All entries of an order on a shipment, the oldest first. A void adds an empty entry.
     pub fn versions(pending: &PendingView<'_>, order: &Subject, shipment: &Subject) -> Result<Vec<Self>> {
         let mut all = versions::<Self>(pending, shipment)?;
         all.retain(|entry| entry.order == *order);
@@ -144,7 +145,7 @@ pub(super) struct FormerEntry {
     pub lots: Vec<FormerLot>,
 }
 
-/// It holds only the accepted goods.
+/// A lot of a [`FormerEntry`]. It holds only the accepted goods.
 #[derive(Serialize, Deserialize)]
 pub(super) struct FormerLot {
     pub product: Subject,

@@ -42,7 +42,7 @@ pub struct SentGoods {
     pub lot: Option<Subject>,
     /// The number on the cartons; empty without a lot.
     pub number: String,
-    /// Of a typed delivery, what was received.
+    /// What the supplier has sent; for a typed delivery, what was received.
     pub sent: Quantity,
     pub source: LotSource,
 }
@@ -102,9 +102,10 @@ pub fn advised_packing(workspace: &Workspace, shipment: &Subject) -> Result<Advi
     let mut kinds = BTreeSet::new();
     for (partner, first) in &links.by {
         for link in std::iter::once(first).chain(&first.further) {
-            let Some(theirs) = link.theirs.as_ref().filter(|_| !link.lots.is_empty()) else {
+            let Some(theirs) = &link.theirs else { continue };
+            if link.lots.is_empty() {
                 continue;
-            };
+            }
             kinds.insert(link.packing.kind.clone());
             for mass in &link.packing.masses {
                 let (_, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, &mass.lot)?;
@@ -113,7 +114,8 @@ pub fn advised_packing(workspace: &Workspace, shipment: &Subject) -> Result<Advi
             }
         }
     }
-    let kind = kinds.pop_first().flatten().filter(|_| kinds.is_empty());
+    let is_one_kind = kinds.len() == 1;
+    let kind = if is_one_kind { kinds.pop_first().flatten() } else { None };
     Ok(AdvisedPacking { kind, masses })
 }
 
@@ -158,7 +160,7 @@ pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Res
         if let Some(State::Lot(state)) = pending.state(&lot)?.as_deref()
             && let Some(mut product) = product_of(workspace, &lot)?
         {
-            // A lot that has got another product stays on the line of its receipt.
+            // A lot whose product was corrected after the receipt stays on the order line that received it.
             if !received.is_empty()
                 && received.iter().all(|line| line.product != product)
                 && let Some(line) = line_of(pending, &received, &lot)?
@@ -203,8 +205,8 @@ pub fn is_received(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     Ok(false)
 }
 
-/// How much of each product a purchase takes from a shipment that it shares. A file does not say, so it takes what it
-/// has counted, or else what it lacks.
+/// How much of each product a purchase takes from a shipment that it shares: its share of the packing. A supplier's
+/// file states no shares, so the purchase then takes what it has received, or else what it still lacks.
 fn claims(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Result<BTreeMap<Subject, i64>> {
     let mut parts = shipped_of(workspace, &purchase.view)?.shipments.into_iter();
     let packed = parts.find(|part| part.shipment == *shipment);
@@ -221,7 +223,8 @@ fn claims(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Res
     Ok(purchase.articles.iter().zip(&packed).map(claim).collect())
 }
 
-/// Fills the purchases in turn, lot by lot. The last one that has a product takes any excess.
+/// Divides a shipment's goods among its purchases, filling each in turn, lot by lot. The last purchase that has a
+/// product takes any excess.
 pub(super) fn divide(
     workspace: &Workspace,
     shipment: &Subject,
@@ -229,9 +232,8 @@ pub(super) fn divide(
     purchases: &[Purchase],
 ) -> Result<Vec<SentGoods>> {
     let mut divided = Vec::new();
-    let mut later = purchases;
-    while let Some((purchase, others)) = later.split_first() {
-        later = others;
+    for (position, purchase) in purchases.iter().enumerate() {
+        let later = &purchases[position + 1..];
         let mut claimed = BTreeMap::new();
         if !later.is_empty() {
             claimed = claims(workspace, purchase, shipment)?;
@@ -303,12 +305,8 @@ pub(super) fn declared_goods(workspace: &Workspace, shipment: &Subject) -> Resul
         sent: line.quantity.clone(),
         source: LotSource::Typed,
     });
-    divide(
-        workspace,
-        shipment,
-        declared.collect(),
-        &purchases_of(workspace, shipment)?,
-    )
+    let purchases = purchases_of(workspace, shipment)?;
+    divide(workspace, shipment, declared.collect(), &purchases)
 }
 
 fn received_of(delivery: &Delivery<'_>, article: &Article) -> Vec<SentGoods> {

@@ -1,6 +1,6 @@
 //! Says what the buyer's goods receipts have found in a shipment, for the papers of its delivery.
 
-use super::entry::Entry;
+use super::entry::{Entry, Line};
 use super::purchase::Amounts;
 use base::error::Result;
 use ledger::Subject;
@@ -22,11 +22,11 @@ pub struct FoundLine {
     pub expected: Quantity,
     pub is_packed: bool,
     pub received: Quantity,
-    /// Goods that were damaged in transit included.
+    /// Includes goods that were damaged in transit, which the order counts as accepted.
     pub rejected: Quantity,
 }
 
-/// It is empty until a receipt is signed, and for firms that do not read the orders.
+/// The receipts of a shipment. Empty until one is signed, and for firms that cannot read the orders.
 #[derive(Clone, Debug, Default)]
 pub struct FoundGoods {
     /// The numbers of the orders.
@@ -52,6 +52,7 @@ fn counted(pending: &PendingView<'_>, order: &Subject, shipment: &Subject) -> Re
     Ok(sums)
 }
 
+/// Adds a line for each product of an order that was expected or received in the shipment.
 fn add_order(pending: &PendingView<'_>, view: &OrderView, shipment: &Subject, found: &mut FoundGoods) -> Result<()> {
     let order = &view.subject;
     let on_order = counted(pending, order, shipment)?;
@@ -66,20 +67,16 @@ fn add_order(pending: &PendingView<'_>, view: &OrderView, shipment: &Subject, fo
     for (at, line) in view.lines.iter().enumerate() {
         let product = line.product.clone();
         let unit = line.ordered.unit;
-        let own = Amounts::sum(
-            entered
-                .iter()
-                .filter(|one| one.product == product)
-                .map(|one| one.amounts()),
-        );
+        let of_product = entered.iter().filter(|entered| entered.product == product);
+        let in_entry = Amounts::sum(of_product.map(Line::amounts));
         let counted = on_order.get(&product).copied();
-        let received = counted.unwrap_or(own).received;
-        let elsewhere = line.received.millionths_in(unit) - counted.unwrap_or_default().received;
+        let received = counted.unwrap_or(in_entry).received;
+        let in_other_shipments = line.received.millionths_in(unit) - counted.unwrap_or_default().received;
         let expected = match holds.get(at).filter(|_| is_packed) {
             Some(held) => held.millionths_in(unit),
             // A product that this delivery does not have may come with the next.
             None if received == 0 => 0,
-            None => (line.ordered.millionths_in(unit) - elsewhere).max(0),
+            None => (line.ordered.millionths_in(unit) - in_other_shipments).max(0),
         };
         if expected > 0 || received > 0 {
             found.lines.push(FoundLine {
@@ -87,7 +84,7 @@ fn add_order(pending: &PendingView<'_>, view: &OrderView, shipment: &Subject, fo
                 expected: Quantity::from_millionths(expected, unit),
                 is_packed,
                 received: Quantity::from_millionths(received.max(0), unit),
-                rejected: Quantity::from_millionths(own.rejected.max(counted.unwrap_or_default().rejected), unit),
+                rejected: Quantity::from_millionths(in_entry.rejected.max(counted.unwrap_or_default().rejected), unit),
             });
         }
     }

@@ -27,7 +27,7 @@ fn trimmed(text: Option<&String>) -> Option<&str> {
 
 /// Under the D terms the seller bears the risk up to the destination; under all others it passes before the main carriage
 /// (Incoterms 2020, A3).
-pub(super) fn travels_at_our_risk(purchase: &super::purchase::Purchase) -> bool {
+pub(super) fn travels_at_our_risk(purchase: &Purchase) -> bool {
     let terms = purchase.view.delivery.as_ref();
     terms.is_some_and(|terms| !formats::incoterms::is_delivered(terms.incoterm))
 }
@@ -51,7 +51,8 @@ fn past_day(text: &str, field: &str, latest: NaiveDate) -> Result<NaiveDate> {
     Ok(day)
 }
 
-/// Now for today. On another day, its beginning or the shipment's last event of that day.
+/// The time of a receipt. A correction keeps it unless the day changes. Otherwise it is the present time for today and
+/// the beginning of an earlier day, but not before the shipment's last event of that day.
 fn arrival_time(workspace: &Workspace, delivery: &Delivery<'_>, day: Option<&str>) -> Result<EventTime> {
     let today = today(workspace);
     let day = day.map(|text| past_day(text, "day", today)).transpose()?;
@@ -85,7 +86,8 @@ fn amount(article: &Article, quantity: Option<&Quantity>, field: &str) -> Result
     Ok(quantity.millionths_in(article.unit))
 }
 
-/// The carton number that a line means. It is empty for goods without one.
+/// The lot number on the cartons that a line means; empty for goods without one. `is_alone` says that the input has no
+/// other line of the product, so the line may mean the product's only lot without naming it.
 fn number_of_line(
     delivery: &Delivery<'_>,
     article: &Article,
@@ -113,7 +115,7 @@ fn number_of_line(
     }
 }
 
-/// One line for each of the input's.
+/// Checks the typed lines and converts each, in the same order.
 fn lines(delivery: &Delivery<'_>, typed: &[GoodsReceiptLine]) -> Result<Vec<Line>> {
     if typed.len() > MAX_LINES {
         return Err(ErrorCode::PurchaseLines.at("lines").with("most", MAX_LINES));

@@ -24,7 +24,7 @@ use workspace::query::names::number_of;
 use workspace::reads::if_here;
 use workspace::signing::types::SigningEffect;
 
-/// Products that a difference names.
+/// The most products that are named to explain a difference.
 const MAX_PRODUCTS: usize = 20;
 
 fn invoices_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Payable>> {
@@ -35,7 +35,8 @@ fn invoices_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Payable>>
     Ok(invoices)
 }
 
-/// A file does not divide an invoice among its purchases, so those are compared together.
+/// A purchase and all that share an undivided invoice with it, with their invoices. A supplier's file does not divide
+/// an invoice among its purchases, so those are compared together.
 fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTreeSet<Subject>, Vec<Payable>)> {
     let mut orders = BTreeSet::new();
     let mut invoices = Vec::<Payable>::new();
@@ -56,7 +57,8 @@ fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTree
     Ok((orders, invoices))
 }
 
-/// What an invoice bills of these purchases after its credit notes. A member's say which purchase they are for.
+/// What an invoice bills of these purchases, less its credit notes. A member's documents state the amount of each
+/// purchase; whatever is left undivided is shared out.
 fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject>) -> Result<i64> {
     let mut undivided = invoice.total.saturating_sub(invoice.credited);
     let mut own = 0_i64;
@@ -129,7 +131,8 @@ fn invoiced_elsewhere(workspace: &Workspace, purchase: &Purchase, invoices: &[Pa
     Ok(before.total - before.entered)
 }
 
-/// Adds what speaks against the amount `invoiced`. `tolerance` covers the rounding of each invoice.
+/// Adds the differences if more is `invoiced` than was ordered or received. Billing goods that are still to come is no
+/// difference, and is noted as `awaited`. `tolerance` covers the rounding of each invoice.
 fn judge(found: &mut InvoiceMatch, billable: &Billable, invoiced: i64, tolerance: i64) {
     let equals = |amount: i64| invoiced.saturating_sub(amount).saturating_abs() <= tolerance;
     let exceeds = |amount: i64| invoiced > amount && !equals(amount);
@@ -211,12 +214,13 @@ pub fn compare(
         };
         let billed = billed_goods(workspace, &purchase, &invoices)?;
         billable.add_purchase(workspace, &purchase, &prices, billed.as_ref())?;
-        if prices.total == prices.net {
+        // VAT that an invoice adds to net prices is no overcharge.
+        let is_agreed_without_vat = prices.total == prices.net;
+        if is_agreed_without_vat {
             unstated_vat = unstated_vat.saturating_add(added_vat(workspace, subject, &invoices, &prices.currency)?);
         }
-        found.invoiced = found
-            .invoiced
-            .saturating_add(invoiced_elsewhere(workspace, &purchase, &invoices)?);
+        let before_import = invoiced_elsewhere(workspace, &purchase, &invoices)?;
+        found.invoiced = found.invoiced.saturating_add(before_import);
         found.currency = prices.currency;
     }
     let mut tolerance = 0;

@@ -27,6 +27,7 @@ use workspace::query::shipments::shipment_view;
 use workspace::records::details::Change;
 use workspace::signing::plan::{Plan, Step};
 
+/// Collects the stored receipt's lines and the lots' records while an entry is booked.
 struct Booking<'a> {
     plan: &'a mut Plan,
     delivery: &'a Delivery<'a>,
@@ -52,7 +53,7 @@ impl Booking<'_> {
         self.lines.iter().any(|line| line.lot == *lot)
     }
 
-    /// Returns the first lot that holds the line's goods.
+    /// Fills the supplier's lots with the line's number, and puts any rest into a lot of ours. Returns the first lot.
     fn add_line(&mut self, article: &Article, line: &Line) -> Result<Option<Subject>> {
         let delivery = self.delivery;
         let mut rest = line.amounts();
@@ -72,9 +73,10 @@ impl Booking<'_> {
             return Ok(stated.cloned());
         }
         let lot = match self.typed_lot(article, line) {
-            Some(lot) => self
-                .restate(&lot, line, &article.quantity(rest.received))
-                .map(|()| lot)?,
+            Some(lot) => {
+                self.restate(&lot, line, &article.quantity(rest.received))?;
+                lot
+            }
             None => self.make(article, line, rest.received, stated)?,
         };
         self.note(article, &Stock::new(&lot, None), rest);
@@ -95,6 +97,7 @@ impl Booking<'_> {
             .and_then(|lot| lot.subject().cloned())
     }
 
+    /// Corrects the quantity, origin, date and number of a lot that an earlier version of the receipt has made.
     fn restate(&mut self, lot: &Subject, line: &Line, received: &Quantity) -> Result<()> {
         let before = &self.delivery.entry;
         let state = lot_state(self.plan.after(), lot)?;
@@ -106,16 +109,13 @@ impl Booking<'_> {
             let Some(gone) = error.values.get("gone").cloned() else {
                 return Err(error);
             };
-            return Err(used_refusal(
-                self.plan.after(),
-                &Stock::new(lot, None),
-                &line.number,
-                &gone,
-            )?);
+            let stock = Stock::new(lot, None);
+            return Err(used_refusal(self.plan.after(), &stock, &line.number, &gone)?);
         }
         let mark = Stocktaking::of(&self.plan.after().pending(), lot)?;
-        let is_restated = self.entry.made != before.made;
-        if is_restated || (self.entry.made.is_none() && Some(self.at) != self.delivery.arrived()) {
+        // Without a date of manufacture, a lot is dated by its arrival.
+        let follows_new_arrival = self.entry.made.is_none() && Some(self.at) != self.delivery.arrived();
+        if self.entry.made != before.made || follows_new_arrival {
             redate_lot(self.plan, lot, self.entry.made.clone(), self.at.clone())?;
             let day = self.entry.made.is_none();
             self.changes
@@ -126,7 +126,8 @@ impl Booking<'_> {
         Ok(())
     }
 
-    /// A receipt knows where the goods were sent from, and perhaps when they were made.
+    /// Marks the facts of a new lot that only stand in: its place is where the goods were sent from, and its day is
+    /// that of the arrival unless the receipt states when they were made.
     const fn stocktaking(&self) -> Stocktaking {
         Stocktaking {
             day: self.entry.made.is_none(),
@@ -134,18 +135,16 @@ impl Booking<'_> {
         }
     }
 
+    /// Goods that came without a lot number get that of their shipment.
     fn carton_number(&self, line: &Line) -> String {
-        let stated = self.supplier_numbers(line).pop_first();
-        stated.unwrap_or_else(|| number_of(&self.delivery.shipment))
+        if line.number.is_empty() {
+            number_of(&self.delivery.shipment)
+        } else {
+            line.number.clone()
+        }
     }
 
-    /// None for goods that came without a lot number.
-    fn supplier_numbers(&self, line: &Line) -> BTreeSet<String> {
-        let is_stated = !line.number.is_empty() && line.number != number_of(&self.delivery.shipment);
-        BTreeSet::from_iter(is_stated.then(|| line.number.clone()))
-    }
-
-    /// A surplus has the origin and the expiry date of the supplier's lot, `stated`.
+    /// Makes a bought-in lot. A surplus takes the origin and the expiry date of the supplier's lot, `stated`.
     fn make(&mut self, article: &Article, line: &Line, received: i64, stated: Option<&Subject>) -> Result<Subject> {
         let workspace = self.plan.after();
         let pending = workspace.pending();
@@ -182,7 +181,8 @@ impl Booking<'_> {
         if expiry::of(&pending, &new.lot)? != expires {
             self.changes.push(expiry::change(&new.lot, expires));
         }
-        if self.supplier_numbers(line).is_empty() {
+        let lacks_supplier_number = number == number_of(&self.delivery.shipment);
+        if lacks_supplier_number {
             self.changes.push(may_hold(workspace, &new.lot, BTreeSet::new())?);
         }
         Ok(new.lot)

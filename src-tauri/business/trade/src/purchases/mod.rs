@@ -1,4 +1,4 @@
-//! The goods receipt, which sets our stock whichever way a supplier reports.
+//! Goods receipts, which put purchased goods into stock, and the match of a supplier's invoices with them.
 
 pub mod advised_packing;
 pub mod ahead;

@@ -16,7 +16,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
-/// Millionths of the ordered unit.
+/// What was received and rejected of a product, in millionths of the ordered unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Amounts {
     /// Rejected goods included.
@@ -61,14 +61,14 @@ impl Amounts {
 
 /// A line of a purchase.
 pub(super) struct Article {
-    /// As the purchase names it.
+    /// The product as the purchase names it, which may be the supplier's.
     pub product: Subject,
     pub our_product: Subject,
     pub unit: Unit,
     pub ordered: i64,
-    /// Over all shipments.
+    /// What the order has counted, over all shipments.
     pub counted: Amounts,
-    /// With the receipts that the order has not counted yet, and what came before it was imported.
+    /// `counted`, plus receipts that the order has not counted yet and deliveries from before it was imported.
     pub found: Amounts,
 }
 
@@ -77,6 +77,7 @@ impl Article {
         Quantity::from_millionths(millionths, self.unit)
     }
 
+    /// What is still to be delivered, including replacements for rejected goods.
     pub fn open(&self) -> i64 {
         (self.ordered - self.found.accepted()).max(0)
     }
@@ -92,7 +93,7 @@ impl Article {
 
 /// The count of one shipment on the order, after all recounts.
 pub(super) struct Count {
-    /// The first count.
+    /// The record of the first count.
     pub record: Hash,
     pub at: EventTime,
     pub products: BTreeMap<Subject, Amounts>,
@@ -188,7 +189,7 @@ impl Purchase {
         Outstanding::of_purchase(&self.view, open.collect())
     }
 
-    /// The line of a product, under either of its names.
+    /// The line of a product, given as the purchase names it or as our own product.
     pub fn article(&self, product: &Subject) -> Option<&Article> {
         let named = self.articles.iter().find(|article| article.product == *product);
         named.or_else(|| self.articles.iter().find(|article| article.our_product == *product))
@@ -210,7 +211,8 @@ impl Purchase {
         self.counted(shipment, article).or(entered)
     }
 
-    /// The count or recount that gives a shipment these amounts; none if it has them.
+    /// The count or recount after which the order has the amounts `found` for a shipment; `None` if it has them
+    /// already.
     pub fn count_record(
         &self,
         shipment: &Subject,
@@ -233,6 +235,7 @@ impl Purchase {
                 instead.push(article.ledger_line(before));
             }
         }
+        // A first count is signed even if nothing has arrived.
         if lines.is_empty() && !is_recount {
             lines.push(self.articles.first()?.ledger_line(Amounts::default()));
         }

@@ -1,4 +1,12 @@
-//! Plans a goods receipt, its correction and its void, in every channel.
+//! Answers "What does a goods receipt book?", for a purchase that was typed, came by file or was made with a member.
+//!
+//! A receipt states all that one shipment has brought, so a correction replaces it. Its plan has three parts:
+//!
+//! - `arrival` plans the shipment if there is none, and records its delivery.
+//! - `count` puts the quantities on the order, as soon as the validators' rules allow that.
+//! - `book` puts the accepted goods into stock by lot, and blocks the rejected ones.
+//!
+//! A receipt may not accept less of a lot than has been used already. A void takes back all three parts.
 
 use super::arrival::{self, is_arrival_at};
 use super::delivery::Delivery;
@@ -26,7 +34,7 @@ pub(super) fn may_book(workspace: &Workspace) -> Result<bool> {
     steps::may_sign(workspace, KindId::SupplyChainAnnotated)
 }
 
-/// The refusal of lines that accept less of a lot than has been taken from it.
+/// Returns the error to show if `lines` accept less of a lot than has already been packed or otherwise used.
 pub(super) fn find_overdrawn(
     workspace: &Workspace,
     delivery: &Delivery<'_>,
@@ -46,7 +54,7 @@ pub(super) fn find_overdrawn(
         let mut first_stock = None;
         for lot in delivery.lots_of(article).filter(|lot| lot.number == before.number) {
             let Some(stock) = &lot.stock else { continue };
-            // A count says what is there, whatever the receipt says.
+            // A stock count has fixed this lot's quantity, whatever the receipt says.
             if warnings::is_counted(&pending, stock)? {
                 continue 'lots;
             }
@@ -85,13 +93,18 @@ fn count(plan: &mut Plan, shipment: &Subject, entry: &Entry) -> Result<()> {
         explain(plan, "consequence.purchase-uncounted", shipment);
         return Ok(());
     }
-    let record = (entry.at.as_ref()).and_then(|at| purchase.count_record(shipment, at, |one| entry.on_order(one)));
-    let private = PrivateValues::from_iter(entry.note.clone().map(|note| ("note".to_owned(), note.into())));
-    let change = record.map(|record| (Payload::GoodsReceived(record), private));
-    plan.add(Vec::from_iter(change)).map(drop)
+    let mut changes = Vec::new();
+    if let Some(at) = &entry.at
+        && let Some(record) = purchase.count_record(shipment, at, |article| entry.on_order(article))
+    {
+        let private = PrivateValues::from_iter(entry.note.clone().map(|note| ("note".to_owned(), note.into())));
+        changes.push((Payload::GoodsReceived(record), private));
+    }
+    plan.add(changes).map(drop)
 }
 
-/// Takes back the count and the delivery of a receipt that gets another day, unless others rely on them.
+/// Takes back the count and the delivery of a receipt whose day is corrected, so that they are signed with the new day.
+/// They stay if a member or a return relies on them.
 fn clear_dates(plan: &mut Plan, delivery: &Delivery<'_>, entry: &mut Entry) -> Result<()> {
     let purchase = delivery.purchase;
     let Some(count) = purchase.counts.get(&delivery.shipment) else {
@@ -138,7 +151,9 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
         return Err(ErrorCode::PurchaseNothing.at("lines"));
     }
     for article in &purchase.articles {
-        find_overdrawn(plan.after(), &delivery, article, &entry.lines)?.map_or(Ok(()), Err)?;
+        if let Some(refusal) = find_overdrawn(plan.after(), &delivery, article, &entry.lines)? {
+            return Err(refusal);
+        }
     }
     entry.has_made_shipment |= known.is_none();
     if known.is_none() && purchase.is_from_member() {
@@ -178,9 +193,10 @@ fn undo_arrival(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
         || !receipts::read(&plan.after().pending(), shipment)?.is_empty();
     if !is_needed {
         let has_filings = !shipment_state(plan.after(), shipment)?.held.is_empty();
-        let cancels = entry.has_made_shipment && !has_filings && !expected::is_in_a_file(plan.after(), shipment)?;
+        let voids_shipment =
+            entry.has_made_shipment && !has_filings && !expected::is_in_a_file(plan.after(), shipment)?;
         arrival::take_back(plan, shipment, |step| match step {
-            Payload::ShipmentPlanned(_) => cancels,
+            Payload::ShipmentPlanned(_) => voids_shipment,
             Payload::ShipmentReceived(_) => true,
             _ => is_arrival_at(step, entry.delivered),
         })?;
@@ -191,7 +207,7 @@ fn undo_arrival(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
     Ok(())
 }
 
-/// Takes back a shipment that a void receipt had made, once no file keeps it open.
+/// Voids a shipment that was planned only for a receipt that is void, once no partner's file describes it.
 pub fn drop_made_shipment(plan: &mut Plan, shipment: &Subject) -> Result<()> {
     let state = shipment_state(plan.after(), shipment)?;
     if state.stage == Stage::Cancelled || state.stage == Stage::Delivered || !state.held.is_empty() {
@@ -237,7 +253,7 @@ pub(super) fn review_void(
     let delivery = Delivery::load(workspace, &purchase, shipment)?;
     let mut plan = Plan::with_reason(workspace, reason)?;
     match purchase.counts.get(shipment) {
-        // The rest follows as it does from any void of a count.
+        // `by_product::follow_counts` takes back the stock, as after any void of a count.
         Some(count) => {
             plan.target = Some(count.record);
             plan.take_back(&count.record)?;

@@ -17,7 +17,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 
-/// None if the shipment is void, or belongs to another firm's order with the same number.
+/// Describes a shipment that is numbered as a return of this order. `None` if it is void, or belongs to another firm's
+/// order with the same number.
 pub(crate) fn sent_back(
     pending: &PendingView<'_>,
     order: &OrderView,
@@ -52,6 +53,7 @@ pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) ->
         }
         let records = pending.find(&shipment)?.map(|found| found.records).unwrap_or_default();
         for (lot, (mut millionths, unit)) in inbound::packed_lots(&shipment, &records) {
+            // Rejected goods in the return had never been accepted.
             for delivery in &order.shipments {
                 let noted = rejected::noted(&pending, &delivery.subject, &Stock::new(&lot, None))?;
                 millionths -= noted.get(&Disposal::Return(shipment.clone())).copied().unwrap_or(0);

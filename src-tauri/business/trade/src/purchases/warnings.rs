@@ -50,6 +50,7 @@ impl Details for KeptStock {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
+/// Whether a stock count has fixed the quantity of a stock, which then overrides the receipt.
 pub(super) fn is_counted(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
     Ok(stock.entries(pending)?.iter().any(|(_, entry)| entry.counted.is_some()))
 }
@@ -93,7 +94,9 @@ pub(super) fn differences(workspace: &Workspace, delivery: &Delivery<'_>) -> Res
         }
     }
     for kept in versions::<KeptStock>(&pending, &delivery.shipment)? {
-        found.retain(|one| kept.order != delivery.purchase.subject || !kept.differences.contains(one));
+        if kept.order == delivery.purchase.subject {
+            found.retain(|difference| !kept.differences.contains(difference));
+        }
     }
     Ok(found)
 }
@@ -176,11 +179,11 @@ pub(super) fn explain_shortages(plan: &mut Plan, delivery: &Delivery<'_>, entry:
 pub(super) fn explain_doubts(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) {
     let Delivery { purchase, shipment, .. } = delivery;
     let found = |article: &Article| total(&entry.lines, article);
-    let first_time = entry
-        .at
-        .as_ref()
-        .filter(|_| entry.has_made_shipment && delivery.arrived().is_none());
-    if let Some(other) = first_time.and_then(|at| repeated(purchase, shipment, at, found)) {
+    let makes_shipment = entry.has_made_shipment && delivery.arrived().is_none();
+    if makes_shipment
+        && let Some(at) = &entry.at
+        && let Some(other) = repeated(purchase, shipment, at, found)
+    {
         explain(plan, "consequence.purchase-repeated", other);
     }
     let exceeds_order = |article: &&Article| {
@@ -256,29 +259,30 @@ pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Resul
     Ok(Vec::new())
 }
 
-/// Asks the seller for the arrival without which the rules do not count its customer's receipt.
+/// Asks us, the seller, to report the arrival of a shipment that a member has received. Until then the rules do not
+/// count the member's receipt on the order.
 pub(super) fn derive_sale(derivation: &Derivation<'_>) -> Result<()> {
     let us = PartyRef::Party(derivation.workspace.party());
     let order = derivation.pending.state(derivation.subject)?;
-    if matches!(order.as_deref(), Some(State::Order(order)) if order.seller == us && matches!(order.buyer, PartyRef::Party(_)))
-        && let Some(View::Order(view)) = derivation.view()?
-    {
-        for sent in view
-            .shipments
-            .iter()
-            .filter(|sent| !sent.counted && !sent.to_count && sent.arrived.is_none())
-        {
-            let shipment = &sent.subject;
-            let state = derivation.pending.state(shipment)?;
-            if matches!(state.as_deref(), Some(State::Shipment(state)) if state.received) {
-                let task = home_entry(
-                    "receipt-awaits-arrival",
-                    None,
-                    None,
-                    &[("shipment", number_of(shipment))],
-                );
-                derivation.add_task(HomeColumn::Now, task);
-            }
+    let Some(State::Order(order)) = order.as_deref() else {
+        return Ok(());
+    };
+    let is_sale_to_member = order.seller == us && matches!(order.buyer, PartyRef::Party(_));
+    if !is_sale_to_member {
+        return Ok(());
+    }
+    let Some(View::Order(view)) = derivation.view()? else {
+        return Ok(());
+    };
+    for sent in &view.shipments {
+        if sent.counted || sent.to_count || sent.arrived.is_some() {
+            continue;
+        }
+        let state = derivation.pending.state(&sent.subject)?;
+        if matches!(state.as_deref(), Some(State::Shipment(state)) if state.received) {
+            let values = [("shipment", number_of(&sent.subject))];
+            let task = home_entry("receipt-awaits-arrival", None, None, &values);
+            derivation.add_task(HomeColumn::Now, task);
         }
     }
     Ok(())

@@ -1,4 +1,7 @@
-//! Books the return that a customer's file advises. Typing it on the order as well is its goods receipt, so it counts once.
+//! Books the return that a customer's file advises.
+//!
+//! If a person also types that return on the order, the typed quantities are its goods receipt and replace the advised
+//! ones, so the goods come back only once.
 
 use super::from_customer::{add_delivery, add_goods, deliver, returned_in, returns_of, total};
 use super::shipment::set_goods;
@@ -26,7 +29,8 @@ use workspace::records::details::{self, Details, Merge};
 use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
-/// Details about a return: its lots, each with its delivery, for which we have only the word of a file.
+/// Sealed details of a return: the goods that only a file has stated and no person has confirmed. Each is a lot with
+/// the shipment that had delivered it.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Advised(BTreeSet<(Subject, Option<Subject>)>);
 
@@ -74,15 +78,13 @@ fn is_delivered(workspace: &Workspace, order: &Subject, view: &OrderView) -> Res
     Ok(shipped.lines.iter().all(|line| line.open.millionths() == Some(0)))
 }
 
-/// The delivered orders of goods. That status rests on what their shipments hold, so they would await the goods again.
+/// The delivered orders that returned goods come from. The caller closes them: that status rests on what their
+/// shipments hold, so after the return they would await the goods again.
 pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Result<Vec<OrderView>> {
     let mut found: Vec<OrderView> = Vec::new();
     for content in goods {
-        let Some((delivery, product)) = content
-            .received_in
-            .as_ref()
-            .zip(product_of(workspace, &content.subject)?)
-        else {
+        let product = product_of(workspace, &content.subject)?;
+        let (Some(delivery), Some(product)) = (&content.received_in, product) else {
             continue;
         };
         for order in orders_of(workspace, delivery)? {
@@ -98,8 +100,8 @@ pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Resu
     Ok(found)
 }
 
-/// Makes these the goods of a shipment from a customer, which they left at `at`. Returns our shipments that had to be
-/// delivered for it although nobody has said when they were.
+/// Sets the goods of a customer's return, which left the customer at `at`. Our shipments that brought them must be
+/// delivered first; returns those for which the time of delivery had to be guessed.
 pub fn book(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: EventTime) -> Result<Vec<Subject>> {
     let mut undated = Vec::new();
     for content in goods {
@@ -119,7 +121,7 @@ pub fn book(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: Eve
     Ok(undated)
 }
 
-/// A return by file that has lots of a typed one.
+/// A return that came by file and has lots in common with one that is being typed.
 pub(crate) struct AdvisedReturn {
     shipment: Subject,
     /// The goods that the typed ones replace.
@@ -157,7 +159,8 @@ impl AdvisedReturn {
         })
     }
 
-    /// The one that is meant by goods typed on the sale with these shipments. If one may be, the caller must say.
+    /// Finds the advised return that the `typed` goods confirm. `of_sale` are the sale's shipments. `is_same` is the
+    /// user's answer to whether both are one return; if there is a candidate and no answer, the error asks for one.
     pub fn find(
         workspace: &Workspace,
         of_sale: &[Subject],
@@ -166,17 +169,23 @@ impl AdvisedReturn {
     ) -> Result<Option<Self>> {
         let is_valid = |one: &Content| one.quantity.value > 0 && is_from(one, of_sale);
         let may_be_same = is_same != Some(false) && typed.iter().all(is_valid);
-        let Some(delivery) = of_sale.first().filter(|_| may_be_same) else {
+        if !may_be_same {
+            return Ok(None);
+        }
+        let Some(delivery) = of_sale.first() else {
             return Ok(None);
         };
         let customer = shipment_state(workspace, delivery)?.consignee;
         workspace.node.wait_for_views();
         let mut found: Vec<((bool, bool), Self)> = Vec::new();
         for shipment in returns_of(workspace, &customer, typed.iter().map(|one| &one.subject))? {
-            let one = Self::read(workspace, shipment, of_sale, typed)?;
-            let is_delivered = shipment_state(workspace, &one.shipment)?.stage == Stage::Delivered;
-            let unlikeness = (!one.has_quantities_of(typed), is_delivered);
-            found.extend((!one.advised.is_empty()).then_some((unlikeness, one)));
+            let candidate = Self::read(workspace, shipment, of_sale, typed)?;
+            let is_delivered = shipment_state(workspace, &candidate.shipment)?.stage == Stage::Delivered;
+            // Prefer a return with the typed quantities, and then one that is still awaited.
+            let unlikeness = (!candidate.has_quantities_of(typed), is_delivered);
+            if !candidate.advised.is_empty() {
+                found.push((unlikeness, candidate));
+            }
         }
         let likeliest = found.into_iter().min_by_key(|(unlikeness, _)| *unlikeness);
         match (likeliest.map(|(_, one)| one), is_same) {
@@ -195,7 +204,7 @@ impl AdvisedReturn {
         let is_awaited = shipment_state(workspace, &self.shipment)?.stage != Stage::Delivered;
         let before = Advised::read(workspace, &self.shipment)?;
         let received = Advised::of(typed);
-        let left = Advised::of(self.others.iter().filter(|one| before.has(one) && !received.has(one)));
+        let still_advised = Advised::of(self.others.iter().filter(|one| before.has(one) && !received.has(one)));
         if typed.len() != self.advised.len() || typed.iter().any(|one| !self.advised.contains(one)) {
             let mut goods = self.others;
             for content in typed {
@@ -211,7 +220,7 @@ impl AdvisedReturn {
         if is_awaited {
             deliver(&mut steps, &self.shipment, at)?;
         }
-        steps.add(vec![details::change(steps.after(), &self.shipment, &left)?])?;
+        steps.add(vec![details::change(steps.after(), &self.shipment, &still_advised)?])?;
         steps.explain(effect_message("consequence.return-in-file", []).with_value("number", number_of(&self.shipment)));
         steps.review()
     }

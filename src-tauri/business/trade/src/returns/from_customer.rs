@@ -1,4 +1,5 @@
-//! Finds what a customer without a key can send back of a lot, and what it has.
+//! Finds what a customer without a key still holds of a lot and what it has sent back, and records the delivery that
+//! must precede a return.
 
 use crate::shipments::orders_of;
 use crate::shipments::steps::{delivery_steps, shipment_state};
@@ -39,7 +40,7 @@ pub fn add_goods(goods: &mut Vec<Content>, more: Content) {
     }
 }
 
-/// What each of our shipments to a customer has left there of a lot, the oldest first. It may be none.
+/// What a customer still holds of a lot from each of our shipments, the oldest first. A quantity may be zero.
 pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) -> Result<Vec<Content>> {
     let us = workspace.party();
     let pending = workspace.pending();
@@ -109,9 +110,9 @@ fn received_at(workspace: &Workspace, shipment: &Subject) -> Result<Option<Event
 /// Delivers a shipment that is not delivered yet, no earlier than its last event.
 pub(super) fn deliver(steps: &mut Plan, shipment: &Subject, mut at: EventTime) -> Result<()> {
     at.time = at.time.min(steps.after().clock.now());
-    at.time = shipment_state(steps.after(), shipment)?
-        .last
-        .map_or(at.time, |last| last.max(at.time));
+    if let Some(last) = shipment_state(steps.after(), shipment)?.last {
+        at.time = at.time.max(last);
+    }
     for payload in delivery_steps(steps.after(), shipment, &at, None)? {
         if let Err(error) = steps.add(vec![(payload, PrivateValues::new())]) {
             // A carrier with a key may have custody.
@@ -125,13 +126,14 @@ pub(super) fn deliver(steps: &mut Plan, shipment: &Subject, mut at: EventTime) -
     Ok(())
 }
 
-/// Adds the delivery without which no goods can come back, at the time of the customer's goods receipt or else at
-/// `latest`. Returns whether it took the latter.
+/// Records the delivery of a shipment, without which no goods can come back from it. Its time is that of the customer's
+/// goods receipt. Without a receipt it is `latest`, and the result is true to say that the time is a guess.
 pub(crate) fn add_delivery(steps: &mut Plan, shipment: &Subject, latest: &EventTime) -> Result<bool> {
     if shipment_state(steps.after(), shipment)?.stage == Stage::Delivered {
         return Ok(false);
     }
     let received = received_at(steps.after(), shipment)?;
     let at = received.as_ref().unwrap_or(latest).clone();
-    deliver(steps, shipment, at).map(|()| received.is_none())
+    deliver(steps, shipment, at)?;
+    Ok(received.is_none())
 }

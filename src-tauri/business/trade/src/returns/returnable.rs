@@ -35,7 +35,7 @@ fn stocks_of(pending: &PendingView<'_>, order: &Subject, delivery: &Subject) -> 
     if let Some(receipt) = all.find(|receipt| receipt.order == *order) {
         return Ok(receipt.lines.iter().map(receipts::ReceiptLine::stock).collect());
     }
-    // Goods are stock by their delivery alone, and a stored receipt may have no lines.
+    // Without a receipt by lot, a supplier's lots are in stock once their shipment is delivered.
     let is_delivered = is_with_us(pending, delivery)?;
     let mut goods = goods_of(pending.workspace, delivery)?;
     goods.retain(|sent| sent.order.as_ref() == Some(order) && (is_delivered || sent.source == LotSource::Typed));
@@ -51,7 +51,7 @@ fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
     Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_with_consignee()))
 }
 
-/// What the moves leave of a stock; none if that is nothing.
+/// What is left of a stock. `None` if nothing is, unless a count has missed goods that a late return may explain.
 fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Result<Option<PurchasedStock>> {
     let mut balances = stock_model(pending.workspace)?
         .stock_balances(&stock.lot, true)?
@@ -67,17 +67,19 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
     if accepted + balance.blocked == 0 && !is_counted_short {
         return Ok(None);
     }
+    let number = carton_number(pending, &stock.lot)?;
+    let awaits_delivery = match &stock.received_in {
+        Some(shipment) => !is_with_us(pending, shipment)?,
+        None => false,
+    };
     let product = Some(&balance.product).filter(|product| product.is_a(SubjectType::Product));
     Ok(Some(PurchasedStock {
         delivery: delivery.clone(),
-        number: carton_number(pending, &stock.lot)?,
+        number,
         article: product.map(number_of).unwrap_or_default(),
         rejected: Quantity::from_millionths(balance.blocked, balance.unit),
         accepted: Quantity::from_millionths(accepted, balance.unit),
-        awaits_delivery: !stock
-            .received_in
-            .as_ref()
-            .map_or(Ok(true), |shipment| is_with_us(pending, shipment))?,
+        awaits_delivery,
         counted_short: is_counted_short.then_some(true),
         lot: stock.lot,
         received_in: stock.received_in,

@@ -1,7 +1,7 @@
 //! Books a return in either direction. It is an ordinary shipment, so the goods keep their lots, and stock and recalls
 //! follow them.
 
-use crate::shipments::steps::delivery;
+use crate::shipments::steps::{delivery, plain_plan};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::foreign_keys::own_subject;
@@ -25,7 +25,9 @@ use workspace::records::details::Change;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::versions;
 
-/// Contents of one package on the ledger.
+/// The package type "carton" of UN/ECE Recommendation 21.
+pub(crate) const CARTON: &str = "CT";
+/// The most lots that are put into one package on the ledger.
 const LOTS_PER_PACKAGE: usize = 30;
 /// Puts a write-off after the arrival in the list of movements.
 const WRITE_OFF_DELAY_MILLIS: i64 = 1_000;
@@ -63,23 +65,11 @@ pub(crate) fn plan_to_seller(order: &OrderView, delivery: &ShipmentView, number:
         .returns
         .iter()
         .any(|request| matches!(request.standing, ReturnStatus::Asked | ReturnStatus::Agreed));
+    let sides = [delivery.consignee.clone(), order.seller.clone()];
     Ok(ShipmentPlanned {
-        number,
-        consignor: delivery.consignee.clone(),
-        consignee: order.seller.clone(),
-        legs: vec![way_back(&delivery.legs)?],
-        container: None,
-        tracking: None,
-        due: None,
         orders: is_requested.then_some(vec![order.subject.clone()]),
-        more_containers: None,
-        bill_of_lading: None,
         reference: Some(order.number.clone()),
-        carrier: None,
-        conveyance: None,
-        eta: None,
-        cargo: None,
-        forwarder: None,
+        ..plain_plan(number, sides, way_back(&delivery.legs)?)
     })
 }
 
@@ -124,7 +114,7 @@ fn packing(shipment: &Subject, leg: &Leg, at: EventTime, package_kind: &str, goo
     }
 }
 
-/// Keeps the number of a shipment's packages when some of its described cargo is packed.
+/// Deducts newly packed packages from the cargo that the plan only describes, so that the shipment's total stays.
 fn deduct_from_cargo(steps: &mut Plan, shipment: &Subject, packages: u32) -> Result<()> {
     if let Payload::ShipmentAmended(mut next) = versions::next_amendment(&versions::load(steps.after(), shipment)?)?
         && let Some(mut cargo) = next.details.cargo.take()
@@ -136,7 +126,7 @@ fn deduct_from_cargo(steps: &mut Plan, shipment: &Subject, packages: u32) -> Res
     Ok(())
 }
 
-/// Makes these the goods of a return that is planned already. Its journey stays, and their packing precedes it.
+/// Replaces the goods of a return that is planned already. The new packing is dated no later than the first movement.
 pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: EventTime) -> Result<()> {
     let pending = steps.after().pending();
     let legs = shipment_view(&pending, shipment)?.legs;
@@ -158,7 +148,8 @@ pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content],
         at.time = at.time.min(time);
         journey.push((time, record, decoded.payload));
     }
-    // The rules let a packing precede a journey only in place of a void one.
+    // The rules accept a packing dated before recorded movements only if it replaces a void packing. For a first
+    // packing, the movements are therefore taken back and signed again after it.
     if !packings.is_empty() {
         journey.clear();
     }
@@ -167,7 +158,7 @@ pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content],
         steps.take_back(record)?;
     }
     if !goods.is_empty() {
-        let packed = packing(shipment, legs.first().ok_or(ErrorCode::BadRecord)?, at, "CT", goods);
+        let packed = packing(shipment, legs.first().ok_or(ErrorCode::BadRecord)?, at, CARTON, goods);
         let packages = count_packages(&packed.packages);
         steps.add(vec![(Payload::Packed(packed), PrivateValues::new())])?;
         if packings.is_empty() {
@@ -180,7 +171,7 @@ pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content],
     Ok(())
 }
 
-/// Adds the records of a return and gives their ids. One to us has arrived; one from us has departed.
+/// Adds the records of a return and gives their ids. A return to us is recorded as delivered, one from us as departed.
 pub fn book(steps: &mut Plan, back: Return) -> Result<Vec<Hash>> {
     let shipment = own_subject(steps.after(), SubjectType::Shipment, &back.plan.number)?;
     let leg = back.plan.legs.first().cloned().ok_or(ErrorCode::BadRecord)?;

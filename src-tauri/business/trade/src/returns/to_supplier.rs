@@ -35,9 +35,12 @@ struct Leaving {
 }
 
 impl Leaving {
+    /// The sealed note of what became of the rejected goods; `None` if none of them leave.
     fn note(&self, workspace: &Workspace, disposal: Disposal) -> Result<Option<Change>> {
-        let note = || rejected::change(workspace, &self.delivery, &self.stock.lot, disposal, self.rejected);
-        (self.rejected > 0).then(note).transpose()
+        if self.rejected <= 0 {
+            return Ok(None);
+        }
+        rejected::change(workspace, &self.delivery, &self.stock.lot, disposal, self.rejected).map(Some)
     }
 }
 
@@ -69,7 +72,7 @@ fn all_rejected(held: &PurchasedStock) -> SupplierReturnLine {
     }
 }
 
-/// Checks the lines against what we hold. At least one is returned.
+/// Checks the lines against what we hold; without lines, all rejected goods leave. The result is never empty.
 fn leaving(
     workspace: &Workspace,
     order: &OrderView,
@@ -90,7 +93,9 @@ fn leaving(
                 .with("value", number_of(&line.lot))
         };
         let mut known = held.swap_remove(position.ok_or_else(unknown)?);
-        if let Some(day) = day.filter(|_| line.accepted.as_ref().is_some_and(|accepted| accepted.value != 0)) {
+        // Goods that a later stock count has missed may be those that left on this day.
+        let has_accepted_goods = line.accepted.as_ref().is_some_and(|accepted| accepted.value != 0);
+        if has_accepted_goods && let Some(day) = day {
             let stock = Stock::new(&known.lot, known.received_in.as_ref());
             let missed = missed_since(workspace, &stock, parse_day(day, "day")?)?;
             let unit = known.accepted.unit;
@@ -129,7 +134,7 @@ fn leaving(
     Ok(found)
 }
 
-/// The time at which goods leave on a day.
+/// The time at which goods leave on a day. Refuses a future day, and one before the goods had arrived.
 fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Leaving]) -> Result<EventTime> {
     let today = today(workspace);
     let day = day.map_or(Ok(today), |day| parse_day(day, "day"))?;
@@ -172,7 +177,7 @@ pub(super) fn review_return(
     let mut back = Return {
         plan: shipment::plan_to_seller(&view, &delivery, number_of(&subject))?,
         at: time_on(workspace, day, &goods)?,
-        package_kind: "CT",
+        package_kind: shipment::CARTON,
         goods: Vec::new(),
         notes: Vec::new(),
         write_offs: Vec::new(),
@@ -203,7 +208,7 @@ pub(super) fn review_scrap(
     let mut steps = Plan::new(workspace);
     for one in goods {
         let mut at = earliest.clone();
-        // The note names the entry by its time, which no other may have.
+        // The note identifies the write-off by its time, so no other stock entry may have the same.
         for (_, entry) in one.stock.entries(&steps.after().pending())? {
             if entry.at.time == at.time {
                 at.time = at.time.plus_millis(1);

@@ -28,10 +28,10 @@ use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE, readable_fields};
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::Review;
 
-/// Orders that one review cancels, closes or reopens.
+/// The most orders that one review cancels, closes or reopens.
 const MAX_ORDERS: usize = 100;
 
-/// A consumer's order follows its sale, which a change here would leave as it is.
+/// A consumer's order is changed on its own page, since a change here would not update the shop's sale.
 fn refuse_consumer_order(workspace: &Workspace, view: &OrderView) -> Result<()> {
     match consumers::read(&workspace.pending(), &view.subject)? {
         Some(_) => Err(ErrorCode::ConsumerOwnPage.with("number", &view.number)),
@@ -69,7 +69,7 @@ pub(super) fn review_step(
     Ok(review)
 }
 
-/// Fails with this code, naming the record.
+/// Always fails with this code, naming the record that is in the way.
 pub(super) fn refuse_for(workspace: &Workspace, record: &str, code: ErrorCode) -> Result<()> {
     let id: Hash = record.parse().map_err(|_| ErrorCode::BadRecord)?;
     Err(Step::read(workspace, &id)?.in_the_way(workspace, code.into())?)
@@ -80,26 +80,25 @@ pub(super) fn refuse_for(workspace: &Workspace, record: &str, code: ErrorCode) -
 pub(super) fn require_no_money(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let pending = workspace.pending();
     let book = OrderBook::read(&pending, &view.subject)?;
-    for (invoice, _) in book
-        .view
-        .invoices
-        .iter()
-        .zip(&book.invoices)
-        .filter(|(_, sheet)| !sheet.cancelled)
-    {
-        refuse_for(workspace, &invoice.record, ErrorCode::SalesInvoiced)?;
+    for (invoice, sheet) in book.view.invoices.iter().zip(&book.invoices) {
+        if !sheet.cancelled {
+            refuse_for(workspace, &invoice.record, ErrorCode::SalesInvoiced)?;
+        }
     }
     let balance = order_balance(&pending, &book)?;
-    if balance
-        .as_ref()
-        .map_or(view.prices.is_some(), |balance| balance.is_incomplete.is_some())
-    {
+    let is_unreadable = match &balance {
+        Some(balance) => balance.is_incomplete.is_some(),
+        None => view.prices.is_some(),
+    };
+    if is_unreadable {
         return Err(ErrorCode::DetailsNotHere.into());
     }
     let (held, deposits) = balance
         .map(|balance| (balance.deposit_received, balance.deposits))
         .unwrap_or_default();
-    if let Some(deposit) = deposits.last().filter(|_| held != 0) {
+    if held != 0
+        && let Some(deposit) = deposits.last()
+    {
         refuse_for(workspace, &deposit.record, ErrorCode::SalesDepositHeld)?;
     }
     Ok(!deposits.is_empty() || !book.invoices.is_empty())
@@ -115,6 +114,8 @@ pub(super) fn require_no_shipment(workspace: &Workspace, view: &OrderView) -> Re
     refuse_for(workspace, &plan.stored.record.id().to_string(), ErrorCode::SalesShipped)
 }
 
+/// Reviews the records that turn an order into `input`. A wrong partner without a key is replaced on the order; any
+/// other change of the firm cancels the document and writes a new one.
 pub(super) fn review_correction(
     workspace: &Workspace,
     mut input: OrderInput,
@@ -126,18 +127,18 @@ pub(super) fn review_correction(
     input.delivery = input.delivery.or(view.delivery.clone());
     let is_agreed = view.stage == OrderStage::Agreed;
     let known = other_side(workspace, view);
-    let other = input.party.clone().filter(|party| *party != known);
-    if other.is_none() && input.purpose != OrderPurpose::Change {
+    let new_party = input.party.clone().filter(|party| *party != known);
+    if new_party.is_none() && input.purpose != OrderPurpose::Change {
         return super::customers::review_order(workspace, input, chosen);
     }
-    let usual = super::customers::corrected_terms(workspace, &sheet, &input)?.filter(|_| other.is_none());
+    let usual = super::customers::corrected_terms(workspace, &sheet, &input)?.filter(|_| new_party.is_none());
     let translation = supplier_articles::translate(workspace, &mut input, chosen)?;
     let mut steps = Plan::new(workspace);
     steps.add(translation.changes)?;
     for effect in translation.effects {
         steps.explain(effect);
     }
-    match other {
+    match new_party {
         None => add_changes(&mut steps, &sheet, input)?,
         // In an alliance the firm behind the wrong partner could go on reading the order.
         Some(PartyRef::Partner(partner)) if is_agreed && has_keyless_side(view) && workspace.network().is_none() => {
@@ -177,19 +178,21 @@ fn write_anew(correction: &mut Plan, view: &OrderView, input: OrderInput) -> Res
 /// Whether new lines and their private fields say anything that the order does not.
 fn differs(workspace: &Workspace, sheet: &OrderSheet, lines: &[Line], private: &PrivateValues) -> Result<bool> {
     let signed = readable_fields(workspace, &sheet.record)?;
-    let ordered = sheet
+    let old_goods = sheet
         .lines
         .iter()
         .map(|line| (&line.product, line.quantity.unit, line.quantity.millionths()));
-    Ok(ordered.ne(lines
+    let new_goods = lines
         .iter()
-        .map(|line| (&line.product, line.quantity.unit, line.quantity.millionths())))
-        || ["prices", TERMS_FIELD]
-            .into_iter()
-            .any(|name| signed.get(name) != private.get(name))
-        || private
-            .get(PARTNER_NOTE)
-            .is_some_and(|note| note.as_str() != sheet.note.as_deref())
+        .map(|line| (&line.product, line.quantity.unit, line.quantity.millionths()));
+    let is_changed = |field: &str| signed.get(field) != private.get(field);
+    let has_new_note = private
+        .get(PARTNER_NOTE)
+        .is_some_and(|note| note.as_str() != sheet.note.as_deref());
+    Ok(old_goods.ne(new_goods)
+        || is_changed("prices")
+        || is_changed(TERMS_FIELD)
+        || has_new_note
         || private.contains_key(INTERNAL_NOTE))
 }
 
@@ -207,7 +210,7 @@ pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderIn
         .delivery
         .take()
         .filter(|delivery| Some(delivery) != view.delivery.as_ref());
-    // Terms in words end the period of an earlier schedule.
+    // Payment terms in free text replace an earlier schedule, so its payment period becomes zero.
     let is_worded = input.terms.as_ref().is_some_and(|terms| terms.payment_text.is_some());
     let ended = view
         .periods
@@ -224,6 +227,7 @@ pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderIn
     input.purpose = OrderPurpose::Change;
     let mut products = order_changes(workspace, input)?;
     let mut changes = Vec::from_iter(delivery.map(|delivery| (Change::Delivery(delivery), PrivateValues::new())));
+    // The last record offers the new lines. Those before it define new products.
     if let Some((Payload::ChangeOffered(offer), private)) = products.pop()
         && let Change::Lines(lines) = offer.change
         && differs(workspace, sheet, &lines, &private)?
@@ -231,7 +235,7 @@ pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderIn
         changes.push((Change::Lines(lines), private));
     }
     changes.extend(periods.map(|periods| (Change::Periods(periods), PrivateValues::new())));
-    // An order holds one open proposal.
+    // A member must agree to each change, and an order holds only one open proposal at a time.
     if !has_keyless_side(view) && changes.len() > 1 {
         if matches!(changes[0].0, Change::Delivery(_)) {
             return Err(ErrorCode::SalesOneChange.into());

@@ -95,16 +95,18 @@ impl CorrectionHooks for OrderCorrections {
     }
 }
 
-/// Voids an order that has left no trace, and cancels any other. Shipments and money are named, not taken along: they
-/// are facts of their own.
+/// Voids an order that we have entered, without a quotation, for a partner without a key, if it never had an invoice or
+/// deposit. Cancels any other. A shipment, invoice or deposit in the way is named in the error, not taken back.
 fn take_back_order(correction: &mut Plan, original: &Step) -> Result<()> {
     let workspace = correction.after();
     let view = order_of(workspace, original)?;
     let had_money = require_no_money(workspace, &view)?;
     require_no_shipment(workspace, &view)?;
     let is_creation = matches!(&original.payload, Payload::OrderEntered(entered) if entered.quotation.is_none());
+    if is_creation && !had_money && has_keyless_side(&view) {
+        return correction.add_void(Void::of(&original.record)?);
+    }
     match view.stage {
-        _ if is_creation && !had_money && has_keyless_side(&view) => correction.add_void(Void::of(&original.record)?),
         OrderStage::Cancelled | OrderStage::Declined => Ok(()),
         _ => add_step(correction, &view, OrderStep::Cancel),
     }
@@ -172,22 +174,20 @@ fn explain_change(workspace: &Workspace, view: &OrderView, change: &Change, step
             } else {
                 SHIPMENTS_STAY
             };
-            effects.extend(list_shipments(code, view)?);
+            effects.extend(list_shipments(code, view));
         }
         Change::Cancel {} => {
             effects.push(effect_message("consequence.order-cancelled", []));
-            effects.extend(list_shipments(SHIPMENTS_STAY, view)?);
+            effects.extend(list_shipments(SHIPMENTS_STAY, view));
             effects.extend(invoices_stay(view));
             effects.extend(deposit_stays(workspace, view)?);
         }
         Change::Close {} => {
             effects.push(effect_message("consequence.order-closed", []));
             effects.extend(fees_left(workspace, view)?);
-            effects.extend(
-                view.contract
-                    .as_ref()
-                    .map(|_| effect_message("consequence.order-contract-stays", [])),
-            );
+            if view.contract.is_some() {
+                effects.push(effect_message("consequence.order-contract-stays", []));
+            }
             effects.extend(deposit_stays(workspace, view)?);
         }
         Change::Reopen {} => effects.push(effect_message("consequence.order-reopened", [])),
@@ -195,19 +195,20 @@ fn explain_change(workspace: &Workspace, view: &OrderView, change: &Change, step
     Ok(effects)
 }
 
+/// Says what new lines change of the total, which invoices stay, and of which products more has been packed already.
 fn explain_lines(workspace: &Workspace, view: &OrderView, step: &Step) -> Result<Vec<SigningEffect>> {
     let order = &view.subject;
     let unchanged = workspace.without_plan();
     let before = order_total_by_subject(&unchanged, order)?;
-    let mut effects = vec![
-        match before.zip(entered_prices(Some(&step.private)).map(prices_total)) {
-            Some((before, after)) if before != after => {
-                let totals = [("before", values::money(&before)), ("after", values::money(&after))];
-                effect_message("consequence.order-new-total", totals)
-            }
-            _ => effect_message("consequence.order-new-lines", []),
-        },
-    ];
+    let after = entered_prices(Some(&step.private)).map(prices_total);
+    let summary = match (before, after) {
+        (Some(before), Some(after)) if before != after => {
+            let totals = [("before", values::money(&before)), ("after", values::money(&after))];
+            effect_message("consequence.order-new-total", totals)
+        }
+        _ => effect_message("consequence.order-new-lines", []),
+    };
+    let mut effects = vec![summary];
     effects.extend(invoices_stay(view));
     let Some(Change::Lines(lines)) = Change::of(&step.payload) else {
         return Ok(effects);
@@ -228,12 +229,9 @@ fn listing(code: &str, numbers: &[String]) -> Option<SigningEffect> {
     (!numbers.is_empty()).then(|| effect_message(code, []).with_value("numbers", numbers.join(", ")))
 }
 
-fn list_shipments(code: &str, view: &OrderView) -> Result<Option<SigningEffect>> {
-    let numbers = view
-        .shipments
-        .iter()
-        .map(|shipment| names::number_of(&shipment.subject));
-    Ok(listing(code, &numbers.collect::<Vec<_>>()))
+fn list_shipments(code: &str, view: &OrderView) -> Option<SigningEffect> {
+    let numbers = view.shipments.iter().map(|sent| names::number_of(&sent.subject));
+    listing(code, &Vec::from_iter(numbers))
 }
 
 fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {
@@ -241,7 +239,7 @@ fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {
     listing("consequence.order-invoices-stay", &numbers)
 }
 
-/// Part invoices charge fees in proportion to their goods, so a short shipment leaves a rest.
+/// Names the fees that stay uninvoiced when an order is closed short, as invoices charge fees in proportion to goods.
 fn fees_left(workspace: &Workspace, view: &OrderView) -> Result<Vec<SigningEffect>> {
     let book = OrderBook::read(&workspace.pending(), &view.subject)?;
     let states_lines = book.invoices.iter().all(|sheet| sheet.billed.is_some());

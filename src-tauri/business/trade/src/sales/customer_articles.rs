@@ -15,7 +15,7 @@ use workspace::query::parties;
 use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{Derivation, Role};
 
-/// Our sales under `CUSTOMER NUMBER`, the latest first, with the product as data.
+/// Our sales under the target `{customer} {article number}`, the latest first. The data is our product.
 const CUSTOMER_ARTICLE: Role = Role::new("customer-article", &[SubjectType::Order]);
 
 pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView, records: &[DecodedRecord]) -> Result<()> {

@@ -1,4 +1,4 @@
-//! Prefills documents from a customer's terms, remembers those of its first order, and keeps the price lists.
+//! Proposes the terms of a new document, learns a customer's usual terms from its orders, and stores the price lists.
 
 use super::derive::OWN_SALE;
 use super::order::{order_changes, other_side, series_of, with_domestic_vat};
@@ -30,8 +30,36 @@ use workspace::records::details::{self, Change};
 use workspace::signing::review::{review_changes, sign_changes};
 use workspace::signing::types::{Review, SignResult};
 
-/// Below the most that one review takes.
+/// How many records are signed at once, which must stay below the limit of one review.
 const RECORDS_PER_SIGNATURE: usize = 500;
+
+/// The terms that are proposed for a sale: the customer's `known` ones, or else those of our last sale.
+fn proposed_terms(
+    workspace: &Workspace,
+    customer: Option<&PartyRef>,
+    known: Option<CustomerTerms>,
+) -> Result<CustomerTerms> {
+    let has_own_delivery = known
+        .as_ref()
+        .is_some_and(|terms| terms.incoterm.is_some() || terms.place.is_some());
+    let mut terms = match known {
+        Some(terms) => terms,
+        None => last_terms(workspace)?,
+    };
+    // The terms of sea freight, which are proposed otherwise, do not fit a sale by road.
+    let fits_road = matches!(terms.incoterm, Some(Incoterm::EXW | Incoterm::FCA));
+    if !has_own_delivery
+        && !fits_road
+        && let Some(customer) = customer
+    {
+        let home = home_country(workspace)?;
+        if is_overland(home.as_deref(), country_of(workspace, customer)?.as_deref()) {
+            terms.incoterm = Some(Incoterm::DAP);
+            terms.place = None;
+        }
+    }
+    Ok(terms)
+}
 
 /// What a new document for this party starts from.
 pub(crate) fn order_draft(
@@ -41,33 +69,22 @@ pub(crate) fn order_draft(
 ) -> Result<OrderDraft> {
     // Terms that have not reached this device only leave the form empty.
     let known = if_here(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
-    let has_own_delivery = known
-        .as_ref()
-        .is_some_and(|terms| terms.incoterm.is_some() || terms.place.is_some());
     let is_new_customer = known.is_none() && matches!(purpose, OrderPurpose::Quotation);
-    let mut usual = match known {
-        _ if !is_sale(purpose) => CustomerTerms::default(),
-        Some(terms) => terms,
-        None => last_terms(workspace)?,
-    };
-    // The terms of sea freight, which are proposed otherwise, do not fit a sale by road.
-    if let Some(customer) = party.filter(|_| is_sale(purpose) && !has_own_delivery)
-        && !matches!(usual.incoterm, Some(Incoterm::EXW | Incoterm::FCA))
-        && is_overland(
-            home_country(workspace)?.as_deref(),
-            country_of(workspace, customer)?.as_deref(),
-        )
-    {
-        (usual.incoterm, usual.place) = (Some(Incoterm::DAP), None);
+    let mut usual = CustomerTerms::default();
+    let mut lists = Vec::new();
+    if is_sale(purpose) {
+        usual = proposed_terms(workspace, party, known)?;
+        lists = if_here(price_lists(workspace))?.unwrap_or_default().lists;
     }
-    let lists = is_sale(purpose).then(|| if_here(price_lists(workspace))).transpose()?;
-    let mut lists = lists.flatten().unwrap_or_default().lists;
     let price_list = lists
         .iter()
         .find(|list| Some(&list.name) == usual.price_list.as_ref())
         .cloned();
     lists.retain(PriceList::is_standard);
-    if let ([only], None, None) = (lists.as_slice(), &usual.currency, &price_list) {
+    if usual.currency.is_none()
+        && price_list.is_none()
+        && let [only] = lists.as_slice()
+    {
         usual.currency = Some(only.currency.clone());
     }
     let survivor = party
@@ -119,7 +136,8 @@ fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
         terms.currency = prices.map(|prices| prices.currency);
     }
     if let Some(delivery) = order.delivery.filter(|one| names_origin(one.incoterm)) {
-        (terms.incoterm, terms.place) = (Some(delivery.incoterm), Some(delivery.place));
+        terms.incoterm = Some(delivery.incoterm);
+        terms.place = Some(delivery.place);
     }
     Ok(terms)
 }
@@ -139,11 +157,9 @@ pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput, chosen:
         remembered = remembered_terms(workspace, customer, &input).ok().flatten();
     }
     let mut review = review_with_terms(workspace, changes, remembered)?;
-    if let Some(record) = review
-        .records
-        .iter_mut()
-        .rfind(|record| record.payload.annotation().is_none())
-    {
+    // The warnings belong to the document itself, which is the last record that is no annotation.
+    let mut records = review.records.iter_mut();
+    if let Some(record) = records.rfind(|record| record.payload.annotation().is_none()) {
         record.consequences.extend(effects);
     }
     Ok(review)
@@ -169,6 +185,7 @@ fn customer_of(workspace: &Workspace, input: &OrderInput) -> Result<Option<Party
     Ok(party.filter(|_| matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation)))
 }
 
+/// The record that fills the gaps in a customer's usual terms from this document. Known terms are never overwritten.
 fn remembered_terms(workspace: &Workspace, party: &PartyRef, input: &OrderInput) -> Result<Option<Change>> {
     let known = customer_terms(workspace, party)?.unwrap_or_default();
     let old = known.clone();
@@ -199,7 +216,7 @@ fn remembered_terms(workspace: &Workspace, party: &PartyRef, input: &OrderInput)
     change.transpose()
 }
 
-/// The record by which a partner's usual terms follow the correction of the only order that they were learnt from.
+/// If a partner's usual terms were learnt from its only order, correcting that order corrects them too.
 pub(super) fn corrected_terms(workspace: &Workspace, was: &OrderSheet, input: &OrderInput) -> Result<Option<Change>> {
     let PartyRef::Partner(customer) = &was.view.buyer else {
         return Ok(None);

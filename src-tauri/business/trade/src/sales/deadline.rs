@@ -1,7 +1,7 @@
 //! Says whether an order's delivery date still runs, and so whether the order can be late.
 //!
-//! The ledger knows quantities only from goods receipts. Until these, it takes any arrival for the whole delivery, so
-//! the contents and containers of the shipments decide here.
+//! The ledger knows delivered quantities only from goods receipts. Until there is one, it takes any arrival for the
+//! whole delivery. This module looks at the shipments' contents and containers to see whether goods are still missing.
 
 use crate::billing::billed::millionths;
 use crate::consumers::is_shop_subject;
@@ -68,17 +68,16 @@ fn is_delivered(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
     Ok(matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered))
 }
 
-/// Reads only states, which spares a list the history of each finished order.
+/// Whether a shipment is neither delivered nor counted. It reads only states, so a list need not load each history.
 fn has_open_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
     let state = pending.state(order)?;
     let Some(State::Order(order)) = state.as_deref() else {
         return Ok(false);
     };
-    for tracked in order
-        .shipments
-        .iter()
-        .filter(|tracked| !tracked.delivered && tracked.counted.is_none())
-    {
+    for tracked in &order.shipments {
+        if tracked.delivered || tracked.counted.is_some() {
+            continue;
+        }
         let ShipmentId::Subject(shipment) = &tracked.shipment else {
             return Ok(true);
         };
@@ -89,6 +88,7 @@ fn has_open_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<bool>
     Ok(false)
 }
 
+/// Whether a shipment has a container that has not reached the agreed place.
 fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let Some(delivery) = &view.delivery else {
         return Ok(false);
@@ -140,7 +140,8 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
     Ok(is_running.then(|| days::day_of_text(&view.by)))
 }
 
-/// Lists an order under its step and as late, and returns [`due_day`]. One that cannot be read goes by its row.
+/// Lists an order under its status and, if it is overdue, as late. Returns its [`due_day`]. An order that cannot be
+/// read is judged by its row.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
     if let Some(Some(status)) = derivation.or_mark(status_after_rest(derivation.pending, row))? {
@@ -170,10 +171,14 @@ pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
     if let Ok(Some(status)) = status_after_rest(pending, row) {
         row.set_status(status);
         row.due = None;
-    } else if row.is_a(SubjectType::Order)
-        && (row.has_status(OrderStage::Agreed) || row.has_status(RowStatus::Delivered))
-        && row.due.is_none()
-        && (row.has_status(OrderStage::Agreed) || has_open_shipment(pending, &row.subject) == Ok(true))
+        return;
+    }
+    if !row.is_a(SubjectType::Order) || row.due.is_some() {
+        return;
+    }
+    let may_await_goods = row.has_status(OrderStage::Agreed)
+        || (row.has_status(RowStatus::Delivered) && has_open_shipment(pending, &row.subject) == Ok(true));
+    if may_await_goods
         && is_shop_subject(pending, &row.subject) == Ok(false)
         && let Ok(Some(View::Order(view))) = pending.view(&row.subject)
         && let Ok(Some(_)) = due_day(pending.workspace, row, &view)

@@ -18,7 +18,7 @@ use workspace::read_model::{Derivation, Role};
 /// The quotations and sales that we have written, under the empty target.
 pub(super) const OWN_SALE: Role = Role::new("own-sale", &[SubjectType::Order]);
 
-/// Returns the other side's reference.
+/// Derives the rows of an order. Returns the other side's number for it.
 pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     let Derivation { workspace, row, .. } = *derivation;
     let due = deadline::derive(derivation)?;
@@ -42,8 +42,8 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         return Ok(None);
     };
     derivation.expire_after_each(&view.until);
-    for line in view.lines.iter().filter(|_| sells || buys) {
-        if line.product.owner() != Some(us) {
+    for line in &view.lines {
+        if (sells || buys) && line.product.owner() != Some(us) {
             derivation.relate(TRADED_PRODUCT, line.product.as_str());
         }
     }
@@ -56,9 +56,9 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         derivation.relate(OWN_SALE, "");
     }
     let reference = facts.reference.clone();
-    if let Some(number) = reference
-        .as_deref()
-        .filter(|_| sells && view.stage == OrderStage::Agreed)
+    if sells
+        && view.stage == OrderStage::Agreed
+        && let Some(number) = &reference
     {
         derivation.relate(CUSTOMER_REFERENCE, &reference_key(&subject_of(&buyer), number));
     }
@@ -66,7 +66,8 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     Ok(reference)
 }
 
-/// The seller and the buyer. If the state is damaged the first record tells, so that only their account is incomplete.
+/// The seller and the buyer. If the order's state is damaged, its first record names them, so that only the account
+/// with that firm is marked as incomplete.
 pub(crate) fn sides(derivation: &Derivation<'_>) -> Result<Option<(PartyRef, PartyRef)>> {
     match derivation.view() {
         Ok(Some(View::Order(view))) => Ok(Some((view.seller.clone(), view.buyer.clone()))),

@@ -37,9 +37,10 @@ pub(crate) fn read(pending: &PendingView<'_>, order: &Subject, row: &Row) -> Res
 /// Whether goods were rejected and are not yet replaced. The ledger counts them as received.
 pub(crate) fn lacks_rejected_goods(view: &OrderView) -> bool {
     view.lines.iter().any(|line| {
-        let [ordered, received, rejected] =
-            [&line.ordered, &line.received, &line.rejected].map(|amount| amount.millionths_in(line.ordered.unit));
-        rejected > 0 && received - rejected < ordered
+        let unit = line.ordered.unit;
+        let rejected = line.rejected.millionths_in(unit);
+        let accepted = line.received.millionths_in(unit) - rejected;
+        rejected > 0 && accepted < line.ordered.millionths_in(unit)
     })
 }
 
@@ -54,21 +55,21 @@ pub(crate) fn of_view(
     let Some(placed) = records.iter().rfind(is_placing).or(records.first()) else {
         return Ok(TradeFacts::default());
     };
-    let priced = terms_record(view, records);
-    let (prices, terms) = prices_and_terms(
-        workspace,
-        &priced.unwrap_or(placed.stored.record.id()),
-        view.lines.len(),
-    )?;
-    // A damaged shipment must not cost the order its amount and date.
+    let priced = terms_record(view, records).unwrap_or(placed.stored.record.id());
+    let (prices, terms) = prices_and_terms(workspace, &priced, view.lines.len())?;
+    // An error is only noted, so that an order with a damaged shipment still shows its amount and date.
     let deadline = due_day(workspace, row, view);
     let due = deadline.as_ref().ok().copied().flatten();
     let days_late = due.and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
+    let lacks_prices = view.prices.is_some() && prices.is_none();
+    let unreadable = if lacks_prices {
+        Some(ErrorCode::DetailsNotHere.into())
+    } else {
+        deadline.err()
+    };
     Ok(TradeFacts {
         with_rejections: (row.has_status(RowStatus::Received) && lacks_rejected_goods(view)).then_some(true),
-        unreadable: (view.prices.is_some() && prices.is_none())
-            .then(|| ErrorCode::DetailsNotHere.into())
-            .or(deadline.err()),
+        unreadable,
         date: Some(days::day_of(terms.ordered.unwrap_or(days::signed_at(&placed.stored))).to_string()),
         amount: prices.filter(|_| !view.void).map(|prices| Money {
             amount: prices.total(),

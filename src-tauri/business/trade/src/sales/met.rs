@@ -1,4 +1,4 @@
-//! New business with a partner that is a member now.
+//! Decides whom a new document addresses if a partner has become a member of our ledger, or was merged into another.
 
 use crate::orders::types::{OrderInput, OrderPurpose};
 use base::error::Result;
@@ -6,8 +6,8 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 
-/// Who gets a partner's new business: the member that it has become, or else its survivor. A sale to a member needs
-/// a quotation, so after a link by hand it stays with the partner.
+/// The firm that gets a partner's new business: the member that it has become, or else the partner that it was merged
+/// into. A sale to a member needs a quotation first, so sales stay with a partner that was only linked by hand.
 pub(super) fn successor(workspace: &Workspace, who: &PartyRef, is_sale: bool) -> Result<PartyRef> {
     match names::resolve(workspace, who)? {
         PartyRef::Party(member) if !is_sale || twins::partner_of(workspace, &member)?.is_some() => {
@@ -17,10 +17,12 @@ pub(super) fn successor(workspace: &Workspace, who: &PartyRef, is_sale: bool) ->
     }
 }
 
-/// Addresses a new purchase to the member. A caller that names a partner linked by hand still gets an entry of its own.
+/// Addresses a new purchase to the member whose files we took under this partner. A partner that was only linked by
+/// hand stays as the caller has named it.
 pub(super) fn address_purchase(workspace: &Workspace, input: &mut OrderInput) -> Result<()> {
     let is_new = input.order.is_none() && matches!(input.purpose, OrderPurpose::Purchase | OrderPurpose::Enquiry);
-    if let Some(seller) = input.party.as_ref().filter(|_| is_new)
+    if is_new
+        && let Some(seller) = &input.party
         && let PartyRef::Party(member) = names::resolve(workspace, seller)?
         && twins::partner_of(workspace, &member)?.is_some()
     {

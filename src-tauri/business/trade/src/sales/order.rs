@@ -78,6 +78,7 @@ pub(super) fn missing(field: &str) -> UserError {
     ErrorCode::SalesMissing.at(field)
 }
 
+/// The commercial lines of an input, and the records that define the products which are new in it.
 pub(crate) fn lines_and_products(
     workspace: &Workspace,
     input: &OrderInput,
@@ -108,7 +109,9 @@ pub(crate) fn lines_and_products(
                 if workspace.pending().state(&product)?.is_some() || earlier.is_some_and(|earlier| earlier != name) {
                     return Err(ErrorCode::SalesNumberTaken.at(&field).with("value", number));
                 }
-                products.extend(earlier.is_none().then(|| (defined, PrivateValues::new())));
+                if earlier.is_none() {
+                    products.push((defined, PrivateValues::new()));
+                }
                 product
             }
         };
@@ -154,7 +157,7 @@ fn ledger_lines(commercial: &[CommercialLine]) -> Result<Vec<Line>> {
             let error = ErrorCode::SalesLineTwice.at(&format!("lines.{index}.product"));
             return Err(error.with("line", first + 1));
         }
-        // The rules see only the sum.
+        // The validators see only the sum, so each line's quantity is checked here.
         known.quantity.check_positive(&format!("lines.{first}.quantity"))?;
         line.quantity.check_positive(&format!("lines.{index}.quantity"))?;
         let sum = known.quantity.millionths_in(unit) + line.quantity.millionths_in(unit);
@@ -184,7 +187,8 @@ fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Ca
     let currency = input.currency.as_deref().ok_or_else(|| missing("currency"))?;
     let mut pricing = Pricing::plain(currency, lines, freight);
     pricing.fees = fees.into_iter().chain(pricing.fees).collect();
-    (pricing.discount, pricing.vat) = (input.discount, input.vat);
+    pricing.discount = input.discount;
+    pricing.vat = input.vat;
     pricing.calculate().map(Some)
 }
 
@@ -246,7 +250,7 @@ pub fn value_shares(amounts: &[i64]) -> Vec<Bps> {
     shares.into_iter().map(Bps).collect()
 }
 
-/// An invoice is due when its last instalment is.
+/// The periods for payment and withdrawal that the ledger holds. An invoice is due when its last instalment is.
 pub(super) fn periods_of(input: &OrderInput) -> Option<Periods> {
     let schedule = input.terms.as_ref().and_then(|terms| terms.schedule.as_deref());
     let on_invoice = |part: &&Instalment| !part.due.is_advance();
@@ -265,19 +269,17 @@ fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
         let day = ordered.map_or_else(|| days::today(workspace), days::day_of);
         return series::next_number(workspace, series_of(input.purpose), day);
     };
-    match SubjectType::Order.subject(&workspace.party(), number) {
-        Ok(order)
-            if workspace
-                .pending()
-                .state(&order)?
-                .is_some_and(|state| !state.is_vacant()) =>
-        {
-            Err(ErrorCode::SalesNumberTaken.at("number").with("value", number))
-        }
-        _ => Ok(number.clone()),
+    if let Ok(order) = SubjectType::Order.subject(&workspace.party(), number)
+        && let Some(state) = workspace.pending().state(&order)?
+        && !state.is_vacant()
+    {
+        return Err(ErrorCode::SalesNumberTaken.at("number").with("value", number));
     }
+    Ok(number.clone())
 }
 
+/// Chooses the record by the purpose and by whether the other firm has a key. A member signs its own side, so we can
+/// send it a quotation, enquiry or purchase order; an order with a partner is entered by us alone.
 fn document(workspace: &Workspace, input: &OrderInput, order: Option<&OrderView>, lines: Vec<Line>) -> Result<Payload> {
     if input.purpose == OrderPurpose::Change {
         return Ok(Payload::ChangeOffered(ChangeOffered {
@@ -361,6 +363,7 @@ fn unpriced_details(mut lines: Vec<CommercialLine>) -> Option<Vec<LineDetails>> 
     Pricing::plain("", lines, 0).take_details()
 }
 
+/// The sealed prices, terms and notes. A plain document stores its unit prices; any other its whole [`Pricing`].
 fn private_fields(
     input: OrderInput,
     priced: Option<&Calculation>,

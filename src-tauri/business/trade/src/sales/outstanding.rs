@@ -1,4 +1,8 @@
-//! Calculates what is left to ship, receive and invoice of an order.
+//! Answers "What is left to ship, receive or invoice of an order?"
+//!
+//! - A sale has left to ship what is not packed yet or has not departed. Closing it drops the unpacked goods.
+//! - A sale has left to invoice what its balance says, even after a cancellation.
+//! - A purchase has left to receive what was ordered and not accepted; `purchases` calculates that.
 
 use crate::billing::query::book::{OrderBook, sides_of};
 use crate::billing::query::order::order_balance;
@@ -36,8 +40,10 @@ fn left_to_ship(workspace: &Workspace, view: &OrderView, shipped: &Shipped) -> R
     Ok(left)
 }
 
-/// Keeps Home from urging to ship recalled goods. Only the shown tasks are checked, and only beside a recall: as a
-/// derivation, each order would depend on every movement of its lots. Unreadable goods have an entry of their own.
+/// Turns Home's task to ship an order into a warning if its goods are recalled.
+///
+/// Only the shown tasks are checked, and only while Home shows a recall: in the read model, each order would depend on
+/// every movement of its lots. Errors are ignored, because unreadable goods have an entry of their own.
 pub fn mark_recalled_orders(workspace: &Workspace, home: &mut Home) {
     let is_of_recall = |task: &HomeEntry| task.code.contains("recall");
     if !home.now.iter().any(is_of_recall) && !home.further_entries().any(|task| is_of_recall(task)) {
@@ -59,7 +65,7 @@ pub fn mark_recalled_orders(workspace: &Workspace, home: &mut Home) {
     home.further_entries().for_each(mark);
 }
 
-/// Cancelling an order does not unpack its goods, which may still leave and are missing from the stock.
+/// Adds a task for a cancelled order whose goods are still packed: they may yet leave, and are missing from the stock.
 pub(crate) fn remind_of_cancelled_goods(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
     if view.stage == OrderStage::Cancelled {
         let shipped = shipped_of(derivation.workspace, view)?;
@@ -72,7 +78,7 @@ pub(crate) fn remind_of_cancelled_goods(derivation: &Derivation<'_>, view: &Orde
 }
 
 impl Outstanding {
-    /// Nothing for a consumer's order, or for one between other firms.
+    /// What is left of our sale or purchase. Empty for a consumer's order, and for an order between other firms.
     pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Self> {
         if consumers::is_shop_subject(pending, order)? {
             return Ok(Self::default());
@@ -97,10 +103,12 @@ impl Outstanding {
         balance: Option<&OrderBalance>,
     ) -> Result<Self> {
         let mut left = Self::default();
-        // A shipment without a packing list has no quantities, but delivers the order.
-        if view.stage == OrderStage::Agreed && !view.complete && !row.has_status(RowStatus::Delivered) {
+        // The status counts too: a shipment without a packing list has no quantities, but delivers the order.
+        let is_delivered = view.complete || row.has_status(RowStatus::Delivered);
+        if view.stage == OrderStage::Agreed && !is_delivered {
             let shipped = shipped_of(workspace, view)?;
             left.lines = left_to_ship(workspace, view, &shipped)?;
+            // If everything was packed and the customer has counted it all, what is left was missing or rejected.
             left.is_shortfall = shipped.is_whole() && view.shipments.iter().all(|shipment| shipment.counted);
         }
         if matches!(view.stage, OrderStage::Agreed | OrderStage::Cancelled) {

@@ -25,7 +25,7 @@ pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step)
         .map(|step| &step.stored.record)
         .take_while(|later| later.id() != id)
     {
-        // What another firm has answered is for the rules and its consent.
+        // Only our own steps are taken back. The rules decide whether another firm's need its consent.
         if *later.party() == correction.after().party() {
             correction.take_back(&later.id())?;
         }
@@ -35,7 +35,7 @@ pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step)
     let known = view.returns.iter().find(|known| known.record == request.to_string());
     let known = known.ok_or(ErrorCode::SharedVoidAgain)?;
     if let Payload::ReturnAsked(ReturnAsked { parts: Some(_), .. }) = *void.original {
-        // Only its withdrawal can rewrite the tally of a large order.
+        // A request that is split over several records is withdrawn: a void cannot restore the order's totals.
         let withdrawn = Payload::ReturnAnswered(ReturnAnswered {
             order: order.clone(),
             request,
@@ -46,15 +46,16 @@ pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step)
         return correction.add(Vec::from_iter(open)).map(drop);
     }
     if void_reopens_return(&void.original) {
+        // The void reopens the return, so it must restate the request and whether the seller had agreed to it.
         let Some(Payload::ReturnAsked(request)) = parse_payload(&Step::read(correction.after(), &request)?.record)
         else {
             return Err(ErrorCode::BadRecord.into());
         };
-        let in_time =
+        let is_timely_withdrawal =
             request.reason == ReturnReason::Withdrawal && Some(&known.asked) <= view.withdrawal_until.as_ref();
         let approves = |payload: &Payload| matches!(payload, Payload::ReturnAnswered(answer) if answer.agreed);
         let agreed = if has_keyless_side(&view) {
-            in_time || steps.iter().any(|step| approves(&step.payload))
+            is_timely_withdrawal || steps.iter().any(|step| approves(&step.payload))
         } else {
             !releases_return(&void.original)
         };

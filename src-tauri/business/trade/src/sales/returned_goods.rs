@@ -38,7 +38,7 @@ use workspace::signing::types::Review;
 /// A shipment of a sale.
 struct Delivery {
     shipment: Subject,
-    /// What the customer still has of an order's goods. Those of an invoice fill the shipment.
+    /// What the customer still has of the order's goods. `None` for an invoice, whose shipment holds only its goods.
     kept: Option<Goods>,
 }
 
@@ -139,6 +139,7 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Content]) -> Resul
     Ok(at)
 }
 
+/// Reviews a return from a customer, or the receipt of one that the customer's file has advised already.
 pub(super) fn review(
     workspace: &Workspace,
     order: &Subject,
@@ -154,10 +155,11 @@ pub(super) fn review(
     check_goods(goods, &returnable(workspace, order)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&workspace.pending(), source.ok_or_else(|| missing("goods"))?)?;
-    let view = order
-        .is_a(SubjectType::Order)
-        .then(|| load_order(workspace, order))
-        .transpose()?;
+    let view = if order.is_a(SubjectType::Order) {
+        Some(load_order(workspace, order)?)
+    } else {
+        None
+    };
     let number = next_number(workspace)?;
     let plan = match &view {
         Some(view) => shipment::plan_to_seller(view, &sent, number)?,
@@ -178,7 +180,7 @@ pub(super) fn review(
     let back = Return {
         plan,
         at,
-        package_kind: "CT",
+        package_kind: shipment::CARTON,
         goods: goods.to_vec(),
         notes: Vec::new(),
         write_offs: Vec::new(),

@@ -1,4 +1,6 @@
-//! Orders our articles from a member as its own, since it has no stock of ours, and remembers which they are.
+//! Translates our article numbers into a member's products when we buy from it, and remembers the pairs.
+//!
+//! A member has stock only of its own products, so the order must name those.
 
 use super::order::lines_and_products;
 use crate::orders::query::load_order;
@@ -49,7 +51,8 @@ fn products_of(all: &[CatalogProduct], owner: &Party) -> Vec<CatalogProduct> {
     owned.cloned().collect()
 }
 
-/// The member's product for each of our article numbers.
+/// Proposes the member's product for each of our article numbers: the remembered one, or else one with the same GTIN or
+/// number that is not tied to an article of ours.
 pub(crate) fn propose(workspace: &Workspace, member: &Party, numbers: Vec<String>) -> Result<Vec<SupplierArticle>> {
     let pending = workspace.pending();
     let all = catalog::products(workspace, None)?;
@@ -79,6 +82,7 @@ pub(crate) fn propose(workspace: &Workspace, member: &Party, numbers: Vec<String
     Ok(articles)
 }
 
+/// Whether neither the units nor the GTINs of two products contradict each other.
 fn may_be_same(ours: &CatalogProduct, theirs: &CatalogProduct) -> bool {
     let gtins = ours.gtin.as_ref().zip(theirs.gtin.as_ref());
     units_fit(ours.unit, theirs.unit)
@@ -114,7 +118,7 @@ fn own_number(workspace: &Workspace, product: &LineProduct) -> Option<String> {
     }
 }
 
-/// Requires a product of another firm that is no other article of ours. Its stock would change sides unnoticed.
+/// Refuses a product of our own, and one that is tied to another article of ours: its stock would move unnoticed.
 fn require_free(workspace: &Workspace, theirs: &Subject, ours: &str, named: &ChosenArticles) -> Result<()> {
     if !theirs.is_a(SubjectType::Product) || theirs.owner() == Some(workspace.party()) {
         return Err(ErrorCode::SalesArticleOwn
@@ -175,7 +179,7 @@ pub(crate) fn translate(workspace: &Workspace, input: &mut OrderInput, chosen: &
         let theirs = own_number(workspace, &line.product).and_then(|number| named.get(&number));
         let state = workspace.pending().state(&entered.product)?;
         let unit = state.and_then(|state| Some(state.product()?.unit));
-        // The rules compare the line with the supplier's product only.
+        // The rules check the line's unit only against the supplier's product, so ours is checked here.
         if theirs.is_some() && unit.is_some_and(|unit| !units_fit(unit, line.quantity.unit)) {
             let error = ErrorCode::SalesArticleUnit.at(&format!("lines.{index}.quantity"));
             return Err(error.with("value", number_of(&entered.product)));

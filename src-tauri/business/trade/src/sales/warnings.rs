@@ -22,7 +22,7 @@ pub(super) fn reference_key(customer: &Subject, reference: &str) -> String {
     format!("{customer}\n{}", spelling_key(reference))
 }
 
-/// Names an order that has the same number of the customer's.
+/// Warns if another sale already has this customer's order number.
 fn repeated(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> Result<Option<SigningEffect>> {
     let stated = input.terms.as_ref().and_then(|terms| terms.reference.as_deref());
     let Some(reference) = stated.filter(|_| input.purpose == OrderPurpose::Sale) else {
@@ -37,7 +37,8 @@ fn repeated(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> R
     Ok(None)
 }
 
-/// A customer's town under FOB would start the route abroad, and take the invoice out of our VAT.
+/// Warns if a term such as FOB names a place in the customer's country. The route would start abroad, which takes the
+/// invoice out of our VAT.
 fn starts_at_customer(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> Result<Option<SigningEffect>> {
     let Some(delivery) = input.delivery.as_ref().filter(|terms| names_origin(terms.incoterm)) else {
         return Ok(None);

@@ -1,4 +1,6 @@
-//! Asks how far each series had come before a restore, and warns of numbers that may have been sent until then.
+//! Keeps a restored backup from reusing document numbers that were sent out after the backup was made.
+//!
+//! The user is asked for the last number of each series. Until the answer, signing warns of numbers that may be taken.
 
 use super::infer::{Example, is_countable};
 use super::pattern::Part;
@@ -52,7 +54,7 @@ pub(super) fn question(workspace: &Workspace) -> Result<Option<LastNumbers>> {
     for kind in KINDS {
         let used = UsedNumbers::of_own_series(workspace, kind)?;
         let series = Series::current(&used)?;
-        // Such a counter begins anew with each invoice.
+        // Credit notes that are numbered after their invoice have no running counter.
         if series.pattern.has(Part::Invoice) {
             continue;
         }
@@ -74,7 +76,7 @@ pub(super) fn question(workspace: &Workspace) -> Result<Option<LastNumbers>> {
     }))
 }
 
-/// A series that the backup has never used may have begun in any form.
+/// Requires that a reported number fits its series. A series that the backup has never used may have any form.
 fn check(workspace: &Workspace, kind: SeriesKind, number: &str) -> Result<()> {
     let used = UsedNumbers::of_own_series(workspace, kind)?;
     let series = Series::current(&used)?;
@@ -100,7 +102,7 @@ pub(super) fn confirm(workspace: &Workspace, numbers: &[LastNumber]) -> Result<(
         sent.push((number.to_owned(), days::today(workspace).to_string()));
         workspace.local_store.put(NAMESPACE, kind.name(), &json!(sent))?;
     }
-    // The letters stay known, or the series would be learnt from a number that has them.
+    // Remember the letters that marked numbers after the restore, or they would be learnt as part of the pattern.
     restores::register(workspace)?;
     workspace.local_store.close_restore()?;
     workspace.listeners.emit_session_changed();
@@ -113,7 +115,10 @@ impl ReviewHooks for Numbering {
             return Ok(Vec::new());
         };
         let may_be_used = restores::open_letters(signing.workspace)?.is_some_and(|letters| !number.contains(&letters));
-        let warning = || effect_message("consequence.number-after-restore", []).with_value("number", &number);
-        Ok(Vec::from_iter(may_be_used.then(warning)))
+        if !may_be_used {
+            return Ok(Vec::new());
+        }
+        let warning = effect_message("consequence.number-after-restore", []);
+        Ok(vec![warning.with_value("number", &number)])
     }
 }

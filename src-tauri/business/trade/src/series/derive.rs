@@ -31,12 +31,12 @@ pub(super) const NUMBERED: Role = Role::new("numbered", TYPES);
 /// The numbers to learn from, by kind and computer's letter, the last first. Its data is the day and the number.
 pub(super) const EXAMPLE: Role = Role::new("number-example", TYPES);
 
-/// With its length first, the numbers of a series sort by their counters.
+/// The target of a number in the read model. The length comes first, so that `9` sorts before `10`.
 pub(super) fn number_key(kind: SeriesKind, length: usize, number: &str) -> String {
     format!("{} {length} {number}", kind.name())
 }
 
-/// The series and number of the document that a payload of ours issues. A shop numbers its own.
+/// The series and number of the document that a payload of ours issues. `None` for a web shop's, which numbers its own.
 pub fn numbered(payload: &Payload, us: &Party) -> Option<(SeriesKind, String)> {
     let us = PartyRef::Party(*us);
     let is_of_shop = |who: &PartyRef| is_shop(&names::subject_of(who));
@@ -58,8 +58,10 @@ pub fn numbered(payload: &Payload, us: &Party) -> Option<(SeriesKind, String)> {
 struct Issued {
     kind: SeriesKind,
     day: NaiveDate,
+    /// Its time, by which the latest example is found.
     millis: i64,
-    /// Whether the firm has chosen the number.
+    /// Whether the series may be learnt from it. Revisions, and numbers derived from another document's, are no
+    /// examples.
     is_example: bool,
 }
 
@@ -84,6 +86,7 @@ fn issued(derivation: &Derivation<'_>, decoded: &DecodedRecord, kind: SeriesKind
             if billed.opening {
                 found.millis = days::end_of(found.day).map_or(0, |end| end.millis().min(found.millis));
             }
+            // An imported credit note is stored as a negative invoice.
             if billed.opening && billed.total() < 0 {
                 found.kind = SeriesKind::CreditNote;
             }
@@ -102,6 +105,7 @@ fn issued(derivation: &Derivation<'_>, decoded: &DecodedRecord, kind: SeriesKind
         _ => {
             let terms = read_private_field::<OrderTerms>(workspace, &id, TERMS_FIELD)?.unwrap_or_default();
             found.day = terms.ordered.map_or(found.day, days::day_of);
+            // An order may simply bear the other firm's number.
             found.is_example = terms.reference.as_deref() != Some(number);
         }
     }

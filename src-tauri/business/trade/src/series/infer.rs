@@ -1,10 +1,11 @@
-//! Infers the pattern of a number from its document's date. Where that is ambiguous, the firm's other numbers decide.
+//! Infers a pattern from a number and its document's date: `RE-2027-014` of 2027 gives `RE-{YYYY}-{###}`. Where several
+//! patterns fit, the firm's other numbers decide.
 
 use super::pattern::Part::{self, Counter, Day, Month, ShortYear, Year};
 use super::pattern::{MAX_DIGITS, Pattern, literal};
 use chrono::{Datelike as _, NaiveDate, TimeDelta};
 
-/// Earlier groups of digits are taken literally, which bounds the search.
+/// Only the last groups of digits may be a date or the counter, which bounds the search.
 const MAX_GROUPS: usize = 4;
 /// The dates that a group of digits may be or begin with, the likeliest last.
 const DATES: [&[Part]; 10] = [
@@ -28,7 +29,8 @@ pub struct Example {
 }
 
 impl Example {
-    /// A day for which the pattern gives this number. People go on using the last period for a while.
+    /// A day near the document's for which the pattern gives this number. Nearby days count because people go on using
+    /// the last year or month for a while.
     pub fn day_in(&self, pattern: &Pattern) -> Option<NaiveDate> {
         let offsets: &[i64] = if pattern.has(Day) {
             &[0, -1, 1, -2, -3]
@@ -62,7 +64,7 @@ impl Example {
     }
 }
 
-/// What a group of digits may stand for.
+/// What a group of digits may stand for: fixed text, the counter (if `may_count`), a date, or a date and the counter.
 fn readings(digits: &str, may_count: bool) -> Vec<Vec<Part>> {
     let mut all = vec![literal(digits)];
     if may_count {
@@ -71,16 +73,15 @@ fn readings(digits: &str, may_count: bool) -> Vec<Vec<Part>> {
     }
     for date in DATES {
         let length: usize = date.iter().map(|part| part.date_digits()).sum();
-        let shortest = if date.contains(&Day) || matches!(date, [Year]) {
+        let shortest_counter = if date.contains(&Day) || matches!(date, [Year]) {
             2
         } else {
             3
         };
+        let may_precede_counter = matches!(date, [Year | ShortYear, ..] | [Month]);
         match digits.len().checked_sub(length) {
             Some(0) => all.push(date.to_vec()),
-            Some(rest)
-                if (shortest..=MAX_DIGITS).contains(&rest) && matches!(date, [Year | ShortYear, ..] | [Month]) =>
-            {
+            Some(rest) if may_precede_counter && (shortest_counter..=MAX_DIGITS).contains(&rest) => {
                 all.push([date.to_vec(), vec![Counter(rest)]].concat());
             }
             _ => {}
@@ -130,36 +131,46 @@ pub(super) fn is_countable(number: &str) -> bool {
         && !number.contains(|character: char| character.is_control() || "{}".contains(character))
 }
 
+/// How well a pattern fits the firm's numbers. The fields are compared in order, and the greatest wins.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    /// The other numbers that it explains, weighted.
+    explained: usize,
+    /// It reads no date into a number that names a financial year.
+    is_plausible: bool,
+    date_digits: usize,
+    counter_width: usize,
+    prefix_length: usize,
+}
+
+fn fit(pattern: &Pattern, others: &[Example], spans_two_years: bool) -> Fit {
+    let explained = others.iter().filter(|other| other.day_in(pattern).is_some());
+    let date_digits = pattern.date_digits();
+    let is_plausible = !spans_two_years || date_digits == 0;
+    let affixes = pattern.on_any_day();
+    // A few misdated documents must not hide an evident year.
+    let is_year_in_doubt = pattern.0.windows(2).any(|pair| matches!(pair, [ShortYear, Counter(_)]));
+    let has_evident_date = is_plausible && date_digits > 0 && !is_year_in_doubt;
+    Fit {
+        explained: explained.count() * if has_evident_date { 3 } else { 2 },
+        is_plausible,
+        date_digits,
+        counter_width: if spans_two_years { affixes.width.min(3) } else { 0 },
+        prefix_length: affixes.prefix.len(),
+    }
+}
+
 /// The pattern of `last` that explains most of `others`; of those, the one with most of the date.
 pub fn infer(last: &Example, others: &[Example]) -> Option<Pattern> {
     if !is_countable(&last.number) {
         return None;
     }
     let spans_two_years = last.spans_two_years();
-    let fitting = candidates(&last.number)
+    let mut fitting = candidates(&last.number);
+    fitting.retain(|pattern| last.day_in(pattern).is_some());
+    let mut best = fitting
         .into_iter()
-        .filter(|pattern| last.day_in(pattern).is_some());
-    let mut best = fitting.max_by_key(|pattern| {
-        let explained = others.iter().filter(|other| other.day_in(pattern).is_some());
-        let date_digits = pattern.date_digits();
-        let is_plausible = !spans_two_years || date_digits == 0;
-        let affixes = pattern.on_any_day();
-        let width = if spans_two_years { affixes.width.min(3) } else { 0 };
-        // A few misdated documents must not hide an evident year.
-        let is_year_in_doubt = pattern.0.windows(2).any(|pair| matches!(pair, [ShortYear, Counter(_)]));
-        let weight = if is_plausible && date_digits > 0 && !is_year_in_doubt {
-            3
-        } else {
-            2
-        };
-        (
-            explained.count() * weight,
-            is_plausible,
-            date_digits,
-            width,
-            affixes.prefix.len(),
-        )
-    })?;
+        .max_by_key(|pattern| fit(pattern, others, spans_two_years))?;
     // 80 does not show whether the series begins with 1 or with 01.
     let affixes = best.on_any_day();
     if !affixes.digits(&last.number)?.starts_with('0') {

@@ -13,10 +13,10 @@ use systems::SubjectType;
 use workspace::backup::restores;
 use workspace::query::numbering;
 
-/// This many of the first and of the last numbers decide between the readings of one. Counting uses all.
+/// How many of the newest and of the oldest numbers are compared to choose a pattern.
 const EXAMPLES: u32 = 25;
 
-/// Where a number has what may be the letter of a computer or a restore.
+/// Finds the letters that may mark a computer's or a restore's series: the `B` in `INV-2027-B-0001`.
 pub(super) fn letter_span(number: &str) -> Option<Range<usize>> {
     number.rmatch_indices('-').find_map(|(end, _)| {
         let before = number[..end].trim_end_matches(|letter: char| letter.is_ascii_uppercase());
@@ -38,8 +38,8 @@ pub(super) fn without_letter(example: &Example, letters: &[String]) -> Example {
     plain
 }
 
-/// The last first. Those of other computers count only where there are no others: such a computer may have begun
-/// before it knew the firm's series.
+/// The numbers to learn from, the newest first. Those of other computers count only if this computer has none, since
+/// another computer may have begun before it knew the firm's series.
 fn examples(used: &UsedNumbers<'_>, other_letters: &[String]) -> Result<Vec<Example>> {
     let prefix = format!("{} ", used.kind.name());
     let mut targets = used.model.targets(EXAMPLE.name, &prefix)?;
@@ -69,7 +69,8 @@ fn examples(used: &UsedNumbers<'_>, other_letters: &[String]) -> Result<Vec<Exam
         .collect()
 }
 
-/// Orders and shipments often carry a partner's number, so one without a date must follow another.
+/// Whether a pattern is the firm's own. Orders and shipments often carry a partner's number, so their pattern must have
+/// a date, or two consecutive numbers.
 fn is_own_series(kind: SeriesKind, pattern: &Pattern, last: &Example, all: &[Example]) -> bool {
     let affixes = pattern.on_any_day();
     let mut counters = all.iter().filter_map(|other| affixes.counter(&other.number));
@@ -98,6 +99,7 @@ fn restart_of(used: &UsedNumbers<'_>, pattern: &Pattern, day: NaiveDate) -> Resu
     Ok(CounterRestart::Period)
 }
 
+/// The series of the newest number that shows a pattern of the firm's own, or else the default series.
 pub(super) fn series(used: &UsedNumbers<'_>) -> Result<Series> {
     let mut letters = numbering::other_letters(used.workspace)?;
     letters.extend(restores::all_letters(used.workspace)?);
@@ -108,7 +110,7 @@ pub(super) fn series(used: &UsedNumbers<'_>) -> Result<Series> {
     let default = used.kind.default_pattern()?;
     let usual = default.on_any_day();
     for (last, as_written) in plain.iter().zip(&written) {
-        // Earlier versions put the year of entry into these, whatever the document's date.
+        // Older releases put the year of entry into default numbers, so the document's date cannot be relied on.
         let is_default = usual
             .digits(&last.number)
             .is_some_and(|digits| digits.len() == usual.width)

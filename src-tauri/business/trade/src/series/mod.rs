@@ -65,6 +65,7 @@ struct Series {
     pattern: Pattern,
     restart: CounterRestart,
     start: Option<Start>,
+    /// The firm has set the pattern, so typed numbers do not change it.
     is_set: bool,
     learnt_from: Option<String>,
 }
@@ -80,11 +81,13 @@ impl Series {
         }
     }
 
+    /// The series that the firm has set, or else the learnt one.
     fn current(used: &UsedNumbers<'_>) -> Result<Self> {
         settings::load(used)?.map_or_else(|| learnt::series(used), Ok)
     }
 
-    /// This computer's next counter and number.
+    /// This computer's next counter and number: after the highest one used, unless the firm has set a start whose range
+    /// still has room. `invoice` is the number of a credited invoice, and otherwise empty.
     fn next(&self, used: &UsedNumbers<'_>, day: NaiveDate, invoice: &str) -> Result<(u32, String)> {
         let pattern = self.pattern.with_letter(used.letter.as_deref());
         let sharing = pattern.sharing_counter(day, invoice, self.restart);
@@ -128,7 +131,7 @@ pub(crate) fn next_among(used: &UsedNumbers<'_>, day: NaiveDate, invoice: &str) 
     Ok(Series::current(used)?.next(used, day, invoice)?.1)
 }
 
-/// The next number of the series and period of one that a colleague has taken, other than those `planned`.
+/// A replacement for a number that a colleague has taken: the next of the same series and period that is not `planned`.
 pub fn next_instead_of(workspace: &Workspace, kind: SeriesKind, lost: &Example, planned: &[String]) -> Result<String> {
     let mut used = UsedNumbers::read(workspace, kind)?;
     used.reserved.extend(planned.iter().cloned());

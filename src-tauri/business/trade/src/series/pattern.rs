@@ -26,15 +26,16 @@ pub(super) enum Part {
 impl Part {
     fn named(name: &str) -> Option<Self> {
         match name.to_ascii_uppercase().as_str() {
+            // German users write J for Jahr and T for Tag.
             "YYYY" | "JJJJ" => Some(Self::Year),
             "YY" | "JJ" => Some(Self::ShortYear),
             "MM" => Some(Self::Month),
             "DD" | "TT" => Some(Self::Day),
             "INVOICE" => Some(Self::Invoice),
-            _ if name.bytes().any(|byte| byte != b'#') => None,
-            _ => (1..=MAX_DIGITS)
-                .contains(&name.len())
-                .then_some(Self::Counter(name.len())),
+            _ => {
+                let is_counter = name.bytes().all(|byte| byte == b'#') && (1..=MAX_DIGITS).contains(&name.len());
+                is_counter.then_some(Self::Counter(name.len()))
+            }
         }
     }
 
@@ -91,6 +92,7 @@ impl Pattern {
         Self::new(parts).map_err(|code| code.at("pattern").with("value", text).with("most", MAX_LENGTH))
     }
 
+    /// Requires one counter, and a date without gaps: a day needs a month, and a month a year.
     pub(super) fn new(parts: Vec<Part>) -> std::result::Result<Self, ErrorCode> {
         let count = |is_meant: fn(Part) -> bool| parts.iter().filter(|part| is_meant(**part)).count();
         if count(Part::is_counter) != 1 {
@@ -116,12 +118,13 @@ impl Pattern {
         self.0.iter().map(|part| part.date_digits()).sum()
     }
 
-    /// The numbers of a day.
+    /// The text around the counter on a day. `invoice` is the number of a credited invoice, and otherwise empty.
     pub fn on(&self, day: NaiveDate, invoice: &str) -> Affixes {
         self.sharing_counter(day, invoice, CounterRestart::Period)
     }
 
-    /// The numbers that share their counter with those of a day.
+    /// Matches the numbers that share their counter with a day's. A part of the date at whose change the counter runs
+    /// on becomes a wildcard.
     pub(super) fn sharing_counter(&self, day: NaiveDate, invoice: &str, restart: CounterRestart) -> Affixes {
         let mut affixes = Affixes::default();
         for part in self.0.iter().copied() {
@@ -177,7 +180,7 @@ impl fmt::Display for Pattern {
     }
 }
 
-/// What surrounds a counter. It may hold [`ANY_DIGIT`].
+/// The text before and after a counter, and the counter's padded width. The text may hold the wildcard [`ANY_DIGIT`].
 #[derive(Clone, Debug, Default)]
 pub struct Affixes {
     pub(super) prefix: String,

@@ -15,13 +15,15 @@ use workspace::records::subjects::{creating_record, parse_payload};
 
 /// The shared namespace of the settings, by kind.
 pub(super) const NAMESPACE: &str = "number-series";
+/// Stands for the number of a credited invoice in a preview.
 const ANY_INVOICE: &str = "…";
 
-/// Where a computer was told to go on counting.
+/// The number with which the user has told a computer to go on.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Start {
     pub(super) number: String,
-    /// Higher numbers, such as a mistyped one, do not count until the counter reaches them.
+    /// The last counter before a used one. Higher numbers, such as a mistyped one, are ignored until counting gets
+    /// there.
     pub(super) last_free: u32,
 }
 
@@ -52,6 +54,7 @@ pub(super) fn load(used: &UsedNumbers<'_>) -> Result<Option<Series>> {
     Stored::read(used)?.map(|stored| stored.series(used)).transpose()
 }
 
+/// Validates a setting and merges it into the stored one, which keeps the other computers' starts.
 fn checked(used: &UsedNumbers<'_>, setting: &SeriesSetting, day: NaiveDate) -> Result<Stored> {
     let pattern = Pattern::parse(&setting.pattern)?;
     if pattern.has(Part::Invoice) && used.kind != SeriesKind::CreditNote {
@@ -92,6 +95,7 @@ fn day_or_today(workspace: &Workspace, day: Option<&str>) -> Result<NaiveDate> {
     day.map_or_else(|| Ok(days::today(workspace)), |day| days::parse_day(day, "day"))
 }
 
+/// Whether this is the number of an invoice that was imported from an earlier program.
 fn is_imported(used: &UsedNumbers<'_>, number: &str) -> Result<bool> {
     let Some(invoice) = used.holders(SeriesKind::Invoice, number)?.pop() else {
         return Ok(false);

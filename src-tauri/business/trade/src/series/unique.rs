@@ -1,4 +1,5 @@
-//! Checks a credit note's number again on signing: no rule knows these numbers, and two reviews may be open at once.
+//! Checks on signing that a credit note's number is still free. The validators do not check these numbers, and two open
+//! reviews may have proposed the same one.
 
 use super::UsedNumbers;
 use super::revision::is_revision;

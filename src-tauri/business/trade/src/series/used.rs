@@ -20,7 +20,7 @@ pub(crate) struct UsedNumbers<'a> {
     pub(super) workspace: &'a Workspace,
     pub(super) model: ReadModel<'a>,
     pub(super) kind: SeriesKind,
-    /// Of this computer.
+    /// The letter that sets this computer's numbers apart, if it has one.
     pub(super) letter: Option<String>,
     /// The numbers of this kind that may be on printed documents and are on no record: those of rejected records, the
     /// last first, and those that a restore has lost.
@@ -35,7 +35,7 @@ impl<'a> UsedNumbers<'a> {
         Self::under(workspace, kind, numbering::proposed_letter(workspace)?)
     }
 
-    /// For this computer's lasting series, even while a restore's letters stand in for it.
+    /// For setting or checking this computer's own series, although its proposals carry other letters after a restore.
     pub(super) fn of_own_series(workspace: &'a Workspace, kind: SeriesKind) -> Result<Self> {
         Self::under(workspace, kind, numbering::own_letter(workspace)?)
     }
@@ -74,7 +74,8 @@ impl<'a> UsedNumbers<'a> {
         Ok(page.rows.into_iter().map(|row| row.subject).collect())
     }
 
-    /// Invoices and credit notes may share a series, and so may all kinds of orders.
+    /// Whether any document of this subject type has the number. Invoices and credit notes may share a series, and so
+    /// may all kinds of orders.
     pub(super) fn is_taken(&self, number: &str) -> Result<bool> {
         if self.reserved.contains(number) {
             return Ok(true);
@@ -91,7 +92,8 @@ impl<'a> UsedNumbers<'a> {
         }
     }
 
-    /// The first counter of each length, and all that are on no record.
+    /// Candidates for the lowest or, if `descending`, the highest counter: one for each number of digits, and all
+    /// counters that are on no record.
     fn counters(&self, affixes: &Affixes, within: RangeInclusive<u32>, descending: bool) -> Result<Vec<u32>> {
         let unrecorded = self.unrecorded.iter().filter_map(|one| affixes.counter(&one.number));
         let mut counters = Vec::from_iter(unrecorded.filter(|counter| within.contains(counter)));

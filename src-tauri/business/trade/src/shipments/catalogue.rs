@@ -27,7 +27,7 @@ pub struct Article {
 pub struct Catalogue {
     articles: BTreeMap<Subject, Article>,
     goods: BTreeMap<Subject, (Subject, Option<String>)>,
-    /// The carton numbers of packed lots that are stored under another.
+    /// The numbers on the cartons of those lots that are stored under another number.
     carton_numbers: BTreeMap<Subject, String>,
 }
 
@@ -79,7 +79,7 @@ impl Catalogue {
         Ok(())
     }
 
-    /// Like [`Self::add_packages`], with goods that were bought in under the product as which this shipment has them.
+    /// Like [`Self::add_packages`], but bought-in goods count as the product under which this shipment sells them.
     pub(crate) fn add_shipment(
         &mut self,
         pending: &PendingView<'_>,
@@ -102,7 +102,7 @@ impl Catalogue {
             self.add_product(pending, &product)?;
             self.add_goods(content.subject.clone(), product, origin);
         }
-        // Picking would give a supplier's lots to its own product if that stayed.
+        // Drop the supplier's products that nothing refers to, or picking would assign the lots to those.
         needed.extend(self.goods.values().map(|(product, _)| product.clone()));
         self.articles.retain(|product, _| needed.contains(product));
         Ok(())
@@ -145,6 +145,7 @@ impl Catalogue {
 
 /// The sum of two quantities in the unit of the first.
 pub fn plus(first: &Quantity, second: &Quantity) -> Quantity {
-    let [one, other] = [first, second].map(|quantity| quantity.millionths_in(first.unit));
-    Quantity::from_millionths(one.saturating_add(other), first.unit)
+    let unit = first.unit;
+    let sum = first.millionths_in(unit).saturating_add(second.millionths_in(unit));
+    Quantity::from_millionths(sum, unit)
 }

@@ -58,15 +58,17 @@ pub struct CartonDetails {
 }
 
 impl CartonDetails {
-    /// The part of a total in the cartons at these positions. A total that `each` is not rounded from is outdated.
+    /// The part of a `total` mass that falls on the cartons at these positions. `None` if the total is outdated, which
+    /// shows in the mass of `each` carton not being its rounded average.
     pub(super) fn part_of(&self, total: Option<i64>, each: Option<i64>, cartons: &Range<u32>) -> Option<i64> {
         let total = i128::from(total?);
         let count = i128::from(self.to.checked_sub(self.from)?) + 1;
         let up_to = |position: u32| total * i128::from(position) / count;
         let is_current = (total - i128::from(each?) * count).abs() < count;
-        i64::try_from(up_to(cartons.end) - up_to(cartons.start))
-            .ok()
-            .filter(|_| is_current)
+        if !is_current {
+            return None;
+        }
+        i64::try_from(up_to(cartons.end) - up_to(cartons.start)).ok()
     }
 }
 
@@ -103,11 +105,12 @@ pub(crate) fn is_size(size: Dimensions) -> bool {
 }
 
 impl PackingDetails {
-    /// Numbers the cartons by position, as those are whose marks are no numbers.
+    /// Renumbers the cartons from 1 without gaps, which is how cartons count whose marks are not numbers.
     pub(crate) fn close_gaps(&mut self) {
         let mut next = 1;
         for range in &mut self.cartons {
-            (range.from, range.to) = (next, next + range.to - range.from);
+            range.to = next + range.to - range.from;
+            range.from = next;
             next = range.to + 1;
         }
     }
@@ -170,10 +173,8 @@ pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &Shi
     for author in consignor.into_iter().chain(shipment.owner()) {
         match reader.read_of::<PackingDetails>(&author, shipment) {
             Ok(Some(mut details)) if details.is_sound() => {
-                if details
-                    .containers
-                    .iter()
-                    .any(|one| one.seal.is_some() || one.kind.is_some())
+                let has_seal_or_type = |container: &Container| container.seal.is_some() || container.kind.is_some();
+                if details.containers.iter().any(has_seal_or_type)
                     && let Some(packed) = reader.written_at::<PackingDetails>(&author, shipment)?
                 {
                     super::plan_edits::apply(workspace, shipment, packed, &mut details.containers)?;

@@ -1,4 +1,5 @@
-//! Keeps a packing that the ledger has rejected although its goods have left, until its lots are named.
+//! Keeps a *dispatch*: a packing that the ledger has rejected although its goods have left. It stays open until a new
+//! packing names the lots that were really shipped.
 
 use super::catalogue::plus;
 use base::convert::saturating_u32;
@@ -21,7 +22,7 @@ use workspace::records::parts;
 /// A packing that the ledger has rejected. This is a stored form.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Dispatch {
-    /// The shipment's packings until then. The next one settles the dispatch, whoever signs it.
+    /// How many packings the shipment had before. The next one settles the dispatch, whoever signs it.
     pub packings_before: u32,
     /// With the lots that the pick list named.
     pub packages: Vec<Package>,
@@ -39,7 +40,7 @@ pub(crate) struct StoredDispatch(Option<Dispatch>);
 
 impl Details for StoredDispatch {
     const NAME: &'static str = "dispatch";
-    // Every role reads these.
+    // Colleagues of every role can read annotations of this kind.
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
     const MERGE: Merge = Merge::Latest;
 }
@@ -101,7 +102,7 @@ pub fn open(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Disp
     Ok((is_active && packings(pending, shipment)? <= dispatch.packings_before).then_some(dispatch))
 }
 
-/// Refuses a further shipment for an order while it is open what has left for it.
+/// Refuses a further shipment for an order while one of its shipments has an open dispatch.
 pub(crate) fn require_settled(pending: &PendingView<'_>, order: &OrderView) -> Result<()> {
     for tracked in &order.shipments {
         let shipment = &tracked.subject;

@@ -23,7 +23,8 @@ pub struct Part {
     starts: Vec<u32>,
 }
 
-/// What stays and what goes: the cartons in these ranges of numbers, or else those in these containers.
+/// Returns the part that stays and the part that goes. What goes are the cartons in these ranges of numbers or, without
+/// ranges, those in these containers. Neither part may be empty, and no pallet may be divided.
 pub fn divide(
     workspace: &Workspace,
     shipment: &Subject,
@@ -59,7 +60,8 @@ pub fn divide(
                 _ => cartons.iter().any(|(from, to)| (*from..=*to).contains(&number)),
             };
             let part = &mut parts[usize::from(goes)];
-            match part.packages.last_mut().filter(|_| previous == Some(goes)) {
+            let continues_range = previous == Some(goes);
+            match part.packages.last_mut().filter(|_| continues_range) {
                 Some(package) => package.count = Some(package.count() + 1),
                 None => {
                     part.packages.push(Package {
@@ -79,7 +81,9 @@ pub fn divide(
             previous = Some(goes);
         }
     }
-    if parts.iter().any(|part| part.packages.is_empty()) || !parts[0].pallets.is_disjoint(&parts[1].pallets) {
+    let [staying, going] = &parts;
+    let divides_pallet = !staying.pallets.is_disjoint(&going.pallets);
+    if staying.packages.is_empty() || going.packages.is_empty() || divides_pallet {
         return Err(ErrorCode::SplitCartons.at("cartons"));
     }
     for (part, goes) in parts.iter_mut().zip([false, true]) {
@@ -92,7 +96,8 @@ pub fn divide(
 }
 
 impl Part {
-    /// `containers` are its own, each with its former position.
+    /// Renumbers this part's cartons, pallets and containers, and gives it its share of the total masses. `containers`
+    /// are the part's own, each with its position before the split.
     fn renumber(&mut self, all: &PackingDetails, containers: &[(u32, &Container)]) {
         let numbered = first_numbers(&self.packages).into_iter().zip(&self.packages);
         for ((carton, (first, package)), start) in self.details.cartons.iter_mut().zip(numbered).zip(&self.starts) {
@@ -112,7 +117,8 @@ impl Part {
                 .as_deref()
                 .and_then(CartonMark::parse)
                 .map(|mark| mark.after(*start));
-            (carton.from, carton.to) = (first, first.saturating_add(package.count() - 1));
+            carton.from = first;
+            carton.to = first.saturating_add(package.count() - 1);
             carton.pallet = (1..)
                 .zip(&self.pallets)
                 .find(|(_, old)| Some(**old) == carton.pallet)

@@ -15,16 +15,13 @@ use workspace::records::details::{Details, Merge};
 /// Stands between the number of a sale and the count of its goods issues.
 const INFIX: &str = "-GI";
 
-/// Two computers choose the same, so only one of them books a goods issue that both have entered.
+/// Numbers a goods issue after its sale. Two computers that both enter it choose the same number, so it is booked once.
 pub(crate) fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Subject> {
     let mut count = 0;
     loop {
         count += 1;
-        let shipment = own_subject(
-            workspace,
-            SubjectType::Shipment,
-            &format!("{:.54}{INFIX}{count}", number_of(sale)),
-        )?;
+        let number = format!("{:.54}{INFIX}{count}", number_of(sale));
+        let shipment = own_subject(workspace, SubjectType::Shipment, &number)?;
         if workspace.pending().state(&shipment)?.is_none() {
             return Ok(shipment);
         }
@@ -38,7 +35,7 @@ pub fn is_issue_number(number: &str) -> bool {
         .is_some_and(|(_, count)| count.parse::<u16>().is_ok())
 }
 
-/// About a goods issue: its invoice.
+/// Sealed details of a goods issue's shipment: the invoice whose goods it carries.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct IssuedFor(pub(crate) Subject);
 

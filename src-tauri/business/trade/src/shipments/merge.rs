@@ -43,6 +43,7 @@ fn carton_range(row: &Value) -> Value {
     }
 }
 
+/// Whether any two ranges of cartons in the two edits are either the same or disjoint, so that they merge row by row.
 fn have_no_overlap(ours: &[Value], theirs: &[Value]) -> bool {
     let range = |row: &Value| (row["from"].as_u64(), row["to"].as_u64());
     let ranges: BTreeSet<_> = ours.iter().chain(theirs).map(range).collect();
@@ -73,7 +74,8 @@ fn container_numbers(packing: &Value) -> Vec<(u32, Value)> {
     (1..).zip(numbers).filter(|(_, number)| !number.is_null()).collect()
 }
 
-/// Cartons name their container by number, since a position changes when a colleague removes or moves one.
+/// Prepares an edit for merging. Cartons name their container by its number, since its position changes when a
+/// colleague removes or moves a container.
 fn to_fields(mut value: Value) -> Value {
     let numbers = container_numbers(&value);
     for carton in rows_mut(&mut value, "cartons") {
@@ -87,6 +89,7 @@ fn to_fields(mut value: Value) -> Value {
     value
 }
 
+/// Reverses [`to_fields`]: cartons name their container by its position again.
 fn to_value(mut fields: Value) -> Value {
     let numbers = container_numbers(&fields);
     for carton in rows_mut(&mut fields, "cartons") {

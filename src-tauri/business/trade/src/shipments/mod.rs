@@ -83,6 +83,7 @@ pub fn current_containers(view: &ShipmentView, mut containers: Vec<Container>) -
         Some(plan) => plan.containers().collect(),
         None => view.container.iter().collect(),
     };
+    // A container keeps its number if the plan still has it. The plan's other numbers fill the gaps, in order.
     for container in &mut containers {
         let known = container.number.take();
         let at = numbers.iter().position(|number| known.as_ref() == Some(*number));

@@ -9,15 +9,20 @@ use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::{NO_VALUE, PlanFields};
 use workspace::records::compose::PrivateValues;
 
-/// The value that a plan states for each of its containers, if it states one for each. One type holds for all.
+const SEAL: &str = "seal";
+const CONTAINER_TYPE: &str = "container_type";
+
+/// A plan's value of a field for each of `count` containers; empty if it has not one for each. A single container type
+/// holds for all.
 fn values_of(fields: &PlanFields, name: &str, count: usize) -> Vec<String> {
     let values = fields.list(name);
-    if name == "container_type" && values.len() == 1 {
+    if name == CONTAINER_TYPE && values.len() == 1 {
         return vec![values[0].clone(); count];
     }
     if values.len() == count { values } else { Vec::new() }
 }
 
+/// Updates the seals and types of a packing's containers that were changed in the plan after the time `packed`.
 pub(super) fn apply(
     workspace: &Workspace,
     shipment: &Subject,
@@ -40,8 +45,9 @@ pub(super) fn apply(
             .containers()
             .position(|number| container.number.as_ref() == Some(number));
         let position = listed.unwrap_or(index);
-        for (name, value) in [("seal", &mut container.seal), ("container_type", &mut container.kind)] {
-            let [old, new] = [&before, &after].map(|fields| values_of(fields, name, count).into_iter().nth(position));
+        for (name, value) in [(SEAL, &mut container.seal), (CONTAINER_TYPE, &mut container.kind)] {
+            let old = values_of(&before, name, count).into_iter().nth(position);
+            let new = values_of(&after, name, count).into_iter().nth(position);
             if value.is_some() && new != old && new.as_deref().is_some_and(|new| new != NO_VALUE) {
                 *value = new;
             }
@@ -66,7 +72,7 @@ pub(crate) fn replaced_by(
         numbers.len()
     };
     let mut replaced = PrivateValues::new();
-    for name in ["seal", "container_type"] {
+    for name in [SEAL, CONTAINER_TYPE] {
         let planned = values_of(&fields, name, count);
         let mut merged = Vec::new();
         for (index, container) in containers.iter().enumerate() {
@@ -77,11 +83,7 @@ pub(crate) fn replaced_by(
             let old = listed
                 .or((count == containers.len()).then_some(index))
                 .and_then(|position| planned.get(position));
-            let packed = if name == "seal" {
-                &container.seal
-            } else {
-                &container.kind
-            };
+            let packed = if name == SEAL { &container.seal } else { &container.kind };
             merged.push(packed.as_ref().or(old).map_or(NO_VALUE, String::as_str));
         }
         if !planned.is_empty() && planned != merged {

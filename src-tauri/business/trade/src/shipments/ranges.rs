@@ -16,12 +16,16 @@ use workspace::query::plan_fields::Measures;
 /// The number of the first carton of each package: its mark if all marks are numbers, else its position.
 pub(crate) fn first_numbers(packages: &[Package]) -> Vec<u32> {
     let marks: Option<Vec<u32>> = packages.iter().map(|package| package.mark.parse().ok()).collect();
-    marks.unwrap_or_else(|| {
-        let positions = packages.iter().scan(1_u32, |next, package| {
-            Some(std::mem::replace(next, next.saturating_add(package.count())))
-        });
-        positions.collect()
-    })
+    if let Some(marks) = marks {
+        return marks;
+    }
+    let mut positions = Vec::new();
+    let mut next = 1_u32;
+    for package in packages {
+        positions.push(next);
+        next = next.saturating_add(package.count());
+    }
+    positions
 }
 
 /// Consecutive cartons of one package entry that have the same details and pallet.
@@ -29,8 +33,9 @@ pub(super) struct Run<'a> {
     pub package: &'a Package,
     pub details: Option<&'a CartonDetails>,
     pub pallet: Option<u32>,
-    /// Of its first carton.
+    /// The number of its first carton.
     pub number: u32,
+    /// The mark of its first carton.
     pub first: String,
     last: String,
     pub count: u32,
@@ -47,6 +52,7 @@ fn spread(position: u32, cartons: u32, pallets: u32) -> Option<u32> {
     })
 }
 
+/// Divides the packages into runs, by carton number. If no carton names a pallet, all are spread evenly over them.
 pub(super) fn runs<'a>(packages: &'a [Package], details: &'a PackingDetails) -> Vec<Run<'a>> {
     let by_number: BTreeMap<u32, &CartonDetails> = details.cartons.iter().map(|one| (one.from, one)).collect();
     let is_spread = details.cartons.iter().all(|one| one.pallet.is_none());
@@ -65,7 +71,8 @@ pub(super) fn runs<'a>(packages: &'a [Package], details: &'a PackingDetails) -> 
             position += 1;
             match runs.last_mut() {
                 Some(run) if offset > 0 && run.details == found && run.pallet == pallet => {
-                    (run.last, run.count) = (mark, run.count + 1);
+                    run.last = mark;
+                    run.count += 1;
                 }
                 _ => runs.push(Run {
                     package,

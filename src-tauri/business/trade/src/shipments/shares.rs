@@ -17,9 +17,10 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
-/// Quantities by product and the number of the order that they are for.
+/// A shipment's quantities by product and by the number of the order that the packing names for them, if any.
 type Holdings = BTreeMap<(Subject, Option<String>), Vec<Quantity>>;
 
+/// Divides shipments on demand, and each only once.
 pub(super) struct Shares<'a> {
     pending: PendingView<'a>,
     catalogue: Catalogue,
@@ -46,18 +47,18 @@ impl<'a> Shares<'a> {
     /// What a shipment carries of each line of an order.
     pub(super) fn of(&mut self, order: &OrderView, shipment: &Subject) -> Result<Vec<Quantity>> {
         if !self.known.contains_key(shipment) {
+            // Dividing asks for the shares of earlier shipments; the empty entry keeps that from looping.
             self.known.insert(shipment.clone(), BTreeMap::new());
             self.divide(order, shipment)?;
         }
-        let nothing = order
-            .lines
-            .iter()
-            .map(|line| Quantity::from_millionths(0, line.ordered.unit));
         let found = self.known.get(shipment).and_then(|shares| shares.get(&order.subject));
-        Ok(found
-            .filter(|shares| shares.len() == order.lines.len())
-            .cloned()
-            .unwrap_or_else(|| nothing.collect()))
+        if let Some(shares) = found
+            && shares.len() == order.lines.len()
+        {
+            return Ok(shares.clone());
+        }
+        let units = order.lines.iter().map(|line| line.ordered.unit);
+        Ok(units.map(|unit| Quantity::from_millionths(0, unit)).collect())
     }
 
     fn holdings(&mut self, shipment: &Subject, view: &ShipmentView, is_shared: bool) -> Result<Holdings> {
@@ -71,6 +72,7 @@ impl<'a> Shares<'a> {
         let mut holdings = Holdings::new();
         for (first, package) in first_numbers(&view.packages).into_iter().zip(&view.packages) {
             let end = first.saturating_add(package.count());
+            // One package entry may span several ranges of cartons, each for another order.
             let starts = details
                 .cartons
                 .iter()
@@ -114,12 +116,11 @@ impl<'a> Shares<'a> {
             let later = &orders[position + 1..];
             let mut earlier = Vec::new();
             let mut shares = Vec::new();
-            for tracked in order
-                .shipments
-                .iter()
-                .take_while(|tracked| !later.is_empty() && tracked.subject != view.subject)
-            {
-                earlier.push(self.of(order, &tracked.subject)?);
+            // The last order takes all that is left, so its earlier shipments do not matter.
+            if !later.is_empty() {
+                for tracked in order.shipments.iter().take_while(|sent| sent.subject != view.subject) {
+                    earlier.push(self.of(order, &tracked.subject)?);
+                }
             }
             for (at, line) in order.lines.iter().enumerate() {
                 let unit = line.ordered.unit;
@@ -128,11 +129,8 @@ impl<'a> Shares<'a> {
                 let named = take(Some(order.number.clone()));
                 let free = take(None);
                 let sent = sum(earlier.iter().filter_map(|shares| shares.get(at)), unit).saturating_add(named);
-                let taken = if later
-                    .iter()
-                    .flat_map(|other| &other.lines)
-                    .any(|other| other.product == *product)
-                {
+                let mut later_lines = later.iter().flat_map(|other| &other.lines);
+                let taken = if later_lines.any(|other| other.product == *product) {
                     free.min((line.ordered.millionths_in(unit) - sent).max(0))
                 } else {
                     free

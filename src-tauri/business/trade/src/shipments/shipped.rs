@@ -50,6 +50,7 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
     for (at, line) in order.lines.iter().enumerate() {
         let unit = line.ordered.unit;
         let mut shipped = Quantity::from_millionths(opening.delivered(&line.product), unit);
+        // Where the buyer has counted a shipment, the count replaces what was packed.
         let mut gone = plus(&line.received, &shipped);
         for part in &shipments {
             shipped = plus(&shipped, &part.quantities[at]);
@@ -57,7 +58,7 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
                 gone = plus(&gone, &part.quantities[at]);
             }
         }
-        // The buyer awaits replacements with the rest. An order that is received in full takes no further shipment.
+        // Rejected goods must be shipped again, unless the order is received in full and takes no further shipment.
         let rejected = if order.complete {
             0
         } else {

@@ -20,9 +20,9 @@ use workspace::query::shipments::shipment_view;
 use workspace::signing::plan::Plan;
 use workspace::signing::versions;
 
-/// All that a record's body says of where a consumer lives.
+/// A place that names only a country, for an address that must stay sealed, such as a consumer's.
 pub fn country_place(country: &str) -> Place {
-    // Our own is unknown until the firm has stated it.
+    // Our own country is unknown until the firm has stated it.
     if country.is_empty() {
         return formats::places::unlisted_place("—", None);
     }
@@ -66,7 +66,7 @@ pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Resul
     }
 }
 
-/// A warehouse's key may be limited to shipments, and an accountant's to orders.
+/// Whether our key may sign this kind of record. A warehouse's may be limited to shipments, an accountant's to orders.
 pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
     let identity = workspace.identity();
     if let Some(key) = workspace.public_key(&identity.key)
@@ -88,7 +88,8 @@ fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> 
     Ok(names::row(workspace, &names::subject_of(firm))?.country)
 }
 
-/// An order's `delivery` names one end of the way. Of any other only the country is stated, since addresses are sealed.
+/// The one leg from seller to buyer. The Incoterm's place is one end. The other end is only the firm's country, since
+/// addresses are sealed.
 pub(crate) fn route(
     workspace: &Workspace,
     [seller, buyer]: [&PartyRef; 2],
@@ -111,7 +112,8 @@ pub(crate) fn route(
     })
 }
 
-/// Only a shipment with packages can be delivered, and only after its arrival.
+/// The records that deliver a shipment. The rules require packages and an arrival first, so an unpacked shipment gets
+/// `cargo` as its description, and one that is not at its destination gets an arrival.
 pub(crate) fn delivery_steps(
     workspace: &Workspace,
     shipment: &Subject,

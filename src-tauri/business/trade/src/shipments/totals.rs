@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
 use workspace::query::plan_fields::{Measures, PackedContainer};
 
+/// A sum of masses or volumes is unknown if any of its terms is.
 fn sum(terms: impl IntoIterator<Item = Measures>) -> Measures {
     let both = |one: Option<i64>, other: Option<i64>| one?.checked_add(other?);
     let total = terms.into_iter().reduce(|one, other| Measures {
@@ -35,7 +36,8 @@ fn multiply(range: &mut PackedRange) {
     }
 }
 
-/// Each content's part of a range. The parts add up exactly, since each is a difference of running sums.
+/// Divides a range's measures among its products: by net mass, or equally if that is unknown. The parts add up exactly,
+/// since each is a difference of running sums.
 fn shares(range: &PackedRange) -> Vec<Measures> {
     let by_net = range.each.net_grams.is_some_and(|net| net > 0);
     let weight = |net: Option<i64>| i128::from(net.filter(|_| by_net).unwrap_or(1));
@@ -75,7 +77,7 @@ fn add_line_totals(list: &mut PackingList) {
 }
 
 fn loaded_pallet(number: u32, ranges: &[&PackedRange], pallets: Option<Pallets>) -> PackedPallet {
-    let (tare_grams, size) = pallets.map_or((None, None), |pallets| (pallets.tare_grams, pallets.size));
+    let Pallets { tare_grams, size, .. } = pallets.unwrap_or_default();
     let mut totals = sum(ranges.iter().map(|range| range.totals));
     totals.gross_grams = (totals.gross_grams).and_then(|gross| gross.checked_add(tare_grams.unwrap_or(0)));
     totals.volume_mm3 = match (totals.volume_mm3, size.and_then(Dimensions::volume_mm3)) {

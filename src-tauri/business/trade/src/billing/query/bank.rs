@@ -69,13 +69,15 @@ impl Statements {
                 continue;
             };
             let record = stored.record.id();
-            for earlier in all.iter_mut().filter(|one| Some(one.record) == body.withdraws) {
+            for earlier in all.iter_mut().filter(|earlier| Some(earlier.record) == body.withdraws) {
                 earlier.withdrawn.get_or_insert(stored.time);
             }
-            let commitment = stored.record.commits().iter().find(|one| one.name == ACCOUNT_FIELD);
-            let Some(commitment) = commitment.filter(|_| all.iter().all(|one| one.record != record)) else {
+            let Some(commitment) = stored.record.commits().iter().find(|field| field.name == ACCOUNT_FIELD) else {
                 continue;
             };
+            if all.iter().any(|known| known.record == record) {
+                continue;
+            }
             all.push(Statement {
                 record,
                 commitment: commitment.clone(),
@@ -87,11 +89,17 @@ impl Statements {
         Ok(Self { party: *party, all })
     }
 
-    /// Our accounts that are not withdrawn by `time`. One that a stolen key may have stated is never proposed.
+    /// Our accounts in use at `time`, or at present. An account that a stolen key may have stated is never proposed.
     fn usable(&self, time: Option<Time>) -> impl Iterator<Item = &Forwarded> {
-        let holds = move |one: &&Statement| one.withdrawn.is_none_or(|end| time.is_some_and(|time| time < end));
-        let all = self.all.iter().filter(holds).filter(|one| !one.is_suspect);
-        all.filter_map(|one| one.own.as_ref())
+        let is_in_use = move |statement: &Statement| match (statement.withdrawn, time) {
+            (None, _) => true,
+            (Some(withdrawn), Some(time)) => time < withdrawn,
+            (Some(_), None) => false,
+        };
+        self.all
+            .iter()
+            .filter(move |statement| is_in_use(statement) && !statement.is_suspect)
+            .filter_map(|statement| statement.own.as_ref())
     }
 
     /// Our oldest account in this currency, or else the oldest for any currency.
@@ -108,6 +116,7 @@ impl Statements {
         self.all.iter().filter_map(|statement| statement.withdrawn)
     }
 
+    /// Checks a forwarded account: it is signed only if its proof opens the commitment of one of the party's statements.
     fn standing(&self, forwarded: &Forwarded) -> BankStanding {
         let opened = forwarded.proof.and_then(|Proof { record, salt }| {
             let value = PrivateValue {
@@ -116,7 +125,7 @@ impl Statements {
             };
             let commitment = Commitment::to(ACCOUNT_FIELD, &json!(value), &salt).ok()?;
             let mut all = self.all.iter();
-            all.find(|one| one.record == record && one.commitment == commitment)
+            all.find(|statement| statement.record == record && statement.commitment == commitment)
         });
         match opened.filter(|statement| !statement.is_suspect) {
             None => BankStanding::Unsigned,
@@ -197,7 +206,11 @@ pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: 
     id = id.or(agreed);
     let money = private.get("prices").or_else(|| private.get(AMOUNT_FIELD));
     let mut currency = money.and_then(|money| money["currency"].as_str().map(str::to_owned));
-    if let (Payload::OrderAccepted(accepted), None, false) = (payload, &id, statements.all.is_empty()) {
+    // An acceptance that names no account keeps the account of its order.
+    if let Payload::OrderAccepted(accepted) = payload
+        && id.is_none()
+        && !statements.all.is_empty()
+    {
         if let Some((view, _)) = order_records(&pending, &accepted.order)? {
             currency = order_currency(workspace, &view)?;
         }
@@ -210,7 +223,9 @@ pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: 
             Some(known.ok_or_else(|| ErrorCode::BillingAccountUnknown.at(BANK_FIELD))?)
         }
     };
-    private.extend(chosen.map(|chosen| (BANK_FIELD.to_owned(), json!(chosen))));
+    if let Some(chosen) = chosen {
+        private.insert(BANK_FIELD.to_owned(), json!(chosen));
+    }
     Ok(())
 }
 
@@ -245,27 +260,33 @@ fn account_of_order(
         let forwarded: Option<Forwarded> = read_private_field(workspace, &stored.record.id(), BANK_FIELD)?;
         return Ok(forwarded.map(|forwarded| (stored.time, forwarded)));
     }
-    let (Some(first), Some(_)) = (records.first(), seller.all.iter().find(|one| one.own.is_some())) else {
+    let has_own_account = seller.all.iter().any(|statement| statement.own.is_some());
+    if !has_own_account {
         return Ok(None);
-    };
+    }
+    let Some(first) = records.first() else { return Ok(None) };
     let currency = order_currency(workspace, order)?;
     let time = first.stored.time;
     let default = seller.default_for(currency.as_deref(), Some(time));
     Ok(default.map(|default| (time, default.clone())))
 }
 
-/// Judges the account on a document. While one of ours is unpaid, our current account replaces a withdrawn one.
+/// Says whether the account on a document is signed by the seller, and whether it is new to the buyer. On our own
+/// unpaid document, our current account replaces a withdrawn one.
 fn notice(
     pending: &PendingView<'_>,
     seller: &Statements,
-    (buyer, currency, is_unpaid): (&PartyRef, Option<String>, bool),
+    buyer: &PartyRef,
+    currency: Option<&str>,
+    is_unpaid: bool,
     (mut time, mut forwarded): (Time, Forwarded),
 ) -> Result<BankNotice> {
     if is_unpaid
         && seller.standing(&forwarded) == BankStanding::Withdrawn
-        && let Some(current) = seller.default_for(currency.as_deref(), None)
+        && let Some(current) = seller.default_for(currency, None)
     {
-        (time, forwarded) = (pending.workspace.clock.now(), current.clone());
+        time = pending.workspace.clock.now();
+        forwarded = current.clone();
     }
     let standing = seller.standing(&forwarded);
     // Most firms have only ever had one account, and need not wait for the read model.
@@ -291,23 +312,19 @@ pub(crate) fn bank_of_order(workspace: &Workspace, order: &Subject) -> Result<Op
         return Ok(None);
     };
     let seller = Statements::read(&pending, seller)?;
-    let stated = account_of_order(workspace, &seller, &view, &records)?;
-    stated
-        .map(|stated| {
-            notice(
-                &pending,
-                &seller,
-                (&view.buyer, order_currency(workspace, &view)?, true),
-                stated,
-            )
-        })
-        .transpose()
+    let Some(stated) = account_of_order(workspace, &seller, &view, &records)? else {
+        return Ok(None);
+    };
+    let currency = order_currency(workspace, &view)?;
+    let is_unpaid = true;
+    notice(&pending, &seller, &view.buyer, currency.as_deref(), is_unpaid, stated).map(Some)
 }
 
 /// The account that an invoice is paid into: its own, or else its order's.
 pub(super) fn bank_of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<BankNotice>> {
     let workspace = pending.workspace;
     let is_unpaid = sheet.standing != InvoiceStatus::Settled;
+    // A pledged invoice is paid to the lender, so the seller's account does not apply.
     let (Ok(seller), None) = (sheet.seller.parse::<Party>(), &sheet.lender) else {
         return Ok(None);
     };
@@ -325,8 +342,7 @@ pub(super) fn bank_of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -
     } else {
         None
     };
-    let currency = sheet.balance.as_ref().map(|balance| balance.currency.clone());
-    stated
-        .map(|stated| notice(pending, &seller, (&sheet.buyer, currency, is_unpaid), stated))
-        .transpose()
+    let Some(stated) = stated else { return Ok(None) };
+    let currency = sheet.balance.as_ref().map(|balance| balance.currency.as_str());
+    notice(pending, &seller, &sheet.buyer, currency, is_unpaid, stated).map(Some)
 }

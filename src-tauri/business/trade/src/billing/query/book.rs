@@ -66,7 +66,7 @@ impl OrderBook {
             .transpose()
     }
 
-    /// That of the order which is being derived; built once for all systems.
+    /// The book of the order that is being derived. It is built once and shared by all systems.
     pub(crate) fn derived(
         derivation: &Derivation<'_>,
         view: &OrderView,
@@ -117,15 +117,13 @@ impl OrderBook {
         self.invoices_of(shipment).next().is_some()
     }
 
-    /// All that no further invoice is to bill: [`Self::parts`], what is credited finally, and what was invoiced before.
+    /// All that no further invoice may bill: [`Self::parts`], what final credit notes have taken back, and what was
+    /// invoiced before the order was imported.
     pub(crate) fn settled_parts(&self) -> Vec<(i64, BilledPart)> {
         let mut parts = self.parts();
-        parts.extend(
-            self.forgone
-                .iter()
-                .chain(&self.invoiced_before)
-                .map(|part| (1, part.clone())),
-        );
+        for part in self.forgone.iter().chain(&self.invoiced_before) {
+            parts.push((1, part.clone()));
+        }
         parts
     }
 
@@ -143,7 +141,7 @@ pub fn signed_parts<'a>(sheet: &'a InvoiceSheet, order: &'a Subject) -> impl Ite
     signed_parts_named(sheet, order.as_str())
 }
 
-/// The same for an order as the stored parts name it; the name is empty if the invoice has no order.
+/// [`signed_parts`] for an order's subject as text, which is empty if the invoice has no order.
 pub(crate) fn signed_parts_named<'a>(
     sheet: &'a InvoiceSheet,
     order: &'a str,
@@ -153,7 +151,6 @@ pub(crate) fn signed_parts_named<'a>(
     documents.filter_map(move |(sign, billed)| Some((sign, billed.part_named(order)?)))
 }
 
-/// The calculations of signed parts.
 pub(crate) fn calculations(parts: &[(i64, BilledPart)]) -> Vec<(i64, &Calculation)> {
     parts.iter().map(|(sign, part)| (*sign, &part.calculation)).collect()
 }
@@ -202,27 +199,23 @@ pub(crate) fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Opt
 
 /// The deposits of an order and their use by its invoices.
 pub(crate) fn of_deposits(balance: &OrderBalance, book: &OrderBook) -> Vec<Entry> {
-    let mut entries = Vec::from_iter(
-        balance
-            .deposits
-            .iter()
-            .flat_map(|line| of_transfer(EntryKind::Deposit, line)),
-    );
+    let mut entries = Vec::new();
+    for line in &balance.deposits {
+        entries.extend(of_transfer(EntryKind::Deposit, line));
+    }
     let recorded: i64 = entries.iter().filter_map(|entry| entry.amount).sum();
     // The rest was settled under the order's contract.
     entries.push(EntryKind::Deposit.summary(Some(-balance.deposit_received - recorded)));
     for sheet in &book.invoices {
         let credited = sheet.credit_notes.iter().map(|note| (-1, &note.record, &note.credited));
-        for (sign, record, billed) in sheet
-            .billed
-            .iter()
-            .map(|billed| (1, &sheet.record, billed))
-            .chain(credited)
-        {
+        let invoiced = sheet.billed.iter().map(|billed| (1, &sheet.record, billed));
+        for (sign, record, billed) in invoiced.chain(credited) {
             let used = billed.part_of(&book.subject).map_or(0, |part| part.deposit);
             entries.push(EntryKind::DepositUse.entry(record, &billed.day, sign * used));
         }
     }
-    entries.extend(balance.is_incomplete.map(|_| EntryKind::Deposit.summary(None)));
+    if balance.is_incomplete.is_some() {
+        entries.push(EntryKind::Deposit.summary(None));
+    }
     entries
 }

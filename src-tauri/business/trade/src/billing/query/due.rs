@@ -20,8 +20,10 @@ use workspace::reads::{Lookups, if_here};
 /// The longest period that an order allows after the shipping documents; `None` if no instalment waits for them.
 pub(crate) fn days_after_departure(schedule: Option<&[Instalment]>) -> Option<u16> {
     let instalments = schedule?.iter();
-    let waiting = instalments.filter(|one| matches!(one.due, PaymentTrigger::BlCopy | PaymentTrigger::LetterOfCredit));
-    waiting.map(|one| one.days).max()
+    instalments
+        .filter(|instalment| matches!(instalment.due, PaymentTrigger::BlCopy | PaymentTrigger::LetterOfCredit))
+        .map(|instalment| instalment.days)
+        .max()
 }
 
 /// The mode of the main carriage. The lorry to the port gives no bill of lading.
@@ -35,11 +37,13 @@ pub(crate) fn main_mode(view: &ShipmentView) -> Option<Mode> {
 pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasis)> {
     let mode = main_mode(view)?;
     let main = view.legs.iter().find(|leg| leg.mode == mode)?;
-    let mut movements = view.movements.iter();
-    let departed =
-        movements.find(|one| one.event == MovementKind::Departed && one.mode.is_none_or(|mode| mode == main.mode));
-    let recorded = departed.map(|one| (day_of_event(&one.at), DepartureBasis::Recorded));
-    recorded.or_else(|| main.departs.map(|time| (day_of(time), DepartureBasis::Planned)))
+    let departed = view.movements.iter().find(|movement| {
+        movement.event == MovementKind::Departed && movement.mode.is_none_or(|mode| mode == main.mode)
+    });
+    match departed {
+        Some(movement) => Some((day_of_event(&movement.at), DepartureBasis::Recorded)),
+        None => Some((day_of(main.departs?), DepartureBasis::Planned)),
+    }
 }
 
 /// The recorded day of the delivery, or of the arrival at the end of the main carriage.
@@ -53,8 +57,8 @@ pub(crate) fn day_of_milestone(view: &ShipmentView, milestone: Milestone) -> Opt
     reached.map(|movement| day_of_event(&movement.at))
 }
 
-/// The due date that the departure gives as it is known now, which may be later than was expected on the invoice.
-/// `None` if the terms do not wait for it, or we do not read them or the shipment.
+/// An invoice's due date, counted from the departure of its goods, which may be later than the invoice expected.
+/// `None` if the payment terms do not count from the departure, or if we cannot read the terms or the shipment.
 pub fn due_by_departure(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Option<NaiveDate>> {
     invoice.orders().try_fold(None, |latest: Option<NaiveDate>, order| {
         Ok(latest.max(due_of_order(pending, invoice, order)?))

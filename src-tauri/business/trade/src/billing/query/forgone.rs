@@ -35,8 +35,8 @@ fn accepted_goods(book: &OrderBook, records: &[DecodedRecord], shipment: &Subjec
     accepted
 }
 
-/// The unbilled goods of the invoiced shipments, without the missing, rejected and returned ones. The next invoice
-/// leaves those out anyway, and would otherwise do so twice.
+/// The goods that were shipped and invoiced, but that no invoice bills after its credit notes. Missing, rejected and
+/// returned goods do not count: the next invoice leaves them out anyway, and would otherwise deduct them twice.
 fn unbilled_goods(
     workspace: &Workspace,
     book: &OrderBook,
@@ -106,7 +106,7 @@ pub(super) fn forgone_parts(
             ..BilledPart::default()
         };
         let shipments = credit.shipments.iter().map(|share| &share.shipment);
-        part.fill_shipments(shipments.map(|one| (one.clone(), credit.goods_in(one))).collect());
+        part.fill_shipments(shipments.map(|name| (name.clone(), credit.goods_in(name))).collect());
         parts.push(part);
     }
     Ok(parts)

@@ -1,5 +1,12 @@
-//! Folds the records of one invoice into its sheet and balance. No validator has checked their private fields, so
-//! malformed ones count as absent.
+//! Answers what is open of an invoice, by applying its records in order:
+//!
+//! - The invoice opens with its total less the deposit that it uses. Nothing is open of a void invoice.
+//! - A payment counts once the payee confirms it, together with the bank charges. A buyer's report alone does not.
+//! - A confirmation that settles the invoice waives whatever is still open.
+//! - A credit note lowers what is open, and a refund raises it. An invoice that is credited in full is cancelled.
+//!
+//! Amounts are private fields, which no validator has checked, so a malformed one counts as absent. If this device
+//! has not received an amount, the sheet is marked as incomplete.
 
 use super::due::due_by_departure;
 use super::view_and_records;
@@ -51,11 +58,14 @@ fn take_money(fields: &mut PrivateValues) -> Option<Money> {
 fn take_billed(fields: &mut PrivateValues, name: &str, money: &Money) -> Option<Billed> {
     take(fields, name).filter(|billed: &Billed| {
         let is_part = |amount: i64| (0..=MAX_BILLED).contains(&amount);
-        let mut lines = billed.lines.iter();
-        lines.all(|line| is_part(line.amount) && line.quantity.millionths().is_some() && line.price.0 >= 0)
-            && [billed.goods(), billed.freight, billed.deposit]
-                .into_iter()
-                .all(is_part)
+        let has_valid_lines = billed
+            .lines
+            .iter()
+            .all(|line| is_part(line.amount) && line.quantity.millionths().is_some() && line.price.0 >= 0);
+        has_valid_lines
+            && is_part(billed.goods())
+            && is_part(billed.freight)
+            && is_part(billed.deposit)
             && is_amount(billed.adjustment)
             && billed.day.parse::<NaiveDate>().is_ok()
             && (billed.payable(), &billed.currency) == (money.amount, &money.currency)
@@ -90,31 +100,30 @@ pub(crate) fn read_payment(
 /// A payment with its currency.
 type CurrencyLine = (String, PaymentLine);
 
+/// Reads the payment in a record's private fields. One without valid bank details is dated `day`.
 fn read_transfer(workspace: &Workspace, record: &Hash, day: NaiveDate) -> Result<Option<CurrencyLine>> {
     let mut fields = readable_fields(workspace, record)?;
-    let is_valid = |transfer: &BankTransfer| {
-        let foreign = transfer
-            .foreign
-            .iter()
-            .flat_map(|foreign| [foreign.amount, foreign.charges]);
-        foreign
-            .chain(transfer.difference)
-            .chain(transfer.discount)
-            .chain([transfer.charges])
-            .all(is_amount)
-            && transfer.day.parse::<NaiveDate>().is_ok()
-            && transfer.value_day().parse::<NaiveDate>().is_ok()
+    let transfer = take(&mut fields, TRANSFER_FIELD).filter(is_valid_transfer);
+    let Some(money) = take_money(&mut fields) else {
+        return Ok(None);
     };
-    let transfer = take(&mut fields, TRANSFER_FIELD).filter(is_valid);
-    Ok(take_money(&mut fields).map(|money| {
-        let line = PaymentLine {
-            record: record.to_string(),
-            amount: money.amount,
-            transfer: transfer.unwrap_or_else(|| on_day(day)),
-            confirmed: true,
-        };
-        (money.currency, line)
-    }))
+    let line = PaymentLine {
+        record: record.to_string(),
+        amount: money.amount,
+        transfer: transfer.unwrap_or_else(|| on_day(day)),
+        confirmed: true,
+    };
+    Ok(Some((money.currency, line)))
+}
+
+fn is_valid_transfer(transfer: &BankTransfer) -> bool {
+    let foreign = transfer.foreign.as_ref();
+    foreign.is_none_or(|foreign| is_amount(foreign.amount) && is_amount(foreign.charges))
+        && transfer.difference.is_none_or(is_amount)
+        && transfer.discount.is_none_or(is_amount)
+        && is_amount(transfer.charges)
+        && transfer.day.parse::<NaiveDate>().is_ok()
+        && transfer.value_day().parse::<NaiveDate>().is_ok()
 }
 
 fn on_day(day: NaiveDate) -> BankTransfer {
@@ -141,7 +150,9 @@ pub(crate) fn annotated_payments(
 ) -> Result<AnnotatedPayments> {
     let mut lines = Vec::new();
     let is_incomplete = visit_transfers(pending, seller, about, |time, (paid_in, line)| {
-        lines.extend((paid_in == currency).then_some((time, line)));
+        if paid_in == currency {
+            lines.push((time, line));
+        }
     })?;
     Ok(AnnotatedPayments { lines, is_incomplete })
 }
@@ -153,7 +164,7 @@ pub fn account_payments(pending: &PendingView<'_>, about: &Subject) -> Result<(V
     Ok((lines, is_incomplete))
 }
 
-/// Returns whether this device lacks an amount.
+/// Visits the payments in a seller's annotations about a subject. Returns whether this device lacks an amount.
 fn visit_transfers(
     pending: &PendingView<'_>,
     seller: &Party,
@@ -240,7 +251,8 @@ pub(crate) fn build_sheet(
         ..InvoiceBalance::default()
     };
     if sheet.void {
-        (balance.credited, balance.open) = (balance.amount, 0);
+        balance.credited = balance.amount;
+        balance.open = 0;
         sheet.balance = Some(balance);
         return Ok(sheet);
     }
@@ -249,10 +261,12 @@ pub(crate) fn build_sheet(
         EntryKind::DepositUse.entry(&sheet.record, &sheet.day, balance.amount - balance.total),
     ]);
     let refunds = annotated_payments(pending, &seller, subject, &balance.currency)?;
-    sheet.is_incomplete = refunds.is_incomplete.then_some(true);
-    sheet
-        .entries
-        .extend(refunds.is_incomplete.then_some(EntryKind::Refund.summary(None)));
+    if refunds.is_incomplete {
+        sheet.is_incomplete = Some(true);
+        sheet.entries.push(EntryKind::Refund.summary(None));
+    }
+    // Refunds are annotations, with a history of their own. They are merged in by time, because a confirmation that
+    // settles the invoice depends on what is open at that moment.
     let mut refunds = refunds.lines;
     let mut seen = std::collections::BTreeSet::new();
     for decoded in records {
@@ -273,6 +287,7 @@ pub(crate) fn build_sheet(
     Ok(sheet)
 }
 
+/// Marks the sheet as incomplete if the record commits to an amount that this device has not received.
 fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded: &DecodedRecord) -> Result<()> {
     if !sheet.void && lacks_amount(workspace, &decoded.stored.record)? {
         sheet.is_incomplete = Some(true);
@@ -290,7 +305,8 @@ fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded:
     Ok(())
 }
 
-/// What was waived was never paid, so crediting it is no reason for a refund.
+/// The part of a waiver that a credit note replaces. What was waived was never paid, so crediting it is no reason
+/// for a refund.
 fn lapsed_waiver(balance: &InvoiceBalance, note: &Billed) -> i64 {
     let covered = if note.keeps_discount {
         pro_rata(balance.written_off, note.payable(), balance.amount - balance.credited)
@@ -311,11 +327,13 @@ fn apply(
     match &decoded.payload {
         Payload::InvoicePaid(paid) => {
             let line = read_payment(workspace, &id, &balance.currency, day_of_event(&paid.at))?;
-            sheet.set_offs.has_unread_report |= line.is_none() && lacks_amount(workspace, &decoded.stored.record)?;
-            sheet.payments.extend(line.map(|line| PaymentLine {
-                confirmed: false,
-                ..line
-            }));
+            match line {
+                Some(mut report) => {
+                    report.confirmed = false;
+                    sheet.payments.push(report);
+                }
+                None => sheet.set_offs.has_unread_report |= lacks_amount(workspace, &decoded.stored.record)?,
+            }
         }
         Payload::PaymentConfirmed(record) => {
             let stated = read_payment(workspace, &id, &balance.currency, day_of_event(&record.at))?;
@@ -327,7 +345,7 @@ fn apply(
                     note_missing_amount(workspace, sheet, report)?;
                 }
             }
-            confirm(sheet, balance, (&id, record), stated);
+            confirm(sheet, balance, &id, record, stated);
         }
         Payload::Credited(record) => {
             let mut fields = readable_fields(workspace, &id)?;
@@ -336,24 +354,13 @@ fn apply(
                 note_missing_amount(workspace, sheet, decoded)?;
             }
             if let Some(credited) = money.and_then(|money| take_billed(&mut fields, CREDITED_FIELD, &money)) {
-                let waived = lapsed_waiver(balance, &credited);
-                balance.credited += credited.payable();
-                balance.written_off -= waived;
-                balance.open -= credited.payable() - waived;
-                let parts = [
-                    (EntryKind::CreditNote, -credited.total()),
-                    (EntryKind::DepositUse, credited.deposit),
-                    (EntryKind::Waiver, waived),
-                ];
-                sheet
-                    .entries
-                    .extend(parts.map(|(kind, amount)| kind.entry(&id.to_string(), &credited.day, amount)));
-                sheet.credit_notes.push(CreditNote {
+                let note = CreditNote {
                     record: id.to_string(),
                     number: record.number.clone(),
                     made: decoded.stored.time.to_string(),
                     credited,
-                });
+                };
+                add_credit_note(sheet, balance, note);
             }
         }
         _ => {}
@@ -361,12 +368,29 @@ fn apply(
     Ok(())
 }
 
-/// A confirmation that states no amount is for the amount that the buyer reported, or for all that is open if it settles
-/// the invoice. One that states an amount and settles the invoice waives the rest.
+fn add_credit_note(sheet: &mut InvoiceSheet, balance: &mut InvoiceBalance, note: CreditNote) {
+    let credited = &note.credited;
+    let waived = lapsed_waiver(balance, credited);
+    balance.credited += credited.payable();
+    balance.written_off -= waived;
+    balance.open -= credited.payable() - waived;
+    sheet.entries.extend([
+        EntryKind::CreditNote.entry(&note.record, &credited.day, -credited.total()),
+        EntryKind::DepositUse.entry(&note.record, &credited.day, credited.deposit),
+        EntryKind::Waiver.entry(&note.record, &credited.day, waived),
+    ]);
+    sheet.credit_notes.push(note);
+}
+
+/// Books the payee's confirmation in place of the buyer's report that it cites.
+///
+/// A confirmation without an amount is for all that is open if it settles the invoice, and otherwise for the reported
+/// amount. A confirmation that states an amount and settles the invoice waives the rest.
 fn confirm(
     sheet: &mut InvoiceSheet,
     balance: &mut InvoiceBalance,
-    (id, record): (&Hash, &PaymentConfirmed),
+    id: &Hash,
+    record: &PaymentConfirmed,
     stated: Option<PaymentLine>,
 ) {
     let report = record.payment.map(|report| report.to_string());
@@ -398,18 +422,23 @@ fn confirm(
     }
 }
 
-/// A script or an earlier release confirms a set-off like any payment, and may cite its report for a bank receipt.
+/// Recognises a confirmed payment as a penalty that the buyer has set off.
+///
+/// A script or an earlier release confirms a set-off without naming its clause. The payment then takes the clause
+/// from the buyer's report, if the amounts agree. If they differ, the confirmation is for a bank receipt and has cited
+/// the wrong report, which is kept as `displaced` until a confirmation of its own amount arrives.
 fn match_set_off(facts: &mut SetOffFacts, line: &mut PaymentLine, reported: Option<PaymentLine>) {
-    let is_named = line.transfer.set_off.is_some();
+    let names_clause = line.transfer.set_off.is_some();
     let reported = reported.or_else(|| {
         let index = facts.displaced.iter().position(|report| {
-            report.amount == line.amount && (!is_named || report.transfer.set_off == line.transfer.set_off)
+            report.amount == line.amount && (!names_clause || report.transfer.set_off == line.transfer.set_off)
         })?;
         Some(facts.displaced.remove(index))
     });
-    let Some(report) = reported.filter(|report| !is_named && report.transfer.set_off.is_some()) else {
+    let Some(report) = reported else { return };
+    if names_clause || report.transfer.set_off.is_none() {
         return;
-    };
+    }
     if report.amount == line.amount {
         line.transfer.set_off = report.transfer.set_off;
     } else {
@@ -433,20 +462,23 @@ pub(crate) fn last_payment_day(payments: &[PaymentLine]) -> Option<NaiveDate> {
     received.filter_map(|line| line.transfer.value_day().parse().ok()).max()
 }
 
+/// Adds what follows from all records together: the reports that await confirmation, the day paid and the days late.
 fn close_balance(
     pending: &PendingView<'_>,
     sheet: &mut InvoiceSheet,
     mut balance: InvoiceBalance,
 ) -> Result<InvoiceBalance> {
     let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
-    let is_plain = matches!(sheet.standing, InvoiceStatus::Open | InvoiceStatus::Owed);
-    sheet.is_part_paid = (is_plain && balance.paid > 0 && balance.open > 0).then_some(true);
+    let awaits_payment = matches!(sheet.standing, InvoiceStatus::Open | InvoiceStatus::Owed);
+    sheet.is_part_paid = (awaits_payment && balance.paid > 0 && balance.open > 0).then_some(true);
     let lines = sheet.payments.iter().chain(&sheet.set_offs.displaced);
     let unconfirmed = lines.filter(|line| !line.confirmed && !is_settled);
     balance.reported = unconfirmed.map(|line| line.amount).sum();
     let paid_on = last_payment_day(&sheet.payments).filter(|_| is_settled);
+    // A settled invoice was late until its last payment, and an open one is late until today.
     let until = paid_on.or((balance.open > 0).then_some(today(pending.workspace)));
     if let Some(until) = until.filter(|until| *until > sheet.late_after) {
+        // If the terms count from the departure, goods that left later than expected postpone the due date.
         let by_departure = due_by_departure(pending, sheet)?;
         sheet.late_after = sheet.late_after.max(by_departure.unwrap_or(NaiveDate::MIN));
         balance.days_late = u32::try_from((until - sheet.late_after).num_days()).unwrap_or(0);

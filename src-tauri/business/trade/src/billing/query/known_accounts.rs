@@ -24,7 +24,7 @@ use workspace::records::private::{read_private_field, readable_fields};
 /// The accounts on an order and its invoices, ranked by the time at which they were given. The target has three lines:
 /// the seller, the buyer and the [`Given`].
 const GIVEN: Role = Role::new("account-given", &[SubjectType::Order]);
-/// Those that were paid into, the last given first, with the time of that payment as data.
+/// The accounts that the buyer has paid into, the last given first. The data is the time of the payment.
 const PAID: Role = Role::new("account-paid", &[SubjectType::Order]);
 /// Relations that are read at once.
 const BATCH_ROWS: u32 = 64;
@@ -56,10 +56,8 @@ pub(crate) fn derive(derivation: &Derivation<'_>, seller: &Party, buyer: &Subjec
             derivation.relate_ranked(PAID, &target, -time.millis(), Some(paid.millis().to_string()));
         }
     };
-    if derivation
-        .or_mark(for_each_account(derivation, seller, relate))?
-        .is_none()
-    {
+    let visited = derivation.or_mark(for_each_account(derivation, seller, relate))?;
+    if visited.is_none() {
         relate(Given::Unreadable, Time::MIN, None);
     }
     Ok(())
@@ -92,11 +90,9 @@ fn for_each_account(
     };
     if let Some((given, time)) = of_order {
         let deposits = deposits_of(derivation.pending, view, &currency.unwrap_or_default())?;
-        visit(
-            given,
-            time,
-            deposits.lines.first().map(|(time, _)| *time).filter(|_| is_keyless),
-        );
+        // The seller records deposits, so they vouch for an account only if the buyer cannot report payments.
+        let first_deposit = deposits.lines.first().map(|(time, _)| *time);
+        visit(given, time, if is_keyless { first_deposit } else { None });
     }
     for issuing in records.iter().filter(|decoded| names_account(decoded, seller)) {
         let id = issuing.stored.record.id().to_string();
@@ -114,7 +110,7 @@ fn for_each_account(
     Ok(())
 }
 
-/// A set-off reaches no account, and so does not prove a new one.
+/// The time of the first payment that went through a bank. A set-off reaches no account, so it vouches for none.
 fn first_transfer<'a>(
     workspace: &Workspace,
     payments: impl Iterator<Item = &'a DecodedRecord>,
@@ -132,12 +128,9 @@ fn targets_between(workspace: &Workspace, seller: &Party, buyer: &PartyRef) -> R
     let mut found = Vec::new();
     if *seller == workspace.party() {
         for subject in subjects_of_firm(workspace, buyer)? {
-            found.extend(
-                GIVEN
-                    .targets(workspace, &format!("{seller}\n{subject}\n"))?
-                    .into_iter()
-                    .map(|(target, _)| target),
-            );
+            for (target, _) in GIVEN.targets(workspace, &format!("{seller}\n{subject}\n"))? {
+                found.push(target);
+            }
         }
         return Ok(found);
     }
@@ -168,8 +161,10 @@ fn last_paid(model: ReadModel<'_>, target: &str, given_before: Time, paid_before
     }
 }
 
-/// The account that the buyer knew before `time`, if `account` is not one of them. It knows the first that it was given
-/// and those that it has paid into, so repeating a new account does not clear the flag.
+/// If `account` is new to the buyer at `time`, returns the number of the last account that the buyer knew.
+///
+/// A buyer knows the first account that it was given and those that it has paid into. A second false invoice that
+/// repeats a new account therefore does not clear the warning.
 pub(super) fn changed_from(
     workspace: &Workspace,
     seller: &Statements,
@@ -196,12 +191,12 @@ pub(super) fn changed_from(
             }
             Given::Unreadable => None,
         };
-        earliest.extend(
-            first
-                .map(|first| first.rank)
-                .filter(|given| *given < time.millis())
-                .and_then(account_at),
-        );
+        if let Some(first) = first
+            && first.rank < time.millis()
+        {
+            earliest.extend(account_at(first.rank));
+        }
+        // A withdrawal may change the default account, so the time before each one is searched separately.
         for end in seller.withdrawals().filter(|end| *end < time).chain([time]) {
             known.extend(last_paid(model, &target, end, time)?.and_then(account_at));
         }

@@ -41,8 +41,9 @@ pub(crate) fn invoice_sheet(workspace: &Workspace, invoice: &Subject) -> Result<
     Ok(sheet)
 }
 
-/// Gives the row of an invoice that is void or credited in full the status `cancelled`. The tables cannot: amounts are private.
-/// If they cannot be read, a settled one is only `closed`, so that one invoice neither fails a list nor passes for paid.
+/// Gives the row of an invoice that is void or credited in full the status `cancelled`. The node's tables cannot tell,
+/// because amounts are private. If the amounts cannot be read, a settled invoice shows as `closed`, so that it neither
+/// fails the whole list nor passes for paid.
 pub fn mark_cancelled(pending: &PendingView<'_>, row: &mut Row) {
     if row.is_a(SubjectType::Invoice) {
         match is_cancelled(pending, &row.subject) {

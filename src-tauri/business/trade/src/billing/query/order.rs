@@ -32,12 +32,12 @@ fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -
     let Some(Some(View::Contract(view))) = contract.transpose()? else {
         return Ok(0);
     };
-    let of_buyer = view.clauses.iter().filter(|one| one.clause.debtor() == Side::Buyer);
-    let deposits = of_buyer.filter(|one| matches!(one.clause.when, Condition::Due { .. }));
-    Ok(deposits.map(|one| one.met.of(total)).sum())
+    let of_buyer = view.clauses.iter().filter(|term| term.clause.debtor() == Side::Buyer);
+    let deposits = of_buyer.filter(|term| matches!(term.clause.when, Condition::Due { .. }));
+    Ok(deposits.map(|deposit| deposit.met.of(total)).sum())
 }
 
-/// What an invoice bills of an order, less what is credited; of one without lines, its amount less all credits.
+/// What an invoice bills of an order, less its credit notes. An invoice without lines counts with its amount.
 fn invoiced_by(sheet: &InvoiceSheet, order: &Subject) -> i64 {
     if sheet.billed.is_none() {
         let balance = sheet.balance.as_ref();
@@ -81,7 +81,9 @@ fn value_left(whole: &Calculation, parts: &[(i64, BilledPart)]) -> Result<i64> {
     Ok(if rest.lines.is_empty() { 0 } else { rest.total })
 }
 
-/// What is left to invoice if no further goods leave: those that have, and the rest of the fees if any have.
+/// What is left to invoice if no further goods leave: the delivered goods that are not invoiced yet and, if anything
+/// was delivered of an order that still stands, the rest of the fees. Once the buyer has counted every shipment, its
+/// counts say what was delivered; until then the packing lists do.
 pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calculation) -> Result<Calculation> {
     let view = &book.view;
     let parts = book.settled_parts();
@@ -164,7 +166,7 @@ fn is_counted_in_full(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     Ok(is_counted && shipped_of(workspace, view)?.is_whole())
 }
 
-/// What final credit notes have taken off the invoiced value.
+/// What final credit notes, whose goods are not invoiced again, have taken off the invoiced value.
 fn forgone_value(book: &OrderBook) -> i64 {
     let mut value: i64 = book.forgone.iter().map(BilledPart::total).sum();
     for sheet in book.invoices.iter().filter(|sheet| sheet.billed.is_none()) {
@@ -175,7 +177,8 @@ fn forgone_value(book: &OrderBook) -> i64 {
     value
 }
 
-/// What is still to invoice of the part of an order's total that is `unbilled`.
+/// How much of `unbilled`, the order's total less its invoices, will still be invoiced. Goods that were returned, or
+/// that will never be delivered, are left out.
 fn value_to_invoice(
     workspace: &Workspace,
     book: &OrderBook,
@@ -226,6 +229,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let forgone = forgone_value(book);
     let agreed = || calculation_of(&book.view, &prices, &terms);
     let as_invoiced = || with_vat_of_invoices(agreed()?, &parts);
+    // After a change of prices, what is invoiced keeps its prices and only the rest takes the order's.
     let total = if !parts.is_empty() && has_other_prices(book, &agreed()?, &parts) {
         invoiced + forgone + value_left(&as_invoiced()?, &parts)?
     } else {
@@ -237,11 +241,8 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let mut owed = uninvoiced.max(0);
     // The deposit is due first, so the first money that comes for the order is the deposit.
     let missing = (deposit_agreed - deposit_received).max(0);
-    for (sheet, sums) in book
-        .invoices
-        .iter()
-        .filter_map(|sheet| Some((sheet, sheet.balance.as_ref()?)))
-    {
+    for sheet in &book.invoices {
+        let Some(sums) = &sheet.balance else { continue };
         paid += share_of(sheet, order, sums.paid);
         owed += share_of(sheet, order, sums.open.max(0));
     }
@@ -264,7 +265,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     }))
 }
 
-/// An invoice's deposit and balance; `None` if no deposit falls on it.
+/// Divides an invoice into its share of the agreed deposits and the balance; `None` if no deposit falls on it.
 fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<InvoiceSplit>> {
     let Some(sums) = sheet.balance.as_ref().filter(|_| !sheet.cancelled) else {
         return Ok(None);
@@ -280,6 +281,7 @@ fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<In
         unmet += order.deposit_open + order.deposit_late.min(sums.paid);
     }
     let set_off = sums.total - sums.amount;
+    // The invoice itself asks for the part of its share that it has not set off and that was not paid in advance.
     let asked = (share.min(sums.total) - set_off).min(unmet).max(0);
     Ok((set_off + asked > 0).then_some(InvoiceSplit {
         deposit: set_off + asked,
@@ -313,22 +315,20 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &Subject) -> Result<B
         }
         SubjectType::Order => {
             let book = OrderBook::read(&pending, subject)?;
-            (order, bank) = (order_balance(&pending, &book)?, bank_of_order(workspace, subject)?);
+            order = order_balance(&pending, &book)?;
+            bank = bank_of_order(workspace, subject)?;
             settlement = OrderSettlement::of_sale(&book, order.as_ref());
             returns = order_returns(&pending, &book)?;
             invoices.extend(book.invoices.into_iter().map(without_lines));
         }
         SubjectType::Shipment => {
-            for of in orders_of(workspace, subject)? {
-                if let Some(book) = OrderBook::find(&pending, &of)? {
+            for carried_order in orders_of(workspace, subject)? {
+                if let Some(book) = OrderBook::find(&pending, &carried_order)? {
                     invoices.extend(book.invoices_of(subject).cloned().map(without_lines));
                 }
             }
-            invoices.extend(
-                super::orderless::invoices(&pending, subject)?
-                    .into_iter()
-                    .map(without_lines),
-            );
+            let without_order = super::orderless::invoices(&pending, subject)?;
+            invoices.extend(without_order.into_iter().map(without_lines));
             let mut seen = std::collections::BTreeSet::new();
             invoices.retain(|sheet| seen.insert(sheet.subject.clone()));
         }
@@ -353,7 +353,8 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &Subject) -> Result<B
     })
 }
 
-/// An invoice's state learns of its financing only with the pledge.
+/// The open request to finance an invoice. It comes from the read model, because the invoice's state changes only
+/// once the invoice is pledged.
 fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<Subject>> {
     if !invoice.is_a(SubjectType::Invoice) {
         return Ok(None);

@@ -23,7 +23,7 @@ impl Details for ShipmentInvoice {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
-/// Those that are not cancelled, oldest first.
+/// Our invoices for a shipment without an order, oldest first. Cancelled ones are left out.
 pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<InvoiceSheet>> {
     let workspace = pending.workspace;
     let us = workspace.party();
@@ -39,7 +39,7 @@ pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<
             found.push(read_invoice(pending, &invoice)?);
         }
     }
-    // A colleague's invoice may have taken the number first.
+    // The link holds only a number, which a colleague's invoice for another shipment may have taken first.
     found.retain(|sheet| {
         let billed = sheet.billed.as_ref();
         billed.is_none_or(|billed| billed.shipment.as_deref() == Some(shipment.as_str()))

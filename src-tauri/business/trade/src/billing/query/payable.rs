@@ -1,4 +1,5 @@
-//! What money can be allocated to, and what a customer, an order or an invoice holds of it.
+//! Says how much money a customer's invoice or order can still take, and how much of the money that is recorded on an
+//! invoice, an order or the customer's account is free to be moved or refunded.
 
 use super::book::OrderBook;
 use super::firm::{firm_of, subjects_of_firm};
@@ -22,7 +23,7 @@ impl PayableItem {
         self.reports.iter().filter(|report| report.transfer.set_off.is_none())
     }
 
-    /// `None` if its amount is not here.
+    /// `None` if this device lacks the invoice's amount. A pledged or settled invoice takes no money.
     pub(crate) fn of_invoice(sheet: &InvoiceSheet) -> Option<Self> {
         let balance = sheet.balance.as_ref()?;
         let is_payable = sheet.lender.is_none() && sheet.standing != InvoiceStatus::Settled;
@@ -72,7 +73,7 @@ fn awaited_advance(balance: &OrderBalance) -> i64 {
 /// A customer, or an order or invoice of ours, with the money that is recorded on it.
 pub struct MoneyHolder {
     pub customer: PartyRef,
-    /// None of a customer.
+    /// `None` if the holder is the customer's account.
     pub item: Option<PayableItem>,
     /// The payment that is expected next.
     pub awaited: i64,
@@ -135,15 +136,12 @@ impl MoneyHolder {
         }
         let no_prices = || ErrorCode::BillingNoPrices.with("value", &book.view.number);
         let balance = order_balance(pending, &book)?.ok_or_else(no_prices)?;
+        let unused_deposit = balance.deposit_received - balance.deposit_used;
         Ok(Self {
             customer: book.view.buyer.clone(),
             item: Some(PayableItem::of_order(&book.view, &balance)),
             awaited: awaited_advance(&balance),
-            free: [(
-                balance.currency.clone(),
-                balance.deposit_received - balance.deposit_used,
-            )]
-            .into(),
+            free: [(balance.currency.clone(), unused_deposit)].into(),
             lines: confirmed_in(&balance.currency, &balance.deposits),
             invoices: book.invoices,
             is_incomplete: balance.is_incomplete.is_some(),

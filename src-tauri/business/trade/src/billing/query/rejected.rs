@@ -33,7 +33,8 @@ fn customer_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Su
     })
 }
 
-/// How many there are, if any, of these orders and invoices, and of all those of the firm with the subjects `buyer`.
+/// Counts our rejected records that concern the orders and invoices in `subjects`; `None` if there are none.
+/// If `buyer` lists the subjects of a customer, all orders and invoices of that customer are included.
 pub(crate) fn count(
     workspace: &Workspace,
     mut subjects: BTreeSet<Subject>,
@@ -41,7 +42,8 @@ pub(crate) fn count(
 ) -> Result<Option<u32>> {
     let pending = workspace.pending();
     let mut count = 0_u32;
-    // Other customers' orders and invoices, which may have lost their numbers to ones of `buyer`.
+    // Rejected orders and invoices of other customers. A subject is named after its number, so a document of `buyer`
+    // that took the number first has the same subject.
     let mut of_others = BTreeSet::new();
     for RejectedRecord { record, .. } in workspace.node.rejected_records()? {
         if *record.party() != workspace.party() || !record.kind().as_str().starts_with("marketplace.") {

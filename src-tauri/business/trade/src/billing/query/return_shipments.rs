@@ -33,7 +33,8 @@ impl GoodsBack {
         if order.seller != PartyRef::Party(pending.workspace.party()) || matches!(order.buyer, PartyRef::Party(_)) {
             return Ok(None);
         }
-        let [mut by_return, mut by_delivery]: [BTreeMap<Subject, Goods>; 2] = Default::default();
+        let mut by_return = BTreeMap::<Subject, Goods>::new();
+        let mut by_delivery = BTreeMap::<Subject, Goods>::new();
         for tracked in &order.shipments {
             let delivery = &tracked.subject;
             for shipment in packed_from(pending, delivery)? {
@@ -81,14 +82,12 @@ fn packed_from(pending: &PendingView<'_>, delivery: &Subject) -> Result<BTreeSet
         Some(State::Shipment(state)) if state.stage == Stage::Delivered => state.newest_reservation().is_some(),
         _ => return Ok(found),
     };
-    // Which of these a packing writes depends on the ledger and on the size of the delivery.
+    // A packing that takes from the delivery is in the history of one of these subjects, depending on the ledger and
+    // on the size of the delivery.
     let mut stocks = BTreeSet::from([delivery.clone(), counting_stock(&us, delivery, delivery, false)?]);
     if is_large {
-        for content in shipment_view(pending, delivery)?
-            .packages
-            .iter()
-            .flat_map(|package| &package.contents)
-        {
+        let view = shipment_view(pending, delivery)?;
+        for content in view.packages.iter().flat_map(|package| &package.contents) {
             stocks.insert(counting_stock(&us, delivery, &content.subject, true)?);
         }
     }

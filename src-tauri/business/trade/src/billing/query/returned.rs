@@ -13,25 +13,38 @@ use systems::shared::goods::Quantity;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 
-/// The returned goods that are credited or were never billed. Those that still await their credit note must not shorten
-/// the next invoice, and rejected ones are deducted already.
+/// The returned goods that are credited or were never billed, which the next invoice leaves out. Goods that still await
+/// their credit note are not among them, nor are rejected goods, which the buyer's count has deducted already.
 pub(crate) fn unbilled_returns(book: &OrderBook) -> Goods {
     let mut found = unbilled_requests(book);
     // A request and a return shipment mean the same goods.
-    for (product, quantity) in book.back.iter().flat_map(|back| divide(book, back).0) {
+    for (product, quantity) in book.back.iter().flat_map(|back| divide(book, back).unbilled) {
         let known = found.entry(product).or_default();
         *known = quantity.max(*known);
     }
     found
 }
 
-/// The goods of return shipments that no invoice bills, and those that one does.
-fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
-    let [mut invoiced, mut credited, mut counted, mut concerned]: [Goods; 4] = Default::default();
+/// The goods of an order's return shipments.
+struct ReturnedGoods {
+    /// No invoice bills them.
+    unbilled: Goods,
+    /// An invoice still bills them, so they await a credit note.
+    billed: Goods,
+}
+
+fn divide(book: &OrderBook, back: &GoodsBack) -> ReturnedGoods {
+    let mut invoiced = Goods::new();
+    let mut credited = Goods::new();
+    let mut counted = Goods::new();
+    // The goods of the deliveries that have a return or an invoice.
+    let mut concerned = Goods::new();
     for sheet in book.invoices.iter().filter(|sheet| !sheet.cancelled) {
         for (sign, part) in signed_parts(sheet, &book.subject) {
             add_goods(&mut invoiced, sign, part.goods());
-            add_goods(&mut credited, i64::from(sign < 0), part.goods());
+            if sign < 0 {
+                add_goods(&mut credited, 1, part.goods());
+            }
         }
     }
     for (tracked, part) in book.view.shipments.iter().zip(&back.shipped.shipments) {
@@ -40,7 +53,9 @@ fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
         if back.by_delivery.contains_key(&part.shipment) || book.has_invoice_for(&part.shipment) {
             add_goods(&mut concerned, 1, packed.clone());
         }
-        add_goods(&mut counted, i64::from(tracked.counted), packed);
+        if tracked.counted {
+            add_goods(&mut counted, 1, packed);
+        }
     }
     let has_ended = book.view.closed || book.view.stage != OrderStage::Agreed;
     let total = back.total();
@@ -58,6 +73,7 @@ fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
         } else {
             among(&credited).min(ordered - among(&invoiced))
         };
+        // Accepted goods that no invoice bills. A return is set against these first, and only the rest is credited.
         let left_off = (among(&concerned) - among(&invoiced)).max(replaced).max(in_advance) - unaccepted;
         let free = left_off.min(among(&total) - rejected).max(0);
         let owed = (among(&total) - rejected - left_off)
@@ -66,15 +82,16 @@ fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
         add_goods(&mut unbilled, 1, [(line.product.clone(), free)]);
         add_goods(&mut billed, 1, [(line.product.clone(), owed.max(0))]);
     }
-    (unbilled, billed)
+    ReturnedGoods { unbilled, billed }
 }
 
 /// The invoices that still bill goods which have come back, with those goods.
 fn billed_returns(book: &OrderBook) -> Vec<(&InvoiceSheet, Goods)> {
     let Some(back) = &book.back else { return Vec::new() };
-    let (_, mut left) = divide(book, back);
+    let mut left = divide(book, back).billed;
     let sheets = Vec::from_iter(book.invoices.iter().rev().filter(|sheet| !sheet.cancelled));
-    // First what each bills beyond the goods that are left of its own shipments, then any rest.
+    // Two passes, newest invoice first. In the first, an invoice takes what it bills beyond the goods that the customer
+    // has kept of its shipments. In the second, any invoice that bills the product takes what is left.
     let mut shares = vec![Goods::new(); sheets.len()];
     for is_rest in [false, true] {
         for (sheet, share) in sheets.iter().zip(&mut shares) {
@@ -108,10 +125,10 @@ pub(crate) fn lines_to_credit(pending: &PendingView<'_>, invoice: &InvoiceSheet)
     for order in invoice.orders() {
         let book = OrderBook::read(pending, order)?;
         let is_due = order_returns(pending, &book)?.is_some_and(|returns| returns.to_credit.contains(&invoice.subject));
-        for (_, goods) in billed_returns(&book)
-            .iter()
-            .filter(|(sheet, _)| is_due && sheet.subject == invoice.subject)
-        {
+        for (sheet, goods) in billed_returns(&book) {
+            if !is_due || sheet.subject != invoice.subject {
+                continue;
+            }
             lines.extend(book.view.lines.iter().filter_map(|line| {
                 Some(BillingQuantity {
                     product: line.product.to_string(),
@@ -153,7 +170,7 @@ pub(crate) fn order_returns(pending: &PendingView<'_>, book: &OrderBook) -> Resu
             quantities: by_line(goods),
         });
     }
-    // A later credit of a plain amount is how a part refund is made.
+    // A credit note for a plain amount, dated on or after the last return, is a part refund and settles the return.
     let last_day = shipments.iter().map(|shipment| &shipment.day).max();
     let invoices = billed_returns(book).into_iter().filter(|(sheet, _)| {
         let mut notes = sheet.credit_notes.iter().map(|note| &note.credited);
@@ -168,25 +185,22 @@ pub(crate) fn order_returns(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     }))
 }
 
-/// [`unbilled_returns`] of approved or refunded requests.
+/// The goods of approved or refunded return requests that are credited or were never billed.
 fn unbilled_requests(book: &OrderBook) -> Goods {
-    let [mut found, mut unanswered, mut invoiced, mut credited]: [Goods; 4] = Default::default();
+    let mut found = Goods::new();
     if book.view.returns.is_empty() {
         return found;
     }
-    for request in book
-        .view
-        .returns
-        .iter()
-        .filter(|request| request.standing == ReturnStatus::Asked)
-    {
-        let lines = request.lines.iter();
-        add_goods(
-            &mut unanswered,
-            1,
-            lines.map(|line| (line.product.clone(), millionths(&line.quantity))),
-        );
+    let mut unanswered = Goods::new();
+    for request in &book.view.returns {
+        if request.standing == ReturnStatus::Asked {
+            let lines = request.lines.iter();
+            let goods = lines.map(|line| (line.product.clone(), millionths(&line.quantity)));
+            add_goods(&mut unanswered, 1, goods);
+        }
     }
+    let mut invoiced = Goods::new();
+    let mut credited = Goods::new();
     for (sign, part) in book.parts() {
         add_goods(&mut invoiced, sign, part.goods());
         if sign < 0 {
@@ -204,7 +218,9 @@ fn unbilled_requests(book: &OrderBook) -> Goods {
             0
         };
         let quantity = returned.min(left_off.max(among(&credited)));
-        found.extend((quantity > 0).then(|| (line.product.clone(), quantity)));
+        if quantity > 0 {
+            found.insert(line.product.clone(), quantity);
+        }
     }
     found
 }

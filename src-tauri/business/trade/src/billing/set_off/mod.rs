@@ -89,7 +89,7 @@ pub fn covered(pending: &PendingView<'_>, contract: &Subject, clause: u8) -> Res
     })
 }
 
-/// What its set-offs leave for a guarantor to pay, if it has any.
+/// What a guarantor still has to pay of a penalty after its set-offs; `None` if nothing is set off.
 pub fn left_for_guarantor(pending: &PendingView<'_>, contract: &Subject, clause: u8) -> Result<Option<Money>> {
     figure(pending, contract, clause, |penalty| {
         (penalty.total_set_off() > 0).then(|| penalty.rest().max(0))
@@ -104,11 +104,8 @@ pub(crate) fn review(workspace: &Workspace, subject: &Subject, contract: &Subjec
     let mut all = penalties(&pending, &book)?.into_iter();
     let penalty = all.find(|one| one.source.contract == *contract && one.source.clause == clause);
     let penalty = penalty.ok_or_else(nothing)?;
-    let changes = changes_of(
-        workspace,
-        &penalty,
-        &penalty.next(as_invoice(subject)).ok_or_else(nothing)?,
-    )?;
+    let next = penalty.next(as_invoice(subject)).ok_or_else(nothing)?;
+    let changes = changes_of(workspace, &penalty, &next)?;
     if changes.len() == 1 {
         return review_changes(workspace, changes);
     }
@@ -152,7 +149,11 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
                 invoice: invoice.subject.clone(),
                 at: days::start_of(days::today(workspace))?,
             });
-            let mut changes = Vec::from_iter((amount == penalty.open()).then_some(met));
+            let mut changes = Vec::new();
+            // A buyer that sets off all that is open also marks the clause as met.
+            if amount == penalty.open() {
+                changes.push(met);
+            }
             changes.push((report, payment.fields()));
             Ok(changes)
         }
@@ -212,18 +213,17 @@ pub(crate) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed:
             let amount = penalty.available(left, &billed.currency);
             if amount > 0 {
                 left -= amount;
-                changes.push(Payment::today(workspace, &penalty, amount).confirmed(
-                    invoice.clone(),
-                    None,
-                    left == 0,
-                )?);
+                let payment = Payment::today(workspace, &penalty, amount);
+                let settles_invoice = left == 0;
+                changes.push(payment.confirmed(invoice.clone(), None, settles_invoice)?);
             }
         }
     }
     Ok(changes)
 }
 
-/// The buyer has given up its penalty for a set-off, so that must not vanish with a void or credited invoice.
+/// Refuses while the buyer's set-off on an invoice awaits our confirmation. The buyer has given up its penalty for the
+/// set-off, which must not vanish when the invoice is voided or credited.
 pub(crate) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) -> Result<()> {
     for book in books_of(pending, invoice)? {
         for penalty in penalties(pending, &book)? {
@@ -237,8 +237,7 @@ pub(crate) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) ->
 
 /// A buyer that takes back its set-off is owed the penalty again, unless other set-offs cover it.
 pub(crate) fn reopen_penalty(correction: &mut Plan, original: &Step) -> Result<()> {
-    let Some(source) = clause_in(&original.private).filter(|_| matches!(original.payload, Payload::InvoicePaid(_)))
-    else {
+    let (Payload::InvoicePaid(_), Some(source)) = (&original.payload, clause_in(&original.private)) else {
         return Ok(());
     };
     let all = list(correction.after(), &source.contract)?;

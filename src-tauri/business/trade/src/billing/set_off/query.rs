@@ -32,7 +32,7 @@ pub(crate) struct Penalty<'a> {
     is_incomplete: bool,
 }
 
-/// None for a firm that is no side of the contract or does not know its value.
+/// The penalties that were claimed from the seller. Empty if we are no side of the contract or do not know its value.
 pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> Result<Vec<Penalty<'a>>> {
     let workspace = pending.workspace;
     let Some(subject) = &book.view.contract else {
@@ -125,14 +125,14 @@ impl SetOffClause {
 
 /// What we can sign next.
 pub(super) enum Next<'a> {
-    Declare {
-        invoice: &'a InvoiceSheet,
-        amount: i64,
-    },
+    /// Set the penalty off against an invoice.
+    Declare { invoice: &'a InvoiceSheet, amount: i64 },
+    /// As the seller, confirm the set-off that the buyer has reported.
     Confirm {
         invoice: &'a InvoiceSheet,
         report: &'a PaymentLine,
     },
+    /// As the buyer, mark the clause as met, because all that is due is set off.
     Acknowledge,
 }
 
@@ -143,6 +143,7 @@ impl<'a> Penalty<'a> {
 
     /// What is set off, while the ledger still counts it as owed.
     pub(crate) fn covered(&self) -> i64 {
+        // A set-off stores the share that was met at its time. Once more is marked as met, that includes the set-off.
         let is_current = |line: &&PaymentLine| {
             let named = line.transfer.set_off.as_ref();
             named.is_some_and(|named| named.met >= self.source.met)
@@ -197,10 +198,12 @@ impl<'a> Penalty<'a> {
             let is_open = !sheet.void && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none();
             is_open && only.is_none_or(|only| *only == sheet.subject)
         }));
-        for &invoice in invoices.iter().filter(|_| self.is_seller && self.excess() == 0) {
-            let mut lines = invoice.payments.iter().chain(&invoice.set_offs.displaced);
-            if let Some(report) = lines.find(|line| !line.confirmed && self.source.is_set_off_by(line)) {
-                return Some(Next::Confirm { invoice, report });
+        if self.is_seller && self.excess() == 0 {
+            for &invoice in &invoices {
+                let mut lines = invoice.payments.iter().chain(&invoice.set_offs.displaced);
+                if let Some(report) = lines.find(|line| !line.confirmed && self.source.is_set_off_by(line)) {
+                    return Some(Next::Confirm { invoice, report });
+                }
             }
         }
         if !self.is_seller && self.is_covered() {

@@ -6,6 +6,9 @@ use formats::tax_numbers::{is_eu_member, vat_state};
 use print::letterhead::Letterhead;
 use systems::parties::records::IdentifierScheme;
 
+/// The prefix of the VAT numbers of Northern Ireland, which follows the EU's rules for goods.
+const NORTHERN_IRELAND: &str = "XI";
+
 /// The countries between which goods move.
 pub(crate) struct Route {
     /// `None` if the goods may start anywhere.
@@ -29,7 +32,7 @@ pub(crate) fn is_in_vat_area(country: &str) -> bool {
     is_eu_member(vat_state(country))
 }
 
-/// The states that have given a firm a VAT number; `XI` is Northern Ireland.
+/// The states that have given a firm a VAT number.
 pub(super) fn registrations(firm: &Letterhead) -> impl Iterator<Item = &str> {
     let identifiers = firm.identifiers.iter();
     let numbers = identifiers.filter(|identifier| identifier.scheme == IdentifierScheme::EuVat);
@@ -52,7 +55,7 @@ impl VatCase {
             if vat_state(route.from.as_deref()?) != home {
                 return None;
             }
-            if to == "GB" && registrations(buyer).any(|state| state == "XI") {
+            if to == "GB" && registrations(buyer).any(|state| state == NORTHERN_IRELAND) {
                 stays_in_eu = GazetteerEntry::from_code(route.to_code.as_deref()?)?.is_in_northern_ireland();
             }
         }

@@ -42,6 +42,19 @@ struct Destination {
 }
 
 impl Destination {
+    /// The place to which the seller carries the goods, unless the delivery address is in another country.
+    fn agreed(carried: Option<&Delivery>, terms: Option<&OrderTerms>) -> Option<Self> {
+        let named = carried.and_then(|delivery| Self::at(&delivery.place));
+        let addressed = terms.and_then(|terms| find_in_text(&terms.ship_to.as_ref()?.address));
+        match addressed {
+            Some(country) if named.as_ref().is_none_or(|named| named.country != country) => Some(Self {
+                country: country.to_owned(),
+                code: None,
+            }),
+            _ => named,
+        }
+    }
+
     fn at(place: &Place) -> Option<Self> {
         Some(Self {
             country: known_country(place)?,
@@ -79,17 +92,10 @@ impl Facts {
     /// Goods start where their shipment does, or else at the Incoterm's place of handover. They go where their shipment
     /// ends, or else to the delivery address, the Incoterm's destination or the customer.
     pub(crate) fn add_route(&mut self, delivery: Option<&Delivery>, terms: Option<&OrderTerms>, carriage: &Carriage) {
+        // An Incoterm names either the place of handover (FCA) or the place to which the seller carries the goods (DAP).
         let handover = delivery.filter(|terms| names_origin(terms.incoterm));
         let carried = delivery.filter(|_| handover.is_none());
-        let named = carried.and_then(|terms| Destination::at(&terms.place));
-        let addressed = terms.and_then(|terms| find_in_text(&terms.ship_to.as_ref()?.address));
-        let agreed = addressed
-            .filter(|country| named.as_ref().is_none_or(|named| named.country != *country))
-            .map(|country| Destination {
-                country: country.to_owned(),
-                code: None,
-            })
-            .or(named);
+        let agreed = Destination::agreed(carried, terms);
         // What a customer at home takes out of the EU itself is not our export (Article 146(1)(b)).
         let is_collected_at_home = handover.is_some() && self.buyer.country == self.seller.country;
         // The buyer's carrier takes the goods on from the place of handover.
@@ -122,7 +128,8 @@ impl Facts {
         }
     }
 
-    /// An invoice that may not add VAT awaits the customer's number, and prints its exemption once that is known.
+    /// The treatment to propose. If the customer has no VAT number and the invoice may not add VAT, it is proposed as
+    /// exempt, and prints its exemption once the number is known.
     pub(crate) fn proposal(&self, case: VatCase, may_add_vat: bool) -> VatTreatment {
         match case {
             VatCase::NoVatNumber if !may_add_vat && self.routes.is_empty() => VatTreatment::ReverseCharge,

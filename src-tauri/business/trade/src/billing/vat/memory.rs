@@ -1,5 +1,5 @@
-//! Remembers for each customer, case and route the treatment that was last entered. The invoices themselves are the memory, so
-//! all computers share it, and a corrected invoice corrects it.
+//! Remembers the VAT treatment that was last entered for each customer, case and route. It is derived from the invoices,
+//! so all computers share it, and correcting an invoice corrects it.
 
 use crate::billing::types::InvoiceSheet;
 use crate::billing::vat_treatment::{VatCase, VatTreatment};
@@ -42,16 +42,10 @@ pub(crate) fn remember(derivation: &Derivation<'_>, sheet: &InvoiceSheet) {
         note: supply.note.clone(),
         rate: taxes.first().filter(|_| taxes.len() == 1).map(|group| group.rate),
     };
-    derivation.relate_ranked(
-        VAT_ENTERED,
-        &target(
-            names::subject_of(&sheet.buyer).as_str(),
-            supply.case,
-            supply.route.as_deref(),
-        ),
-        -sheet.made.parse().map_or(0, Time::millis),
-        Some(json!(choice).to_string()),
-    );
+    let buyer = names::subject_of(&sheet.buyer);
+    let target = target(buyer.as_str(), supply.case, supply.route.as_deref());
+    let newest_first = -sheet.made.parse().map_or(0, Time::millis);
+    derivation.relate_ranked(VAT_ENTERED, &target, newest_first, Some(json!(choice).to_string()));
 }
 
 pub(crate) fn last_choice(
@@ -62,11 +56,8 @@ pub(crate) fn last_choice(
 ) -> Result<Option<Choice>> {
     let mut found = Vec::new();
     for alias in parties::aliases(workspace, buyer)? {
-        found.extend(
-            VAT_ENTERED
-                .page(workspace, &target(alias.as_str(), case, route), 0, 1)?
-                .rows,
-        );
+        let newest = VAT_ENTERED.page(workspace, &target(alias.as_str(), case, route), 0, 1)?;
+        found.extend(newest.rows);
     }
     let last = found.into_iter().min_by_key(|related| related.rank);
     let data = last.and_then(|related| related.data);

@@ -118,43 +118,41 @@ pub(crate) fn gaps(
 ) -> Vec<PaperGap> {
     let [seller, buyer] = firms;
     let [us, customer] = sides.each_ref().map(names::subject_of);
-    let mut checks = vec![(Gap::OwnVatNumber, &us, registrations(seller).next().is_none())];
-    if let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_unknown.is_none()) {
-        let treatment = supply.treatment;
-        let has_unrated_part = billed.parts().iter().any(|part| {
-            let calculation = &part.calculation;
-            calculation.taxes.is_empty() && calculation.total > 0
-        });
-        let lacks_reason = treatment == VatTreatment::Exempt && supply.note.is_none();
-        // A customer who is taxed on purpose may have no number.
-        let is_unasked = supply.case == VatCase::NoVatNumber && !supply.is_entered;
-        let lacks_number =
-            treatment.lacks_buyer_number(seller, buyer) || (is_unasked && !has_foreign_number(seller, buyer));
-        checks.extend([
-            (
-                Gap::VatRate,
-                about,
-                treatment == VatTreatment::Taxed && has_unrated_part,
-            ),
-            (Gap::VatExemption, about, lacks_reason),
-            (
-                Gap::VatCurrency,
-                about,
-                national::lacks_national_amount(seller, billed, note),
-            ),
-            (Gap::BuyerVatNumber, &customer, lacks_number),
-        ]);
-        checks.extend(days.awaited.as_ref().map(|shipment| (Gap::Departure, shipment, true)));
-    } else {
-        checks.push((Gap::VatTreatment, about, true));
+    let mut gaps = Vec::new();
+    let mut add = |code, subject: &Subject| {
+        let subject = subject.clone();
+        gaps.push(PaperGap { code, subject });
+    };
+    if registrations(seller).next().is_none() {
+        add(Gap::OwnVatNumber, &us);
     }
-    let missing = checks.into_iter().filter(|(.., is_missing)| *is_missing);
-    missing
-        .map(|(code, subject, _)| PaperGap {
-            code,
-            subject: subject.clone(),
-        })
-        .collect()
+    let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_unknown.is_none()) else {
+        add(Gap::VatTreatment, about);
+        return gaps;
+    };
+    let treatment = supply.treatment;
+    let has_unrated_part = billed.parts().iter().any(|part| {
+        let calculation = &part.calculation;
+        calculation.taxes.is_empty() && calculation.total > 0
+    });
+    if treatment == VatTreatment::Taxed && has_unrated_part {
+        add(Gap::VatRate, about);
+    }
+    if treatment == VatTreatment::Exempt && supply.note.is_none() {
+        add(Gap::VatExemption, about);
+    }
+    if national::lacks_national_amount(seller, billed, note) {
+        add(Gap::VatCurrency, about);
+    }
+    // A customer who is taxed on purpose may have no number.
+    let is_unasked = supply.case == VatCase::NoVatNumber && !supply.is_entered;
+    if treatment.lacks_buyer_number(seller, buyer) || (is_unasked && !has_foreign_number(seller, buyer)) {
+        add(Gap::BuyerVatNumber, &customer);
+    }
+    if let Some(shipment) = &days.awaited {
+        add(Gap::Departure, shipment);
+    }
+    gaps
 }
 
 /// What the review of an invoice says of its gaps and of e-invoices.

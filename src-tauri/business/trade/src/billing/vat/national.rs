@@ -69,16 +69,16 @@ fn currency_of(country: &str) -> [&'static str; 2] {
 
 /// Whether an invoice states its VAT only in a foreign currency (Directive 2006/112/EC, Article 230).
 pub(super) fn lacks_national_amount(seller: &Letterhead, billed: &Billed, note: Option<&str>) -> bool {
-    let names = currency_of(&seller.country);
+    let names @ [code, _] = currency_of(&seller.country);
     let note = note.unwrap_or_default().to_uppercase();
-    // An amount stands beside its currency, unlike in "EUR account".
+    // The note may state the amount. It does if a figure stands beside the currency: "EUR 19", but not "EUR account".
     let is_digit = |letter: char| letter.is_ascii_digit();
     let mut mentions = names.iter().flat_map(|name| note.match_indices(*name));
     let has_amount = mentions.any(|(at, name)| {
         let after = note[at + name.len()..].trim_start_matches([' ', ':', '.', ')']);
         note[..at].trim_end().ends_with(is_digit) || after.starts_with(is_digit)
     });
-    billed.currency != names[0] && billed.calculation().taxes.iter().any(|group| group.tax != 0) && !has_amount
+    billed.currency != code && billed.calculation().taxes.iter().any(|group| group.tax != 0) && !has_amount
 }
 
 /// Says that an invoice between two firms of one state must be an e-invoice, if it must or may have to.

@@ -1,4 +1,4 @@
-//! The calls of `goods_issue`.
+//! The calls that ask whether sold goods have left, and book them out of stock.
 
 use super::types::{GoodsIssue, UnshippedGoods};
 use crate::shipments::goods_issue::IssueLine;

@@ -1,4 +1,5 @@
-//! Asks whether the unshipped goods of a sale have left, and books the answer. Money never moves goods.
+//! Asks whether the goods of a sale that no shipment holds have left, and books the answer. An invoice or payment alone
+//! never books goods out of stock.
 
 pub mod calls;
 mod shipment;
@@ -30,7 +31,7 @@ use workspace::records::details;
 use workspace::signing::plan::Plan;
 use workspace::signing::types::{Review, SigningEffect};
 
-/// `is_closing` takes an order for closed, although a member has yet to agree.
+/// Our order, or our invoice without one. With `is_closing` an order counts as closed before the buyer has agreed.
 fn read_sale(workspace: &Workspace, subject: &Subject, is_closing: bool) -> Result<Sale> {
     let pending = workspace.pending();
     let us = workspace.party();
@@ -48,7 +49,8 @@ fn is_kept_in_stock(pending: &PendingView<'_>, product: &Subject) -> Result<bool
     Ok(!model.stock_balances(&our_product(pending, product)?, true)?.is_empty())
 }
 
-/// Described cargo has its shipment, which only lacks a packing.
+/// The goods of a sale that we keep in stock and that no shipment holds. A sale whose cargo is only described has none:
+/// its shipment exists and merely lacks a packing.
 fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
     let pending = workspace.pending();
     let mut lines = Vec::new();
@@ -78,18 +80,16 @@ fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
     })
 }
 
-/// Like [`unshipped`], without what the book of moves has found packed for the customer of an invoice since.
+/// Like [`unshipped`], but for an invoice without the goods that were packed for its customer since.
 fn still_unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
     let pending = workspace.pending();
     let mut open = unshipped(workspace, sale)?;
-    for line in open
-        .lines
-        .iter_mut()
-        .filter(|_| sale.subject.is_a(SubjectType::Invoice))
-    {
-        let sold = possible_sales(workspace, &our_product(&pending, &line.product)?)?;
-        let rest = sold.into_iter().find(|sold| sold.subject == sale.subject);
-        line.quantity = rest.map_or(Quantity::from_millionths(0, line.quantity.unit), |rest| rest.quantity);
+    if sale.subject.is_a(SubjectType::Invoice) {
+        for line in &mut open.lines {
+            let sold = possible_sales(workspace, &our_product(&pending, &line.product)?)?;
+            let rest = sold.into_iter().find(|sold| sold.subject == sale.subject);
+            line.quantity = rest.map_or(Quantity::from_millionths(0, line.quantity.unit), |rest| rest.quantity);
+        }
     }
     open.lines.retain(|line| line.quantity.value > 0);
     open.has_left &= !open.lines.is_empty();
@@ -116,17 +116,9 @@ fn check_lines(lines: &[IssueLine], unshipped: &[IssueLine]) -> Result<()> {
 }
 
 /// Adds the records of an answer, and returns the warnings about the lots that it takes.
-fn add_answer(
-    steps: &mut Plan,
-    (sale, open): (&Sale, &UnshippedGoods),
-    answer: &GoodsIssue,
-) -> Result<Vec<SigningEffect>> {
-    let mut answered = Answered(
-        sale.lines
-            .iter()
-            .map(|line| (line.product.clone(), line.sold))
-            .collect(),
-    );
+fn add_answer(steps: &mut Plan, sale: &Sale, open: &UnshippedGoods, answer: &GoodsIssue) -> Result<Vec<SigningEffect>> {
+    let sold = sale.lines.iter().map(|line| (line.product.clone(), line.sold));
+    let mut answered = Answered(sold.collect());
     let mut warnings = Vec::new();
     if !answer.has_left {
         steps.explain(effect_message("consequence.goods-not-left", []).with_value("number", number_of(&sale.subject)));
@@ -134,9 +126,9 @@ fn add_answer(
         let lines = answer.lines.as_deref().unwrap_or(&open.lines);
         check_lines(lines, &open.lines)?;
         let day = answer.day.as_deref().unwrap_or(&open.day);
-        warnings = shipment::book(steps, sale, (lines, day), answer)?;
+        warnings = shipment::book(steps, sale, lines, day, answer)?;
     } else {
-        // They count as gone with their lot unknown, until a colleague names it.
+        // This computer may not sign a packing, so the goods count as gone without a lot until a colleague books them.
         answered.0.clear();
         steps.explain(effect_message("consequence.goods-issue-left-open", []));
     }
@@ -151,7 +143,7 @@ pub(crate) fn ask(steps: &mut Plan, subject: &Subject, answer: Option<&GoodsIssu
     let sale = read_sale(steps.after(), subject, true)?;
     let open = unshipped(steps.after(), &sale)?;
     match answer {
-        Some(answer) if !open.lines.is_empty() => add_answer(steps, (&sale, &open), answer),
+        Some(answer) if !open.lines.is_empty() => add_answer(steps, &sale, &open, answer),
         None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered
             .at("goods")
             .with("question", json!(open))),
@@ -159,7 +151,7 @@ pub(crate) fn ask(steps: &mut Plan, subject: &Subject, answer: Option<&GoodsIssu
     }
 }
 
-/// Gives the replacement of an invoice to the same customer what was answered and booked for that one.
+/// Passes the answer and the goods issues of a void invoice on to its replacement, if the customer is the same.
 pub(crate) fn carry_over(steps: &mut Plan, [void, new]: [&Subject; 2]) -> Result<()> {
     let pending = steps.after().pending();
     let customer = |invoice| names::survivor(steps.after(), &read_invoice(&pending, invoice)?.buyer);
@@ -173,7 +165,7 @@ pub(crate) fn carry_over(steps: &mut Plan, [void, new]: [&Subject; 2]) -> Result
     Ok(())
 }
 
-/// Says of each goods issue of a void invoice that it stands.
+/// Tells the signer that voiding an invoice leaves each of its goods issues booked.
 pub(crate) fn staying(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
     let shipments = Issues::of(&workspace.pending(), invoice)?.0.into_keys();
     let effect =
@@ -188,7 +180,7 @@ fn review(workspace: &Workspace, subject: &Subject, answer: &GoodsIssue) -> Resu
         return Err(ErrorCode::GoodsIssueNothing.into());
     }
     let mut steps = Plan::new(workspace);
-    let warnings = add_answer(&mut steps, (&sale, &open), answer)?;
+    let warnings = add_answer(&mut steps, &sale, &open, answer)?;
     let mut review = steps.review()?;
     review.warn(warnings);
     Ok(review)

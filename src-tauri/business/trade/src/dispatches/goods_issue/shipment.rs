@@ -40,7 +40,8 @@ fn times_on(workspace: &Workspace, day: &str) -> Result<(EventTime, Time)> {
         return Err(ErrorCode::GoodsIssueDay.at("day"));
     }
     let made_by = end_of(day)?.min(now.time);
-    Ok((if day == today(workspace) { now } else { start_of(day)? }, made_by))
+    let left_at = if day == today(workspace) { now } else { start_of(day)? };
+    Ok((left_at, made_by))
 }
 
 pub(super) fn propose_lots(workspace: &Workspace, lines: &[IssueLine], day: &str) -> Result<Vec<IssueLine>> {
@@ -55,7 +56,7 @@ pub(super) fn propose_lots(workspace: &Workspace, lines: &[IssueLine], day: &str
     loose::lots(workspace, goods)
 }
 
-/// A member reports the arrival itself.
+/// The departure and, for a customer without a key, the delivery. A member reports the arrival itself.
 fn journey(workspace: &Workspace, customer: &PartyRef, leg: &Leg, packed: &Packed) -> Result<Vec<Payload>> {
     let mut movements = vec![Payload::Departed(Departed {
         shipment: packed.shipment.clone(),
@@ -73,7 +74,8 @@ fn journey(workspace: &Workspace, customer: &PartyRef, leg: &Leg, packed: &Packe
     Ok(movements)
 }
 
-/// A recalled lot that is named has left, which its recall must learn.
+/// Lifts the block on recalled goods for these changes alone. The goods have left already, and the recall must learn
+/// where a named lot went.
 fn admitting_recalled(workspace: &Workspace, packed: &Packed, mut changes: Vec<Change>) -> Result<Vec<Change>> {
     let contents = packed.packages.iter().flat_map(|package| &package.contents);
     if !recalled_at(workspace, contents.map(|content| &content.subject), packed.at.time)?.is_empty() {
@@ -87,7 +89,8 @@ fn admitting_recalled(workspace: &Workspace, packed: &Packed, mut changes: Vec<C
 pub(super) fn book(
     steps: &mut Plan,
     sale: &Sale,
-    (lines, day): (&[IssueLine], &str),
+    lines: &[IssueLine],
+    day: &str,
     answer: &GoodsIssue,
 ) -> Result<Vec<SigningEffect>> {
     let workspace = steps.after();

@@ -27,6 +27,7 @@ struct Share<'a> {
     fees: Vec<&'a BillingFee>,
 }
 
+/// Gives each order its lines and fees, and a proportional share of an entered discount or freight.
 fn divide_input<'a>(request: &Request<'a>, orders: &'a [Basis]) -> Result<Vec<Share<'a>>> {
     let input = request.input;
     let lines = match &input.lines {
@@ -81,7 +82,7 @@ fn divide_input<'a>(request: &Request<'a>, orders: &'a [Basis]) -> Result<Vec<Sh
 }
 
 impl Share<'_> {
-    /// Its goods, discounts, fees and VAT.
+    /// Prices the order's part: first as agreed, then with the changes of the replaced invoice, then with the input's.
     fn price(&self, request: &Request<'_>, rates: RateChange) -> Result<BilledPart> {
         let basis = self.basis;
         let input = request.input;
@@ -100,12 +101,12 @@ impl Share<'_> {
             edited.set_vat(input.vat.filter(|vat| vat.rate.0 > 0));
         }
         edited.change_rates(rates);
-        // `freight` only moves the agreed freight between invoices.
+        // Asked before the freight is entered, which only moves agreed freight between invoices and changes no price.
         let repriced = edited.is_changed();
         if let Some(freight) = self.freight {
             edited.enter_freight(freight);
         }
-        // The calculation counts only the billed lines of this order.
+        // An error's line index counts only this order's billed lines, and would mark the wrong line of the form.
         let calculation = edited.calculate().map_err(|error| match error.field.as_deref() {
             Some(field) if field.contains('.') => error.at("total"),
             _ => error,
@@ -123,7 +124,7 @@ impl Share<'_> {
         Ok(part)
     }
 
-    /// As it was, or else the penalties that no invoice has deducted.
+    /// The proposed reduction: that of the replaced invoice, or else the penalties that no invoice has deducted yet.
     fn reduction(&self, request: &Request<'_>, part: &BilledPart) -> Result<i64> {
         let basis = self.basis;
         if let Some(former) = &basis.former {
@@ -144,7 +145,8 @@ impl Share<'_> {
         Ok((met + deducted).clamp(0, part.calculation.subtotal - part.calculation.discount))
     }
 
-    /// As it was while the goods are the same, or else in proportion to what is invoiced.
+    /// The deposit to set off: that of the replaced invoice if the goods are the same; all that is left on the last
+    /// invoice; otherwise a share in proportion to what is invoiced.
     fn deposit(&self, part: &BilledPart) -> i64 {
         let basis = self.basis;
         let balance = &self.basis.balance;
@@ -163,20 +165,18 @@ impl Share<'_> {
         }
     }
 
-    /// What it bills beyond the order. `draft` lists the lines and fees of the orders before it.
+    /// A problem for each line, fee or total that exceeds the order. `draft` already lists the preceding orders.
     fn excess(&self, billed: &Calculation, draft: &BillingDraft) -> Vec<UserError> {
         let basis = self.basis;
         let balance = &self.basis.balance;
         let mut problems = basis.excess(&self.lines.quantities, draft.lines.len());
         let mut limit = |field: &str, amount: i64, most: i64| {
-            let error = || {
-                ErrorCode::BillingExceeds
-                    .at(field)
-                    .with("expected", money_text(most, &balance.currency))
-            };
-            problems.extend((amount > most.max(0)).then(error));
+            if amount > most.max(0) {
+                let expected = money_text(most, &balance.currency);
+                problems.push(ErrorCode::BillingExceeds.at(field).with("expected", expected));
+            }
         };
-        // After a change of prices the lines may be complete at another total, so only these can bill twice.
+        // Changed prices may rightly give another total, so it is checked only if some invoice has no lines to compare.
         if basis.book.invoices.iter().any(|sheet| sheet.billed.is_none()) {
             limit("total", billed.total, balance.total - balance.invoiced);
         }
@@ -192,8 +192,9 @@ impl Share<'_> {
                 .filter(|(fee, _)| fee.kind == FeeKind::Freight)
                 .map(|(_, left)| *left);
             limit("freight", freight, left.sum());
+            return problems;
         }
-        for (at, (fee, left)) in fees.into_iter().enumerate().filter(|_| self.freight.is_none()) {
+        for (at, (fee, left)) in fees.into_iter().enumerate() {
             let former = basis
                 .former
                 .as_ref()
@@ -208,7 +209,8 @@ impl Share<'_> {
     }
 }
 
-/// An entered sum in proportion to what each order can take, unless it is the proposed one.
+/// Divides an entered sum among the orders, in proportion to the `most` that each can take. The `proposed` shares stay
+/// if nothing was entered, or if they add up to the sum.
 fn divide(entered: Option<i64>, proposed: Vec<i64>, most: &[i64]) -> Vec<i64> {
     match entered {
         Some(sum) if sum != proposed.iter().sum::<i64>() => apportion(sum, most),
@@ -236,11 +238,8 @@ fn deduct(request: &Request<'_>, shares: &[Share<'_>], parts: &mut [BilledPart])
         proposed.push(share.deposit(part).clamp(0, room));
         most.push(room);
     }
-    for (part, deposit) in
-        parts
-            .iter_mut()
-            .zip(divide(check_amount(request.input.deposit, "deposit")?, proposed, &most))
-    {
+    let deposits = divide(check_amount(request.input.deposit, "deposit")?, proposed, &most);
+    for (part, deposit) in parts.iter_mut().zip(deposits) {
         part.deposit = deposit;
     }
     Ok(most.iter().sum())
@@ -277,8 +276,10 @@ pub(super) fn bill(
         .zip(parts)
         .filter(|(_, part)| has_nothing || !part.is_empty() || part.deposit > 0);
     let (orders, mut parts): (Vec<Basis>, Vec<BilledPart>) = billed.unzip();
-    for (basis, part) in orders.iter().zip(&mut parts).filter(|_| orders.len() > 1) {
-        part.order = Some(basis.book.subject.to_string());
+    if orders.len() > 1 {
+        for (basis, part) in orders.iter().zip(&mut parts) {
+            part.order = Some(basis.book.subject.to_string());
+        }
     }
     draft.billed = Billed::of_parts(parts).ok_or_else(|| ErrorCode::BillingOrdersDiffer.at("orders"))?;
     Ok(orders)

@@ -24,14 +24,22 @@ pub(super) struct Basis {
     pub agreed: Calculation,
     pub terms: OrderTerms,
     pub balance: OrderBalance,
-    /// What its invoices bill, and their credit notes free for another.
+    /// What earlier invoices bill (sign 1), and what their credit notes free to be invoiced again (sign −1).
     pub earlier: Vec<(i64, BilledPart)>,
-    /// What the replaced invoice billed of it, as far as that is to stay.
+    /// What the replaced invoice billed of the order, unless the input asks for new proposals.
     pub former: Option<BilledPart>,
     /// The shipments to invoice.
     pub shipments: Vec<Subject>,
     shipped: Shipped,
     invoiced: Goods,
+}
+
+/// What is left to invoice of each product.
+#[derive(Default)]
+struct OpenGoods {
+    proposed: Goods,
+    /// The most that can be billed without the user confirming an excess over the order.
+    most: Goods,
 }
 
 fn quantity_of(goods: &Goods, product: &Subject) -> i64 {
@@ -76,7 +84,7 @@ impl Basis {
         }
     }
 
-    /// What a shipment carries that is neither billed nor back; `None` if its contents are not recorded.
+    /// What a shipment carries that is neither billed nor returned; `None` if its contents are not recorded.
     pub(super) fn left_in(&self, shipment: &Subject) -> Option<Goods> {
         if packed_goods(&self.shipped, shipment).is_empty() {
             return None;
@@ -99,8 +107,8 @@ impl Basis {
         self.book.view.closed || self.book.view.stage == OrderStage::Cancelled
     }
 
-    /// The goods to propose, and the most that needs no confirmation.
-    fn open_goods(&self) -> (Goods, Goods) {
+    /// What is not invoiced yet, up to what the chosen shipments carry if that is recorded.
+    fn open_goods(&self) -> OpenGoods {
         let carried = self
             .shipments
             .iter()
@@ -112,38 +120,26 @@ impl Basis {
         let returned = unbilled_returns(&self.book);
         let tracked = &self.book.view.shipments;
         let is_counted = !tracked.is_empty() && tracked.iter().all(|shipment| shipment.counted);
-        let open = self
-            .book
-            .view
-            .lines
-            .iter()
-            .zip(&self.shipped.lines)
-            .map(|(line, shipped)| {
-                let here = carried
-                    .as_ref()
-                    .map_or(i64::MAX, |left| quantity_of(left, &shipped.product));
-                let ordered = millionths(&line.ordered);
-                let delivered = match is_counted {
-                    true => {
-                        millionths(&line.received) - millionths(&line.rejected)
-                            + self.book.opening.delivered(&line.product)
-                    }
-                    false if self.has_ended() => millionths(&shipped.shipped),
-                    false => ordered.max(millionths(&shipped.shipped)),
-                };
-                let left = |whole: i64| {
-                    here.min(whole.saturating_sub(quantity_of(&self.invoiced, &shipped.product)))
-                        .max(0)
-                };
-                (
-                    (
-                        line.product.clone(),
-                        left(delivered - quantity_of(&returned, &shipped.product)),
-                    ),
-                    (line.product.clone(), left(ordered)),
-                )
-            });
-        open.unzip()
+        let mut open = OpenGoods::default();
+        for (line, shipped) in self.book.view.lines.iter().zip(&self.shipped.lines) {
+            let product = &shipped.product;
+            let on_board = carried.as_ref().map_or(i64::MAX, |left| quantity_of(left, product));
+            let ordered = millionths(&line.ordered);
+            // The buyer's count decides. Without one, the whole line is billable as long as more goods may leave.
+            let delivered = if is_counted {
+                millionths(&line.received) - millionths(&line.rejected) + self.book.opening.delivered(&line.product)
+            } else if self.has_ended() {
+                millionths(&shipped.shipped)
+            } else {
+                ordered.max(millionths(&shipped.shipped))
+            };
+            let kept = delivered - quantity_of(&returned, product);
+            let invoiced = quantity_of(&self.invoiced, product);
+            let uninvoiced = |whole: i64| on_board.min(whole.saturating_sub(invoiced)).max(0);
+            open.proposed.insert(line.product.clone(), uninvoiced(kept));
+            open.most.insert(line.product.clone(), uninvoiced(ordered));
+        }
+        open
     }
 
     /// What the replaced invoice billed of each line.
@@ -151,19 +147,18 @@ impl Basis {
         Some(self.agreed.covered(&[(1, &self.former.as_ref()?.calculation)]))
     }
 
-    /// For each line: as it was while the shipments are the same, or else what is open.
+    /// The quantity for each line: that of the replaced invoice if the shipments are the same, or else what is open.
     pub(super) fn proposed_quantities(&self) -> Vec<i64> {
         let has_same_shipments = self.former.as_ref().is_some_and(|former| {
             self.all_shipments()
                 .all(|shipment| former.names(shipment) == self.shipments.contains(shipment))
         });
-        self.former_quantities()
-            .filter(|_| has_same_shipments)
-            .unwrap_or_else(|| {
-                let (open, _) = self.open_goods();
-                self.agreed
-                    .spread(|product| quantity_of(&open, product), &calculations(&self.earlier))
-            })
+        if has_same_shipments && let Some(quantities) = self.former_quantities() {
+            return quantities;
+        }
+        let open = self.open_goods().proposed;
+        self.agreed
+            .spread(|product| quantity_of(&open, product), &calculations(&self.earlier))
     }
 
     /// Whether no further invoice is to be expected: these quantities complete every line, or they are all that is open
@@ -173,7 +168,7 @@ impl Basis {
         let products = self.agreed.lines.iter().map(|line| line.product.clone());
         add_goods(&mut now, 1, products.zip(quantities.iter().copied()));
         let lines = || self.shipped.lines.iter();
-        let (open, _) = self.open_goods();
+        let open = self.open_goods().proposed;
         let completes = lines().all(|line| {
             quantity_of(&now, &line.product).saturating_add(quantity_of(&self.invoiced, &line.product))
                 >= millionths(&line.ordered)
@@ -196,11 +191,12 @@ impl Basis {
         })
     }
 
-    /// The lines that bill more than is left, and more than they did. The draft lists `offset` lines before them.
+    /// A problem for each line that bills more than is left, and more than on the replaced invoice. The draft lists
+    /// `offset` lines of other orders first.
     pub(super) fn excess(&self, quantities: &[i64], offset: usize) -> Vec<UserError> {
         let whole = self.whole();
         let former = self.former_quantities().unwrap_or_default();
-        let (_, mut room) = self.open_goods();
+        let mut room = self.open_goods().most;
         let mut problems = Vec::new();
         for (at, (line, quantity)) in self.agreed.lines.iter().zip(quantities).enumerate() {
             let room = room.entry(line.product.clone()).or_default();

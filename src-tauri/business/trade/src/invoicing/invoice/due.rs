@@ -1,4 +1,4 @@
-//! Proposes an invoice's due date. Of several orders and shipments the latest counts, so that each keeps its period.
+//! Proposes an invoice's due date. With several orders or shipments the latest date counts, so no period is cut short.
 
 use super::Request;
 use super::basis::Basis;
@@ -22,13 +22,13 @@ const NOON_MILLIS: i64 = 12 * 60 * 60 * 1000;
 pub(super) struct DueTerms {
     /// What the payment schedules give, or the replaced invoice stated.
     pub proposed: NaiveDate,
-    /// Terms in words from which no day follows, so that the proposal does not count.
+    /// Payment terms in free text that give no date. The user must then enter the due date.
     pub undated: Option<String>,
     /// What the orders' payment periods allow.
     pub earliest: NaiveDate,
     /// The departure that the proposal waits for.
     pub departure: Option<DueDeparture>,
-    /// The period after it, so that credit scores follow a departure that is later than expected.
+    /// The payment period after departure, so that credit scores follow a departure that is later than expected.
     pub after_departure: Option<AfterDeparture>,
     pub period: Option<PaymentPeriod>,
 }
@@ -44,6 +44,7 @@ fn plus(day: NaiveDate, days: u16) -> NaiveDate {
     day.checked_add_days(Days::new(days.into())).unwrap_or(day)
 }
 
+/// The payment that is due `days` after a shipment's departure, for an invoice dated `day`.
 fn awaited(request: &Request<'_>, shipment: Option<&Subject>, day: NaiveDate, days: u16) -> Result<Awaited> {
     let view = shipment
         .map(|shipment| shipments::shipment_view(&request.pending, shipment))
@@ -75,13 +76,11 @@ fn last_awaited(request: &Request<'_>, orders: &[Basis], day: NaiveDate) -> Resu
     let mut all = Vec::new();
     for basis in orders {
         if let Some(days) = days_after_departure(basis.terms.schedule.as_deref()) {
-            for shipment in basis
-                .shipments
-                .iter()
-                .map(Some)
-                .chain(basis.shipments.is_empty().then_some(None))
-            {
-                all.push(awaited(request, shipment, day, days)?);
+            if basis.shipments.is_empty() {
+                all.push(awaited(request, None, day, days)?);
+            }
+            for shipment in &basis.shipments {
+                all.push(awaited(request, Some(shipment), day, days)?);
             }
         }
     }
@@ -96,7 +95,8 @@ fn former_due(request: &Request<'_>, orders: &[Basis], day: NaiveDate) -> Option
     (stays || kept.opening).then(|| days::day_of(record.due))
 }
 
-/// The day that terms in words give. One that counts from arrival or delivery is known once every shipment has it.
+/// The due date from payment terms in free text. A period after arrival or delivery gives a date only once every
+/// shipment has got that far.
 fn due_in_words(request: &Request<'_>, text: &str, shipped: &[Subject], day: NaiveDate) -> Result<Option<NaiveDate>> {
     let terms = PaymentTerms::parse(text);
     let Some((milestone, days)) = terms.as_ref().and_then(PaymentTerms::period_after) else {
@@ -127,13 +127,12 @@ fn days_from_invoice(
     let agreed = orders
         .iter()
         .map(|basis| (&basis.terms.schedule, &basis.terms.payment_text, &basis.shipments[..]));
+    let usual = usual
+        .iter()
+        .map(|usual| (&usual.schedule, &usual.payment_text, &[][..]));
     let mut days = Vec::new();
     let mut undated = None;
-    for (schedule, text, shipped) in agreed.chain(
-        usual
-            .iter()
-            .map(|usual| (&usual.schedule, &usual.payment_text, &[][..])),
-    ) {
+    for (schedule, text, shipped) in agreed.chain(usual) {
         let net = schedule.iter().flatten().filter(|part| part.due == PaymentTrigger::Net);
         days.extend(net.map(|part| plus(day, part.days)));
         if let (None, Some(text)) = (schedule, text) {

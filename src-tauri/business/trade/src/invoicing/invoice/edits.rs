@@ -24,8 +24,9 @@ pub(super) struct Edited<'a> {
     agreed: &'a Calculation,
     /// The part at the order's prices.
     proposed: &'a Calculation,
-    /// Without fees, which must keep their ordinals.
+    /// Without the fees.
     pricing: Pricing,
+    /// Each with its ordinal among the fees of its kind, which links it to the order's fee.
     fees: Vec<(u32, Fee)>,
 }
 
@@ -63,7 +64,7 @@ impl<'a> Edited<'a> {
         *self != Self::new(self.agreed, self.proposed)
     }
 
-    /// The order's own price keeps the rounding that the line has taken.
+    /// Sets a line's price. At the order's own price the line gets back its proposed amount, rounding included.
     fn set_price(&mut self, at: usize, price: UnitPrice) {
         let line = &mut self.pricing.lines[at];
         let proposed = &self.proposed.lines[at];
@@ -77,7 +78,8 @@ impl<'a> Edited<'a> {
         }
     }
 
-    /// Keeps all in which a replaced invoice differs from what the order gives for its quantities.
+    /// Carries over the prices, discounts, fees and VAT that were edited on the replaced invoice (`former`). An edit is
+    /// a difference from `as_agreed`, which has the same quantities on the order's terms.
     pub(super) fn keep(&mut self, former: &Calculation, as_agreed: &Calculation) {
         let discount = |line: &PricedLine| discount_of(line.discount_rate, line.discount);
         let proposed = self.proposed;
@@ -142,7 +144,7 @@ impl<'a> Edited<'a> {
         }
     }
 
-    /// Adds a fee of the order, or without `agreed` a further one.
+    /// Adds an entered fee. `agreed` is the order's fee that it bills; any other gets the next ordinal of its kind.
     fn add_fee(&mut self, agreed: Option<&PricedFee>, entry: &BillingFee) {
         let ordered = self.agreed.fees.iter().map(|fee| (fee.ordinal, fee.kind));
         let known = ordered.chain(self.fees.iter().map(|(ordinal, fee)| (*ordinal, fee.kind)));
@@ -195,8 +197,8 @@ impl<'a> Edited<'a> {
         if !self.is_changed() {
             return Ok(self.proposed.clone());
         }
-        let ordinals: Vec<u32>;
-        (ordinals, self.pricing.fees) = self.fees.into_iter().unzip();
+        let (ordinals, fees): (Vec<u32>, Vec<Fee>) = self.fees.into_iter().unzip();
+        self.pricing.fees = fees;
         let mut calculation = self.pricing.calculate()?;
         for ((line, edited), proposed) in calculation
             .lines

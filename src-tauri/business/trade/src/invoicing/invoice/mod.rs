@@ -44,7 +44,7 @@ pub(super) enum Occasion {
     Repacked,
 }
 
-/// What is asked for.
+/// The input of an invoice, with the context that every step of making it needs.
 struct Request<'a> {
     workspace: &'a Workspace,
     pending: PendingView<'a>,
@@ -57,7 +57,7 @@ struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// What the replaced invoice bills, as far as that is to stay.
+    /// What the replaced invoice bills, unless the input asks for new proposals.
     fn carried_over(&self) -> Option<&Billed> {
         self.replaced?.carried_over(self.input)
     }
@@ -73,6 +73,8 @@ impl Request<'_> {
         }
     }
 
+    /// The bank account: as entered; that of the replaced invoice if we still have it and the currency stays; or else
+    /// the proposed one.
     fn bank(&self, draft: &BillingDraft) -> Result<Option<String>> {
         if self.input.bank.is_some() {
             return Ok(self.input.bank.clone());
@@ -109,24 +111,20 @@ impl Request<'_> {
         Ok(())
     }
 
-    /// Adds the texts: as entered, as they were, or else as the orders state them.
+    /// Adds the printed texts. Each comes from the input, or else from the replaced invoice, or else from the orders.
     fn add_texts(&self, orders: &[Basis], billed: &mut Billed) -> Result<()> {
         let input = self.input;
         let former = self.replaced.and_then(|replaced| replaced.billed.as_ref());
-        let text = |entered: Option<&str>, proposed: Option<String>, field: &str| -> Result<Option<String>> {
-            let entered = entered.map(|text| check_text(text, 0, 200, field)).transpose()?;
-            Ok(entered.or(proposed).filter(|text| !text.is_empty()))
-        };
         let terms = || orders.iter().map(|basis| &basis.terms);
         let credits: BTreeSet<&str> = terms().filter_map(|terms| terms.letter_of_credit.as_deref()).collect();
         let credit = former
             .and_then(|former| former.letter_of_credit.clone())
             .or_else(|| Some(Vec::from_iter(credits).join(", ")));
-        billed.letter_of_credit = text(input.letter_of_credit.as_deref(), credit, "letter_of_credit")?;
+        billed.letter_of_credit = entered_or(input.letter_of_credit.as_deref(), credit, "letter_of_credit")?;
         let consignee = former
             .and_then(|former| former.consignee.clone())
             .or_else(|| terms().find_map(|terms| terms.consignee.clone()));
-        billed.consignee = text(input.consignee.as_deref(), consignee, "consignee")?;
+        billed.consignee = entered_or(input.consignee.as_deref(), consignee, "consignee")?;
         billed.notify = match &input.notify {
             Some(notify) if notify.name.trim().is_empty() && notify.address.trim().is_empty() => None,
             Some(notify) => check_address(Some(notify), "notify").map(|()| Some(notify.clone()))?,
@@ -134,18 +132,20 @@ impl Request<'_> {
                 .and_then(|former| former.notify.clone())
                 .or_else(|| terms().find_map(|terms| terms.notify.clone())),
         };
-        billed.reason = text(
-            input.reason.as_deref(),
-            self.carried_over().map(|kept| kept.reason.clone()),
-            "reason",
-        )?
-        .unwrap_or_default();
+        let reason = self.carried_over().map(|kept| kept.reason.clone());
+        billed.reason = entered_or(input.reason.as_deref(), reason, "reason")?.unwrap_or_default();
         billed.replaces = self
             .replaced
             .filter(|replaced| !replaced.is_opening())
             .map(|replaced| replaced.number.clone());
         Ok(())
     }
+}
+
+/// The entered text, or the `kept` one if none was entered. An empty entry removes the text.
+fn entered_or(entered: Option<&str>, kept: Option<String>, field: &str) -> Result<Option<String>> {
+    let entered = entered.map(|text| check_text(text, 0, 200, field)).transpose()?;
+    Ok(entered.or(kept).filter(|text| !text.is_empty()))
 }
 
 fn problem_of_sums(draft: &BillingDraft) -> Option<UserError> {
@@ -170,6 +170,7 @@ fn problem_of_sums(draft: &BillingDraft) -> Option<UserError> {
     }
 }
 
+/// The records that issue the invoice. An invoice that leaves nothing to pay is settled at once.
 fn changes(request: &Request<'_>, draft: &BillingDraft, record: Invoiced) -> Result<Vec<Change>> {
     let workspace = request.workspace;
     // A replacement takes over the set-offs of its original, like its other payments.
@@ -229,7 +230,8 @@ pub(super) fn prepare(
     }
     let former_day = replaced.and_then(|replaced| Some(replaced.billed.as_ref()?.day.as_str()));
     let day = day_or_today(workspace, input.day.as_deref().or(former_day))?;
-    (draft.billed.day, draft.total) = (day.to_string(), draft.billed.total());
+    draft.billed.day = day.to_string();
+    draft.total = draft.billed.total();
     request.add_texts(&orders, &mut draft.billed)?;
     if let Some(taxation) = taxation {
         taxation.add_to(&request, &orders, &mut draft)?;
@@ -244,7 +246,8 @@ pub(super) fn prepare(
             .problems
             .push(ErrorCode::BillingEarlyDay.at("due").with("expected", terms.earliest));
     }
-    (draft.due, draft.departure) = (Some(due.to_string()), terms.departure);
+    draft.due = Some(due.to_string());
+    draft.departure = terms.departure;
     if let Some(text) = terms.undated.filter(|_| input.due.is_none()) {
         draft.due = None;
         let problem = ErrorCode::BillingDueNeeded.at("due").with("value", text);
@@ -254,6 +257,7 @@ pub(super) fn prepare(
     let mut subjects = orders.into_iter().map(|basis| basis.book.subject);
     let order = subjects.next();
     let more = subjects.collect::<BTreeSet<Subject>>();
+    // The record names the buyer only if the order's subject does not already.
     let implied = order.as_ref().and_then(Subject::owner).map(PartyRef::Party);
     let record = Invoiced {
         number: draft.number.clone(),

@@ -78,9 +78,10 @@ fn first_order(request: &Request<'_>) -> Result<OrderBook> {
         .ok_or_else(|| not_ours(about))
 }
 
-/// The shipments of an order that the invoice covers. `before` are its earlier orders.
+/// The shipments of an order that the invoice covers: those that the input names; else those of the replaced invoice;
+/// else those shared with the input's subject or the orders chosen `before`; else the first without an invoice.
 fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Result<Vec<Subject>> {
-    let those = |is_meant: &dyn Fn(&Subject) -> bool| -> Vec<Subject> {
+    let shipments_where = |is_meant: &dyn Fn(&Subject) -> bool| -> Vec<Subject> {
         basis
             .all_shipments()
             .filter(|shipment| is_meant(shipment))
@@ -88,15 +89,14 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
             .collect()
     };
     if let Some(listed) = &request.input.shipments {
-        return Ok(those(&|shipment| listed.iter().any(|named| named == shipment.as_str())));
+        return Ok(shipments_where(&|shipment| {
+            listed.iter().any(|named| named == shipment.as_str())
+        }));
     }
-    if let Some(source) = request
-        .input
-        .source
-        .as_deref()
-        .filter(|_| *request.about == basis.book.subject)
+    if let Some(source) = request.input.source.as_deref()
+        && *request.about == basis.book.subject
     {
-        let named = those(&|shipment| shipment.as_str() == source);
+        let named = shipments_where(&|shipment| shipment.as_str() == source);
         return if named.is_empty() && !source.is_empty() {
             Err(ErrorCode::UnknownSubject.at("source").with("value", source))
         } else {
@@ -107,13 +107,14 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
         .replaced
         .and_then(|replaced| replaced.part_of(&basis.book.subject))
     {
-        let named = those(&|shipment| former.names(shipment));
+        let named = shipments_where(&|shipment| former.names(shipment));
         if !named.is_empty() || request.carried_over().is_some() {
             return Ok(named);
         }
     }
-    let shared =
-        those(&|shipment| shipment == request.about || before.iter().any(|other| other.shipments.contains(shipment)));
+    let shared = shipments_where(&|shipment| {
+        shipment == request.about || before.iter().any(|other| other.shipments.contains(shipment))
+    });
     let uninvoiced = basis.all_shipments().filter(|shipment| basis.awaits_invoice(shipment));
     Ok(if shared.is_empty() {
         uninvoiced.take(1).cloned().collect()
@@ -159,7 +160,7 @@ fn combine(request: &Request<'_>, orders: &mut Vec<Basis>) -> Result<()> {
     Ok(())
 }
 
-/// A shipment of the replaced invoice may have been cancelled since.
+/// Each listed shipment must belong to the orders, or to the replaced invoice: such a one may be cancelled by now.
 fn require_known_shipments(request: &Request<'_>, orders: &[Basis]) -> Result<()> {
     let former = request
         .replaced
@@ -203,25 +204,20 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
         (Some(first), _) => first.book.view.buyer.clone(),
         (None, Some(former)) if request.about.is_a(SubjectType::Invoice) => former,
         (None, _) => {
-            let consignee = request
-                .orderless
-                .as_ref()
-                .filter(|shipment| shipment.subject == *request.about);
-            let named = consignee.map_or_else(
-                || firm_of(request.about),
-                |shipment| Ok(shipment.view.consignee.clone()),
-            )?;
+            let named = match &request.orderless {
+                Some(shipment) if shipment.subject == *request.about => shipment.view.consignee.clone(),
+                _ => firm_of(request.about)?,
+            };
             names::survivor(request.workspace, &named)?
         }
     };
     Ok((buyer, orders))
 }
 
-/// Lists what the form offers.
+/// Lists the shipments and orders that the form offers to tick, and the numbers of the orders' earlier invoices.
 pub(super) fn list_choices(request: &Request<'_>, orders: &[Basis], draft: &mut BillingDraft) -> Result<()> {
-    let (workspace, Some(first)) = (request.workspace, orders.first()) else {
-        return Ok(());
-    };
+    let workspace = request.workspace;
+    let Some(first) = orders.first() else { return Ok(()) };
     let view = &first.book.view;
     let about = request.about;
     let mut offered: BTreeSet<Subject> = orders.iter().map(|basis| basis.book.subject.clone()).collect();

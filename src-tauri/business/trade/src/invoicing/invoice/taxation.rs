@@ -1,14 +1,15 @@
-//! Gives an EU seller's invoice its VAT treatment: as entered, as it was, as last entered for the customer, or as proposed.
-//! Where nothing can be proposed, it is asked for.
+//! Gives an EU seller's invoice its VAT treatment. The first of these counts: the input, VAT that is already charged,
+//! what was entered on the replaced invoice or the customer's last one, and the proposal of `billing::vat`. Where
+//! nothing can be proposed, the user is asked.
 
 use super::basis::Basis;
-use super::{Occasion, Request};
+use super::{Occasion, Request, entered_or};
 use crate::billing::types::BillingDraft;
 use crate::billing::vat::facts::{Carriage, Facts};
 use crate::billing::vat::memory::{Choice, last_choice};
 use crate::billing::vat::national::{e_invoice_notice, standard_rate};
 use crate::billing::vat_treatment::{Supply, VatCase, VatDraft, VatTreatment};
-use crate::billing::{check_text, day_or_today, vat};
+use crate::billing::{day_or_today, vat};
 use crate::pricing::Vat;
 use base::error::{ErrorCode, Result};
 use systems::shared::goods::PartyRef;
@@ -22,7 +23,7 @@ use workspace::reads::if_here;
 pub(super) enum RateChange {
     Keep,
     Remove,
-    /// For the orders that have none.
+    /// Adds this VAT to the orders that have none.
     Fill(Vat),
 }
 
@@ -44,7 +45,7 @@ pub(super) struct Taxation {
     is_remembered: bool,
 }
 
-/// `None` for a seller outside the EU.
+/// The parties and routes on which the treatment depends. `None` for a seller outside the EU.
 fn read_facts(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Facts>> {
     let Some(mut facts) = Facts::of_sale_to(request.workspace, buyer)? else {
         return Ok(None);
@@ -92,12 +93,6 @@ fn charged_vat(request: &Request<'_>, orders: &[Basis]) -> Option<Vat> {
     })
 }
 
-/// An empty text takes back what would be kept.
-fn entered_or(entered: Option<&str>, kept: Option<String>, field: &str) -> Result<Option<String>> {
-    let entered = entered.map(|text| check_text(text, 0, 200, field)).transpose()?;
-    Ok(entered.or(kept).filter(|text| !text.is_empty()))
-}
-
 /// What was entered for this case: on the replaced invoice, or else on the customer's last one.
 fn earlier_choice(
     request: &Request<'_>,
@@ -109,7 +104,7 @@ fn earlier_choice(
         return last_choice(request.workspace, buyer, case, route);
     };
     let former = replaced.billed.as_ref().and_then(|billed| billed.supply.as_ref());
-    // Earlier versions have stored no route.
+    // A choice that was stored without a route holds for every route.
     let holds =
         |was: &&Supply| was.is_entered && was.case == case && was.route.as_deref().is_none_or(|was| Some(was) == route);
     Ok(former.filter(holds).map(|was| Choice {
@@ -139,8 +134,9 @@ impl Taxation {
         let known = earlier_choice(request, buyer, case, route.as_deref())?;
         let charged = charged_vat(request, orders);
         // A replacement keeps its amounts until the user asks otherwise.
-        let is_open = request.occasion == Occasion::Entered && (request.carried_over().is_none() || charged.is_some());
-        let may_add_vat = input.vat.is_none() && (is_open || input.vat_treatment.is_some());
+        let may_change_amounts =
+            request.occasion == Occasion::Entered && (request.carried_over().is_none() || charged.is_some());
+        let may_add_vat = input.vat.is_none() && (may_change_amounts || input.vat_treatment.is_some());
         let usual = known.as_ref().map(|known| known.treatment);
         let chosen = input
             .vat_treatment
@@ -158,8 +154,10 @@ impl Taxation {
             .or_else(|| standard_rate(&facts.seller.country, &rated_on));
         let included = stated.is_some_and(|vat| vat.included);
         let change = match rate {
-            _ if treatment != VatTreatment::Taxed => charged.map_or(RateChange::Keep, |_| RateChange::Remove),
-            Some(rate) if may_add_vat && !is_unknown => RateChange::Fill(Vat { rate, included }),
+            _ if treatment != VatTreatment::Taxed && charged.is_some() => RateChange::Remove,
+            Some(rate) if treatment == VatTreatment::Taxed && may_add_vat && !is_unknown => {
+                RateChange::Fill(Vat { rate, included })
+            }
             _ => RateChange::Keep,
         };
         let is_typed = input.vat_treatment.is_some() || input.vat_note.is_some() || input.vat.and(charged).is_some();

@@ -25,6 +25,7 @@ use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 
+/// A discount of 100 %, which marks a shipped line as free of charge.
 const FREE: Discount = Discount::Rate(Bps(10_000));
 
 /// Goods that we have packed without an order, such as samples or replacements.
@@ -36,7 +37,7 @@ pub(super) struct Shipment {
 }
 
 impl Shipment {
-    /// The one that the input is about, or that the replaced invoice names.
+    /// The shipment that the replaced invoice names or the input is about, if we have packed it and it has no order.
     pub(super) fn find(workspace: &Workspace, about: &Subject, replaced: Option<&Replaced>) -> Result<Option<Self>> {
         let former = replaced.filter(|replaced| replaced.orders().next().is_none());
         let former = former.and_then(|replaced| replaced.billed.as_ref()?.shipment.as_deref());
@@ -59,7 +60,7 @@ impl Shipment {
         Ok((!lines.is_empty()).then_some(Self { subject, view, lines }))
     }
 
-    /// Names it in the invoice, and asks for the values that customs need.
+    /// Names the shipment in the invoice. Every line needs a price, because customs need a value even for free goods.
     fn add_to(&self, request: &Request<'_>, part: &mut BilledPart, draft: &mut BillingDraft) -> Result<()> {
         part.shipments.push(BilledShipment {
             shipment: self.subject.to_string(),
@@ -103,7 +104,7 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
     Ok(lines)
 }
 
-/// As entered, as on the replaced invoice, or as agreed with the customer.
+/// The currency as entered, as on the replaced invoice, or as agreed with the customer.
 fn stated_currency(request: &Request<'_>, buyer: &PartyRef) -> Result<Option<String>> {
     let kept = request.carried_over().map(|kept| &kept.currency);
     match request.input.currency.as_ref().or(kept) {
@@ -160,6 +161,7 @@ pub(super) fn bill(request: &Request<'_>, buyer: &PartyRef, rates: RateChange, d
     };
     draft.list(request.workspace, &whole, &calculation)?;
     let opening = request.carried_over().is_some_and(|kept| kept.opening);
+    // An opening invoice keeps its total as the adjustment; on any other, the adjustment is a reduction.
     let entered = if opening {
         input.total
     } else {

@@ -19,7 +19,7 @@ pub(super) enum Due {
     MonthsAfterInvoice(u32),
     DaysAfterMonthEnd(u32),
     DaysAfter(Milestone, u32),
-    /// Its words are clear, but the day is the bank's, or is counted in more than one way.
+    /// The words are clear, but the user must enter the day: a bank decides it, or it can be counted in several ways.
     Entered,
     /// It names at most a means of payment.
     Unstated,
@@ -40,7 +40,8 @@ const fn is_part(word: &Word) -> bool {
     matches!(word, Share(_) | Balance)
 }
 
-/// Splits words without a comma. Shares lead their instalments, unless one ends the text: `定金30%发货前70%`.
+/// Splits a run of words that has no comma into instalments. A share begins its instalment, unless the run ends in a
+/// share: then each share ends one, as in `定金30%发货前70%` (deposit 30%, before shipment 70%).
 fn split_run(words: &[Word]) -> Vec<Clause> {
     let shares_trail = words
         .iter()
@@ -52,8 +53,10 @@ fn split_run(words: &[Word]) -> Vec<Clause> {
         let begins = match word {
             Share(_) => open.share().is_some(),
             Balance => {
-                open.share().is_some()
-                    && !matches!(open.0[..], [.., Share(_)] | [.., Share(_), Method] if !open.has_any(&[Deposit, Advance]))
+                // In `70% balance` the word only describes the share before it.
+                let describes_share =
+                    matches!(open.0[..], [.., Share(_)] | [.., Share(_), Method]) && !open.has_any(&[Deposit, Advance]);
+                open.share().is_some() && !describes_share
             }
             Deposit | Method => false,
             _ => shares_trail && open.share().is_some() && words[at..].iter().any(is_part),
@@ -75,7 +78,7 @@ pub(super) fn split(words: &[Word]) -> Vec<Clause> {
     let mut runs = runs.flat_map(split_run).peekable();
     let mut clauses: Vec<Clause> = Vec::new();
     while let Some(mut run) = runs.next() {
-        // `30%定金，发货前付清`
+        // After a part payment, a final "pay in full" means the balance: `30%定金，发货前付清`.
         if runs.peek().is_none()
             && run.has(Settle)
             && !run.has(Order)
@@ -134,7 +137,8 @@ impl Clause {
         self.has(Discount) || (are_small && self.has(Net) && !self.has_any(&[Deposit, Advance, Balance]))
     }
 
-    /// The net period of terms with a cash discount: the longest, if one is left without a rate.
+    /// When terms with a cash discount are due in full: after the longest period, provided that some period has no
+    /// discount rate. `2% 10 days, net 30` is due after 30 days.
     pub(super) fn due_without_discount(&self) -> Option<Due> {
         let periods = self.periods()?;
         let days = periods
@@ -153,7 +157,7 @@ impl Clause {
         )
     }
 
-    /// When it is due; `None` if its words make no sense. `opens` is set for the first of several.
+    /// When it is due; `None` if its words make no sense. `opens` marks the first of several instalments.
     pub(super) fn due(&self, opens: bool) -> Option<Due> {
         let from_invoice = [Net, Within, After, At, Invoice, Date];
         let days = match self.periods()?[..] {
@@ -181,12 +185,14 @@ impl Clause {
             None if !opens && self.has_only(&[]) => return Some(Due::Unstated),
             None => self.trigger_without_period(opens),
         };
-        Some(trigger.map_or_else(
-            || self.due_without_trigger(days.unwrap_or(0)),
-            |trigger| Due::Scheduled(trigger, days.unwrap_or(0)),
-        ))
+        let days = days.unwrap_or(0);
+        Some(match trigger {
+            Some(trigger) => Due::Scheduled(trigger, days),
+            None => self.due_without_trigger(days),
+        })
     }
 
+    /// For a clause that counts from an event which a schedule cannot express, such as arrival or delivery.
     fn due_without_trigger(&self, days: u32) -> Due {
         let follows =
             |event: &[Word], more: &[Word]| self.is(event, &[&[Net, Within, After, At, Date, Now], more].concat());
@@ -211,7 +217,7 @@ impl Clause {
         required.iter().all(|word| self.has(*word)) && self.has_only(&[required, optional].concat())
     }
 
-    /// The date of shipment is that of the B/L.
+    /// Whether it counts from the date of shipment, which is the date of the bill of lading (B/L).
     pub(super) fn follows_shipment(&self) -> bool {
         self.is(&[Shipment], &[Net, Within, After, Date]) && self.has(After)
     }

@@ -40,9 +40,10 @@ pub struct PaymentTerms {
 impl PaymentTerms {
     /// `None` unless the whole text is understood.
     pub fn parse(text: &str) -> Option<Self> {
-        let (words, language) = Some(text)
-            .filter(|text| text.len() <= MAX_TEXT_BYTES)
-            .and_then(words::read)?;
+        if text.len() > MAX_TEXT_BYTES {
+            return None;
+        }
+        let (words, language) = words::read(text)?;
         let whole = Clause(words);
         let parts = if whole.offers_discount() {
             vec![(Bps::WHOLE.0, whole.due_without_discount()?)]
@@ -98,8 +99,8 @@ impl PaymentTerms {
         }
     }
 
-    /// Whether it is one payment after the invoice, so that nothing is lost without a schedule. A month, which may
-    /// mean thirty days, and the bare numbers of `2/10` are read by custom and deserve a look.
+    /// Whether the terms are a single payment after the invoice, so that nothing is lost without a schedule. False for
+    /// a period in months, which may mean thirty days, and for `2/10`: these rest on custom and should be checked.
     pub fn needs_no_schedule(&self) -> bool {
         let [(share, due)] = self.parts[..] else { return false };
         share == Bps::WHOLE.0
@@ -110,6 +111,7 @@ impl PaymentTerms {
             }
     }
 
+    /// Whether a period counts from the date of the bill of lading, rather than from receiving its copy.
     pub fn counts_from_bl_date(&self) -> bool {
         (self.whole.has(Word::Bl) || clauses::split(&self.whole.0).iter().any(Clause::follows_shipment))
             && !self.whole.has(Word::Duplicate)
@@ -119,7 +121,9 @@ impl PaymentTerms {
 
 /// `None` if the shares exceed the price. The first clause without a share takes the rest.
 fn instalments(clauses: &[Clause]) -> Option<Vec<(u32, Due)>> {
-    clauses.first()?;
+    if clauses.is_empty() {
+        return None;
+    }
     let mut rest = clauses
         .iter()
         .filter_map(Clause::share)
@@ -134,11 +138,14 @@ fn instalments(clauses: &[Clause]) -> Option<Vec<(u32, Due)>> {
         };
         parts.push((share, clause.due(at == 0 && clauses.len() > 1)?));
     }
-    parts.extend((rest > 0).then_some((rest, Due::Other)));
+    if rest > 0 {
+        parts.push((rest, Due::Other));
+    }
     Some(parts)
 }
 
-/// The payment terms as documents print them. A text that says the same as the schedule is translated by it.
+/// The payment terms as documents print them. If the text says the same as the schedule, other languages get the
+/// schedule's wording. If it says something else, it follows that wording in brackets.
 pub fn wording(schedule: Option<&[Instalment]>, text: Option<&str>) -> Option<LocalText> {
     let Some(text) = text else {
         return schedule.map(schedule_wording);

@@ -22,7 +22,8 @@ pub fn schedule_wording(schedule: &[Instalment]) -> LocalText {
     instalments_wording(schedule, false)
 }
 
-/// The B/L's date and its copy give the same due date, but are different promises.
+/// `from_bl_date` words a period as counting from the date of the bill of lading instead of from its copy. Both give
+/// the same due date here, but they are different promises.
 pub(crate) fn instalments_wording(schedule: &[Instalment], from_bl_date: bool) -> LocalText {
     let [en, zh, de] = [(Language::En, ", "), (Language::Zh, "，"), (Language::De, ", ")].map(|(language, comma)| {
         let parts: Vec<String> = schedule

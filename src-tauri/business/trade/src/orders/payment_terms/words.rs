@@ -120,6 +120,7 @@ fn atoms(text: &str) -> Vec<String> {
     atoms.into_iter().map(key).collect()
 }
 
+/// Reads an English or German numeral: `fortyfive`, `funfundvierzig`.
 fn below_hundred(key: &str) -> Option<u32> {
     let key = if ["eine", "einem", "einen", "einer", "eines"].contains(&key) {
         "ein"
@@ -171,15 +172,11 @@ fn numeral(key: &str) -> Option<u32> {
     } else {
         below_hundred(hundreds)?
     };
-    let joined = rest.strip_prefix("and").or(rest.strip_prefix("und"));
-    Some(
-        hundreds * 100
-            + if rest.is_empty() {
-                0
-            } else {
-                below_hundred(joined.unwrap_or(rest))?
-            },
-    )
+    if rest.is_empty() {
+        return Some(hundreds * 100);
+    }
+    let after_and = rest.strip_prefix("and").or(rest.strip_prefix("und"));
+    Some(hundreds * 100 + below_hundred(after_and.unwrap_or(rest))?)
 }
 
 fn mark_or_figure(atom: &str) -> Option<Word> {
@@ -198,13 +195,15 @@ fn mark_or_figure(atom: &str) -> Option<Word> {
     })
 }
 
-/// Adds a word, joining a number with what it counts.
+/// Adds a word, joining a number with what it counts. `replaced` is how many preceding words the `joined` one absorbs.
+/// Numbers are in hundredths, so `Number(200)` is 2.
 fn push(words: &mut Vec<Word>, word: Word) {
     let (replaced, joined) = match (&words[..], word) {
         (_, Word::Filler) => return,
         // `thirty (30) days`
         ([.., Word::Number(first)], Word::Number(second)) if *first == second => return,
         (_, Word::Half) => (0, Word::Share(5_000)),
+        // A fraction such as `1/3` or a split such as `30/70` is no cash discount.
         ([.., Word::Number(100 | 200), Word::Slash], Word::Number(200 | 300 | 400)) => (2, Word::Condition),
         ([.., Word::Number(a), Word::Slash], Word::Number(b)) if a.saturating_add(b) == 10_000 => (2, Word::Condition),
         // `2/10` is 2% off within ten days.
@@ -250,7 +249,7 @@ pub(super) fn read(text: &str) -> Option<(Vec<Word>, Language)> {
             Some(word) => (1, (vec![word], Language::En)),
             None => (1..=rest.len().min(MAX_ATOMS)).rev().find_map(entry)?,
         };
-        // English words are used in all three, and `per` in English too.
+        // English words occur in all three languages, and the German `per` in English too, so neither decides.
         if found != Language::En && first != "per" {
             language = found;
         }

@@ -1,4 +1,4 @@
-//! The stock for parcels. Nobody reviews their lots, so more are left out than for an order.
+//! The stock from which consumers' parcels are picked. Nobody reviews that choice, so it is stricter than for an order.
 
 use super::{Stock, StockLot};
 use crate::shipments::catalogue::Catalogue;
@@ -14,7 +14,7 @@ use systems::shared::goods::Unit;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 
-/// Moves to the end what has left a lot according to EPCIS events. `unit` is the product's.
+/// Moves the quantity that EPCIS events report as shipped to the end of the picking order. `unit` is the product's.
 fn put_last(lots: &mut VecDeque<StockLot>, shipped: &ShippedByEvents, unit: Unit) {
     let mut open = shipped.at_least.millionths_in(unit);
     let mut last = Vec::new();
@@ -29,7 +29,7 @@ fn put_last(lots: &mut VecDeque<StockLot>, shipped: &ShippedByEvents, unit: Unit
 }
 
 impl Stock {
-    /// Leaves out so many millionths of what would be picked last, and returns how many there were.
+    /// Removes up to `amount` millionths from the end of the picking order, and returns the amount removed.
     pub fn hold_back(&mut self, product: &Subject, amount: i64) -> i64 {
         let lots = self.free.entry(product.clone()).or_default();
         let mut held_back = 0;
@@ -58,7 +58,9 @@ impl Stock {
             let mut unfit = BTreeSet::new();
             for free in lots.iter() {
                 let until = LotRecords::read(&pending, &free.lot)?.and_then(|records| records.certified_until());
-                unfit.extend(until.filter(|until| *until < time).map(|_| free.lot.clone()));
+                if until.is_some_and(|until| until < time) {
+                    unfit.insert(free.lot.clone());
+                }
             }
             lots.retain(|free| !unfit.contains(&free.lot));
             // Returns go first, since each is a stock of its own to count.
@@ -72,10 +74,8 @@ impl Stock {
             blocked.insert(product.clone(), left_out.collect::<Result<BTreeSet<String>>>()?);
         }
         for shipped in event_shipments::read(workspace, None, None)? {
-            if let Some((lots, article)) = stock
-                .free
-                .get_mut(&shipped.product)
-                .zip(catalogue.article(&shipped.product))
+            if let Some(lots) = stock.free.get_mut(&shipped.product)
+                && let Some(article) = catalogue.article(&shipped.product)
             {
                 put_last(lots, &shipped, article.unit);
             }

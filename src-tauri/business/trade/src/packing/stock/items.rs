@@ -1,4 +1,4 @@
-//! Lets a packing take single items once the loose pieces run out, or if a row names them.
+//! Lets a packing take single items (pieces with a serial number) once the lots run out, or if a row names them.
 
 use super::{Stock, StockLot, lot_origin};
 use crate::packing::rows::Cartons;
@@ -26,6 +26,7 @@ impl Stock {
         free.any(|held| held.lot.is_a(SubjectType::Item))
     }
 
+    /// Adds the items that were made by `time` to the end of the picking order, where the cartons need them.
     pub(crate) fn add_items(
         &mut self,
         pending: &PendingView<'_>,
@@ -47,7 +48,9 @@ impl Stock {
             }
         }
         for ((product, unit), need) in needs {
-            if need.has_fractions || (need.named.is_empty() && need.millionths <= self.held(product)) {
+            let is_covered_by_lots = need.named.is_empty() && need.millionths <= self.held(product);
+            // An item cannot be divided among cartons.
+            if need.has_fractions || is_covered_by_lots {
                 continue;
             }
             let lots = self.free.entry(product.clone()).or_default();

@@ -1,4 +1,5 @@
-//! The recalled lots of the stock. None is picked, but a row may name one that has left: its recall must learn that.
+//! The recalled lots of the stock. They are never picked automatically. A row may name such a lot if the goods have
+//! already left, because the recall must learn where they went.
 
 use super::{Stock, StockLot};
 use base::error::{ErrorCode, Result};
@@ -12,11 +13,11 @@ use workspace::signing::late_entry::{self, LaterCount};
 pub(super) struct RecalledLot {
     pub(super) held: StockLot,
     pub(super) may_be_named: bool,
-    /// The count since the packing that missed some of it.
+    /// A stock count after the packing's date that found this lot short.
     pub(super) short_count: Option<LaterCount>,
 }
 
-/// Adds to `lots` those that a row names and may take. Returns one that it names and may not take.
+/// Adds to `lots` the recalled lots that a row names and may take. Returns a named lot that is blocked, if any.
 pub(super) fn add_named<'a>(
     workspace: &Workspace,
     recalled: impl Iterator<Item = &'a mut RecalledLot>,
@@ -24,17 +25,17 @@ pub(super) fn add_named<'a>(
     mut is_named: impl FnMut(&Subject) -> Result<bool>,
 ) -> Result<Option<Subject>> {
     let mut blocked = None;
-    for one in recalled {
-        if !is_named(&one.held.lot)? && !is_named(one.held.labelled())? {
+    for entry in recalled {
+        if !is_named(&entry.held.lot)? && !is_named(entry.held.labelled())? {
             continue;
         }
-        if one.may_be_named {
-            if let Some(count) = &one.short_count {
+        if entry.may_be_named {
+            if let Some(count) = &entry.short_count {
                 late_entry::ask(workspace, count.clone());
             }
-            lots.push(&mut one.held);
+            lots.push(&mut entry.held);
         } else {
-            blocked = Some(one.held.lot.clone());
+            blocked = Some(entry.held.lot.clone());
         }
     }
     Ok(blocked)
@@ -45,7 +46,7 @@ pub(super) fn refuse(workspace: &Workspace, blocked: Option<&Subject>, row: usiz
     let Some(lot) = blocked else { return Ok(()) };
     let mut value = number.to_owned();
     for case in recall_cases::all(workspace)? {
-        let is_named = case.details.scope.subjects.iter().any(|one| one == lot.as_str());
+        let is_named = case.details.scope.subjects.iter().any(|named| named == lot.as_str());
         if is_named && case.status() != RecallStatus::Withdrawn {
             value = format!("{number} ({})", case.details.number);
         }
@@ -58,23 +59,25 @@ pub(super) fn refuse(workspace: &Workspace, blocked: Option<&Subject>, row: usiz
 impl Stock {
     /// Lets rows name every recalled lot.
     pub(crate) fn admit_recalled(&mut self) {
-        for one in self.recalled.values_mut().flatten() {
-            one.may_be_named = true;
+        for entry in self.recalled.values_mut().flatten() {
+            entry.may_be_named = true;
         }
     }
 
     /// The lots of a product that are left out because they are recalled.
     pub(crate) fn recalled(&self, product: &Subject) -> Vec<&Subject> {
         let lots = self.recalled.get(product).into_iter().flatten();
-        lots.filter(|one| one.held.left > 0).map(|one| &one.held.lot).collect()
+        lots.filter(|entry| entry.held.left > 0)
+            .map(|entry| &entry.held.lot)
+            .collect()
     }
 
-    /// Takes off what void packages gave back to a lot of ours, since that is listed as free.
+    /// Deducts what voided packages gave back to a recalled lot of ours. `prefer_freed` lists that amount as free.
     pub(super) fn deduct_recalled(&mut self, product: &Subject, lot: &Subject, mut amount: i64) {
-        for one in self.recalled.get_mut(product).into_iter().flatten() {
-            if one.held.lot == *lot && one.held.received_in.is_none() {
-                let share = amount.min(one.held.left.max(0));
-                one.held.left -= share;
+        for entry in self.recalled.get_mut(product).into_iter().flatten() {
+            if entry.held.lot == *lot && entry.held.received_in.is_none() {
+                let share = amount.min(entry.held.left.max(0));
+                entry.held.left -= share;
                 amount -= share;
             }
         }

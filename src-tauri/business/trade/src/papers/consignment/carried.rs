@@ -1,4 +1,5 @@
-//! Says what each shipment carries of an order: what is packed in it, or else what a file or a receipt has named.
+//! Says which of an order's goods each shipment carries: those packed in it, or else those that a supplier's file or
+//! our receipt names.
 
 use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use crate::purchases::expected::{arrived_goods, goods_of};
@@ -13,9 +14,9 @@ use workspace::reads::if_here;
 /// The goods of one order, seen from one of its shipments.
 #[derive(Default)]
 pub(super) struct Carried {
-    /// In each shipment before it.
+    /// The goods of each earlier shipment.
     pub earlier: Vec<Quantities>,
-    /// Empty if they are not known.
+    /// The goods of this shipment; empty if they are not known.
     pub own: Quantities,
     /// What no other shipment is known to carry, in the order of the lines.
     pub rest: Vec<(Subject, Quantity)>,
@@ -39,8 +40,8 @@ impl Carried {
             let mut goods = sum_by_product(packed.filter(|(_, quantity)| quantity.value > 0));
             if goods.is_empty() && order.buyer == PartyRef::Party(workspace.party()) {
                 let mut sent = if_here(goods_of(workspace, &part.shipment))?.unwrap_or_default();
-                sent.retain(|one| one.order == subject);
-                goods = sum_by_product(sent.iter().map(|one| (&one.product, &one.sent)));
+                sent.retain(|line| line.order == subject);
+                goods = sum_by_product(sent.iter().map(|line| (&line.product, &line.sent)));
             }
             if part.shipment == *shipment {
                 carried.own = goods;
@@ -52,13 +53,15 @@ impl Carried {
                     *rest = minus(rest, gone);
                 }
             }
-            carried.earlier.extend(is_earlier.then_some(goods));
+            if is_earlier {
+                carried.earlier.push(goods);
+            }
         }
         Ok(carried)
     }
 
-    /// One for each order. If nothing is known of the shipment, `goods` fill the orders in turn.
-    /// If they are what our receipts have found, each order has its own receipt.
+    /// Divides a shipment's `goods` among its orders. If they equal what we have received, the receipts say which order
+    /// each belongs to. If nothing says so, the goods fill the orders in turn.
     pub fn of_orders(
         workspace: &Workspace,
         orders: &[&OrderView],
@@ -68,24 +71,27 @@ impl Carried {
         let all = orders.iter().map(|order| Self::read(workspace, order, shipment));
         let mut all = all.collect::<Result<Vec<_>>>()?;
         let arrived = if_here(arrived_goods(workspace, shipment))?.unwrap_or_default();
-        let found = sum_by_product(arrived.iter().map(|one| (&one.product, &one.sent)));
+        let found = sum_by_product(arrived.iter().map(|line| (&line.product, &line.sent)));
         if !found.is_empty() && are_same_goods(&found, goods) {
             for (carried, order) in all.iter_mut().zip(orders) {
-                let own = arrived.iter().filter(|one| one.order.as_ref() == Some(&order.subject));
-                carried.own = sum_by_product(own.map(|one| (&one.product, &one.sent)));
+                let own = arrived
+                    .iter()
+                    .filter(|line| line.order.as_ref() == Some(&order.subject));
+                carried.own = sum_by_product(own.map(|line| (&line.product, &line.sent)));
             }
         }
-        if all.iter().any(|one| !one.own.is_empty()) {
+        if all.iter().any(|carried| !carried.own.is_empty()) {
             return Ok(all);
         }
         for (product, quantity) in goods {
             let mut left = quantity.clone();
-            let ordering = all.iter_mut().filter_map(|one| {
-                let (_, rest) = one.rest.iter().find(|(ordered, _)| ordered == product)?;
-                Some((rest, &mut one.own))
+            let ordering = all.iter_mut().filter_map(|carried| {
+                let (_, rest) = carried.rest.iter().find(|(ordered, _)| ordered == product)?;
+                Some((rest, &mut carried.own))
             });
             let mut ordering = ordering.peekable();
             while let Some((rest, own)) = ordering.next() {
+                // The last order takes all that is left, even if that is more than it has ordered.
                 let beyond = minus(&left, if ordering.peek().is_some() { rest } else { &left });
                 own.insert(product.clone(), minus(&left, &beyond));
                 left = beyond;
@@ -95,7 +101,7 @@ impl Carried {
     }
 }
 
-/// Not below zero.
+/// The difference in the unit of the first quantity, and at least zero.
 fn minus(one: &Quantity, other: &Quantity) -> Quantity {
     let left = one.millionths_in(one.unit) - other.millionths_in(one.unit);
     Quantity::from_millionths(left.max(0), one.unit)

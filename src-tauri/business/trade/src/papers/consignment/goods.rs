@@ -43,18 +43,21 @@ pub(super) fn line(
     let Some(View::Product(view)) = views::build_view(pending, product, &found.entry, &found.records)? else {
         return Ok(line);
     };
-    let mut then = None;
+    let mut version_at_issue = None;
     for record in &found.records {
         if let (Some(version), Some(issued)) = (record.payload.product(), issued)
             && pending.workspace.node.existed_at(&record.stored, issued)?
         {
-            then = Some(version);
+            version_at_issue = Some(version);
         }
     }
     line.measures.net_grams = net_grams(&view, quantity);
     line.origins.extend(listed_origin(pending, &view)?);
-    line.present_name = then.map(|_| view.name.clone());
-    line.name = then.map_or(view.name, |then| then.name.clone());
+    line.name = view.name;
+    if let Some(version) = version_at_issue {
+        line.present_name = Some(line.name);
+        line.name = version.name.clone();
+    }
     line.tariff = view.tariff.or(view.hs);
     Ok(line)
 }
@@ -65,6 +68,7 @@ pub(super) fn priced(
     calculation: &Calculation,
     issued: Option<Time>,
 ) -> Result<(Vec<TradeLine>, Charges)> {
+    // Free goods show a customs value of their own only if what is charged for their product does not cover them.
     let mut unpaid = calculation.by_product();
     unpaid.retain(|product| product.customs_value() > product.net + product.fees);
     let mut lines = Vec::with_capacity(calculation.lines.len());
@@ -92,27 +96,26 @@ pub(super) fn priced(
     let is_insured_apart = calculation.fees.iter().any(|fee| fee.kind == FeeKind::Insurance);
     let (freight, fees): (Vec<_>, Vec<_>) = (calculation.fees.iter().cloned())
         .partition(|fee| fee.kind == FeeKind::Freight && fee.text.is_none() && !is_insured_apart);
-    let (included_taxes, added_taxes) = calculation
-        .taxes
-        .iter()
-        .copied()
-        .partition(|_| calculation.vat_included);
-    let charges = Charges {
+    let mut charges = Charges {
         currency: calculation.currency.clone(),
         discount: calculation.discount,
         discount_rate: calculation.discount_rate,
         fees,
-        added_taxes,
-        included_taxes,
         freight: freight.iter().map(|fee| fee.amount).sum(),
         total: calculation.total,
         payable: calculation.total,
         ..Charges::default()
     };
+    if calculation.vat_included {
+        charges.included_taxes.clone_from(&calculation.taxes);
+    } else {
+        charges.added_taxes.clone_from(&calculation.taxes);
+    }
     Ok((lines, charges))
 }
 
-/// Gives lines that sum up a product the buyer's numbers for it, and the selling unit if its charged lines have one.
+/// Adds from the orders what a line for a whole product lacks: the buyer's article numbers, and the selling unit if all
+/// charged order lines of the product have the same.
 pub(super) fn add_order_details(lines: &mut [TradeLine], orders: &[OrderSheet]) {
     let mut by_product = BTreeMap::<&Subject, Vec<&CommercialLine>>::new();
     for agreed in orders.iter().flat_map(|order| &order.agreed.lines) {
@@ -154,8 +157,8 @@ fn listed_origin(pending: &PendingView<'_>, product: &ProductView) -> Result<Opt
     })
 }
 
-/// Gives the lines the origins of their packed goods, and the measures where the quantities are equal. The lines of one
-/// product share its net mass.
+/// Gives the lines the origins of their packed goods, and also the measures if they state exactly what is packed. A
+/// product's lines share its net mass by quantity; its other measures go to its first line.
 pub(super) fn add_packing(lines: &mut [TradeLine], packed: &[PackedLine]) {
     let sums = sum_by_product(lines.iter().map(|line| (&line.product, &line.quantity)));
     let mut by_product = BTreeMap::<Subject, Vec<&mut TradeLine>>::new();

@@ -45,18 +45,21 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     };
     // A letter of credit may be opened after the invoice was written.
     let present = terms_of_invoice(pending, sheet)?;
-    (consignment.letter_of_credit, consignment.consigned_to) = (present.letter_of_credit, present.consigned_to);
+    consignment.letter_of_credit = present.letter_of_credit;
+    consignment.consigned_to = present.consigned_to;
     consignment.notify = present.notify;
     shipment::add_credit_terms(&mut consignment, &Vec::from_iter(&sheet.billed));
     let tracked = orders.iter().flat_map(|order| &order.view.shipments);
     let tracked: BTreeSet<&Subject> = tracked.map(|tracked| &tracked.subject).collect();
     let mut named = sheet.billed.as_ref().map(Billed::shipments).unwrap_or_default();
     match (named.len(), tracked.len()) {
+        // An invoice that names no shipment belongs to the only shipment of its orders.
         (0, 1) => named.extend(tracked.into_iter().map(Subject::as_str)),
         (0, _) => add_origins(workspace, &mut consignment, &tracked)?,
+        // Our own invoice without an order is trusted to name its shipments.
         _ if orders.is_empty() && sheet.seller == workspace.party().to_string() => {}
-        // Another firm's invoice may name any shipment.
-        _ => named.retain(|shipment| tracked.iter().any(|one| one.as_str() == *shipment)),
+        // Another firm's invoice could name any shipment, so only those of its orders count.
+        _ => named.retain(|shipment| tracked.iter().any(|known| known.as_str() == *shipment)),
     }
     shipment::add_shipments(pending, &mut consignment, &named, issued)?;
     consignment.differs_from_invoices &= !sheet.cancelled;
@@ -69,18 +72,23 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     consignment.credit_notes = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();
     consignment.is_cancelled = sheet.cancelled;
     consignment.is_incomplete = sheet.is_incomplete.is_some() && sheet.balance.is_some();
-    if let Some(charges) = consignment.charges.as_mut().filter(|_| sheet.cancelled) {
+    if let Some(charges) = &mut consignment.charges
+        && sheet.cancelled
+    {
         let cancelled = if consignment.is_void {
             charges.total
         } else {
             sheet.credited_total()
         };
-        (charges.deductions, charges.payable) = (vec![(label("paper.less-cancelled"), cancelled)], 0);
+        charges.deductions = vec![(label("paper.less-cancelled"), cancelled)];
+        charges.payable = 0;
     }
     let shown = [[AMOUNT_FIELD, BILLED_FIELD], PRINTED_NOTE_FIELDS].concat();
     consignment.sources.push((record, shown));
     let lender = sheet.lender.as_deref().and_then(parse_party);
-    if let Some(lender) = lender.filter(|_| sheet.standing != InvoiceStatus::Settled) {
+    if let Some(lender) = lender
+        && sheet.standing != InvoiceStatus::Settled
+    {
         consignment.payee = Some(letterhead(workspace, &lender, None)?);
     }
     Ok(consignment)
@@ -93,12 +101,8 @@ pub(crate) fn of_credit_note(
     invoice: &InvoiceSheet,
 ) -> Result<Consignment> {
     let (invoiced, issued) = issue_of(invoice)?;
-    let terms = terms(
-        pending,
-        invoice,
-        &orders_of(pending, invoice, Some(&invoiced))?,
-        Some(issued),
-    )?;
+    let orders = orders_of(pending, invoice, Some(&invoiced))?;
+    let terms = terms(pending, invoice, &orders, Some(issued))?;
     let record = note.record.parse().map_err(|_| ErrorCode::BadRecord)?;
     let mut credited = note.credited.as_stated().into_owned();
     if invoice.billed.as_ref().is_some_and(states_rounded_taxes) {
@@ -112,7 +116,7 @@ pub(crate) fn of_credit_note(
     Ok(consignment)
 }
 
-/// None for an invoice that states no VAT treatment.
+/// The dates of supply; empty for an invoice that states no VAT treatment.
 pub(crate) fn supply_days(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<SupplyDays> {
     let Some(billed) = sheet.billed.as_ref().filter(|billed| billed.supply.is_some()) else {
         return Ok(SupplyDays::default());
@@ -126,7 +130,7 @@ fn printed_supply(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<O
         return Ok(None);
     };
     Ok(Some(PrintedSupply {
-        // Without a rate this one prints nothing.
+        // An unknown treatment is passed as `Taxed`, which prints no statement unless VAT is charged.
         treatment: supply.is_unknown.map_or(supply.treatment, |_| VatTreatment::Taxed),
         note: supply.note.clone(),
         days: Vec::from_iter(supply_days(pending, invoice)?.days),
@@ -134,12 +138,9 @@ fn printed_supply(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<O
 }
 
 fn issue_of(sheet: &InvoiceSheet) -> Result<(Hash, Time)> {
-    Ok(sheet
-        .record
-        .parse()
-        .ok()
-        .zip(sheet.made.parse().ok())
-        .ok_or(ErrorCode::BadRecord)?)
+    let record = sheet.record.parse().map_err(|_| ErrorCode::BadRecord)?;
+    let issued = sheet.made.parse().map_err(|_| ErrorCode::BadRecord)?;
+    Ok((record, issued))
 }
 
 /// The orders of an invoice as they were at a record, or as they are.
@@ -195,6 +196,7 @@ fn lump_sum(Money { amount, currency }: Money) -> Charges {
     }
 }
 
+/// Shows the VAT that the invoice states. If VAT is added, any difference from the calculation is shown as rounding.
 fn state_taxes(charges: &mut Charges, stated: &[TaxGroup]) {
     if charges.added_taxes.is_empty() {
         charges.included_taxes = stated.to_vec();
@@ -205,12 +207,14 @@ fn state_taxes(charges: &mut Charges, stated: &[TaxGroup]) {
     }
 }
 
-/// Whether an earlier version has printed the sum of its parts' VAT, which a credit note must then take back.
+/// Whether the invoice printed the sum of its parts' rounded VAT instead of the exact VAT, as those without
+/// `stated_taxes` do. Its credit note must take back that same sum.
 fn states_rounded_taxes(billed: &Billed) -> bool {
     let calculation = billed.calculation();
     billed.stated_taxes.is_none() && calculation.exact_taxes() != calculation.taxes
 }
 
+/// Adds the lines and amounts of an invoice or credit note to its terms.
 fn with_billed(pending: &PendingView<'_>, terms: Consignment, billed: &Billed, issued: Time) -> Result<Consignment> {
     let (mut lines, mut charges) = goods::priced(pending, &billed.calculation(), Some(issued))?;
     if terms.orders.len() > 1 {
@@ -225,6 +229,7 @@ fn with_billed(pending: &PendingView<'_>, terms: Consignment, billed: &Billed, i
     if let Some(stated) = &billed.stated_taxes {
         state_taxes(&mut charges, stated);
     }
+    // The lines that credit a difference in price come last in each part.
     let new_prices = billed.parts.iter().flat_map(|part| {
         let goods = part.calculation.lines.len().saturating_sub(part.new_prices.len());
         std::iter::repeat_n(None, goods).chain(part.new_prices.iter().map(|reduced| Some(reduced.agreed_price())))
@@ -323,13 +328,18 @@ fn contract_deductions(
     let history = timeline::history(workspace, contract)?;
     // A deposit paid after the invoice may be the payment of that invoice.
     let came_later = |index: usize| {
-        let of_clause = |one: &&DecodedRecord| matches!(&one.payload, Payload::ObligationMet(met) if usize::from(met.clause) == index);
+        let of_clause = |record: &&DecodedRecord| matches!(&record.payload, Payload::ObligationMet(met) if usize::from(met.clause) == index);
         let met = history.iter().find(of_clause);
-        met.is_some_and(|one| one.stored.time > issued)
+        met.is_some_and(|record| record.stored.time > issued)
     };
     let met = view.clauses.into_iter().enumerate().filter(|(index, clause)| {
         let is_deposit = matches!(clause.clause.when, Condition::Due { .. });
-        let counts = is_deposit == (clause.clause.debtor() == Side::Buyer) && !(is_deposit && came_later(*index));
+        let is_buyers = clause.clause.debtor() == Side::Buyer;
+        let counts = if is_deposit {
+            is_buyers && !came_later(*index)
+        } else {
+            !is_buyers
+        };
         clause.met > Bps(0) && counts
     });
     Ok(met.map(|(_, clause)| (clause.title, clause.met.of(total))).collect())

@@ -21,10 +21,8 @@ use workspace::query::names;
 /// Names firms and products as they are now.
 pub(super) fn use_present_names(workspace: &Workspace, trade: &mut Consignment) -> Result<()> {
     if let Some([seller, buyer]) = &trade.sides {
-        (trade.seller, trade.buyer) = (
-            letterhead(workspace, seller, None)?,
-            letterhead(workspace, &names::survivor(workspace, buyer)?, None)?,
-        );
+        trade.seller = letterhead(workspace, seller, None)?;
+        trade.buyer = letterhead(workspace, &names::survivor(workspace, buyer)?, None)?;
     }
     if let Some(consignee) = &trade.consignee_id {
         trade.consignee = Some(letterhead(workspace, &names::survivor(workspace, consignee)?, None)?);

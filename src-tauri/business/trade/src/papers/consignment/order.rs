@@ -77,12 +77,17 @@ impl OrderHistory {
 
     /// The order as it was at one of its records, so that a reprint is identical.
     pub(super) fn at_record(self, pending: &PendingView<'_>, record: &Hash) -> Result<Self> {
-        match self.records.iter().position(|one| one.stored.record.id() == *record) {
+        match self
+            .records
+            .iter()
+            .position(|known| known.stored.record.id() == *record)
+        {
             Some(last) => self.up_to(pending, last),
             None => Ok(self),
         }
     }
 
+    /// Drops the records after the position `last`, and rebuilds the terms if one of those may have changed them.
     fn up_to(mut self, pending: &PendingView<'_>, last: usize) -> Result<Self> {
         let later = self.records.split_off(last + 1);
         let may_change = |payload: &Payload| sets_terms(payload) || matches!(payload, Payload::ChangeOffered(_));
@@ -132,19 +137,28 @@ impl OrderHistory {
         Ok(Some(first_signed.unwrap_or(days::signed_at(&last.stored))))
     }
 
-    /// The records of the current offer or agreement. `priced` holds the prices.
+    /// The records of the current offer or agreement, each with the private fields that a document shows of it.
+    /// `priced` is the record that holds the prices.
     fn sources(&self, priced: &Hash) -> ShownFields {
         let is_offer = |record: &DecodedRecord| {
             is_quotation(&record.payload) || matches!(record.payload, Payload::Ordered(_) | Payload::OrderEntered(_))
         };
         let offer = self.records.iter().rposition(is_offer).unwrap_or_default();
-        let shown = |(index, record): (usize, &DecodedRecord)| {
+        let mut shown = Vec::new();
+        for (index, record) in self.records.iter().enumerate() {
             let id = record.stored.record.id();
-            let notes = (index == offer || id == *priced).then_some(PRINTED_NOTE_FIELDS);
-            let fields = notes.into_iter().flatten().chain((id == *priced).then_some("prices"));
-            (id == *priced || (index >= offer && sets_terms(&record.payload))).then(|| (id, fields.collect::<Vec<_>>()))
-        };
-        self.records.iter().enumerate().filter_map(shown).collect()
+            let mut fields = Vec::new();
+            if index == offer || id == *priced {
+                fields.extend(PRINTED_NOTE_FIELDS);
+            }
+            if id == *priced {
+                fields.push("prices");
+            }
+            if id == *priced || (index >= offer && sets_terms(&record.payload)) {
+                shown.push((id, fields));
+            }
+        }
+        shown
     }
 }
 
@@ -243,7 +257,7 @@ fn payment_terms_by_order(orders: &[OrderSheet]) -> LocalText {
     })
 }
 
-/// Each number once; `None` if there are none.
+/// The distinct numbers, sorted and joined by commas; `None` if there are none.
 pub(super) fn listed(numbers: impl Iterator<Item = String>) -> Option<String> {
     BTreeSet::from_iter(numbers)
         .into_iter()

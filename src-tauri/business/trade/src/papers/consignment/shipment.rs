@@ -57,14 +57,12 @@ pub fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Consignm
     let mut found = values::by_invoices(&invoices, shipment, &packed)?;
     if found.is_none() {
         consignment.differs_from_invoices = !billed.is_empty();
-        found = values::by_orders(
-            workspace,
-            &Vec::from_iter(orders.iter().map(|order| &order.view)),
-            shipment,
-            &packed,
-        )?;
+        let views = Vec::from_iter(orders.iter().map(|order| &order.view));
+        found = values::by_orders(workspace, &views, shipment, &packed)?;
     }
-    if let Some(found) = found.filter(|_| !packed.is_empty()) {
+    if let Some(found) = found
+        && !packed.is_empty()
+    {
         add_values(&mut consignment, &found);
     }
     Ok(consignment)
@@ -84,18 +82,14 @@ fn add_values(consignment: &mut Consignment, values: &GoodsValues) {
     });
 }
 
-/// What invoices say of the letter of credit, the consignee and the notify party goes before what their orders do.
+/// Takes the letter of credit, the consignee and the notify party from the invoices, which override their orders.
 pub(super) fn add_credit_terms(trade: &mut Consignment, billed: &[&Billed]) {
     let credits = billed.iter().filter_map(|billed| billed.letter_of_credit.clone());
     trade.letter_of_credit = listed(credits).or(trade.letter_of_credit.take());
-    trade.consigned_to = billed
-        .iter()
-        .find_map(|billed| billed.consignee.clone())
-        .or(trade.consigned_to.take());
-    trade.notify = billed
-        .iter()
-        .find_map(|billed| billed.notify.clone())
-        .or(trade.notify.take());
+    let consignee = billed.iter().find_map(|billed| billed.consignee.clone());
+    trade.consigned_to = consignee.or(trade.consigned_to.take());
+    let notify = billed.iter().find_map(|billed| billed.notify.clone());
+    trade.notify = notify.or(trade.notify.take());
 }
 
 fn parties_and_terms(
@@ -151,7 +145,8 @@ pub(super) fn add_shipments(
             && values::by_invoices(&invoices, &shipment, &packed_quantities(&packing))?.is_none();
         let transport = transport(workspace, &view, &mut packing)?;
         if trade.transport.is_none() {
-            (trade.transport, trade.packing) = (Some(transport), packing);
+            trade.transport = Some(transport);
+            trade.packing = packing;
             add_consignee(workspace, trade, &view, Some(issued))?;
         } else {
             trade.more_transports.push(transport);
@@ -172,7 +167,8 @@ fn add_measures(sum: &mut Measures, more: Measures) {
     };
 }
 
-/// Adds what an invoice shows of another packing. The positions in its ranges and pallets no longer hold.
+/// Merges the packing of a further shipment, for an invoice's totals. The indices in the merged ranges and pallets are
+/// not adjusted, and must not be used.
 fn add_totals(sum: &mut PackingList, more: PackingList) {
     for line in more.lines {
         match sum.lines.iter_mut().find(|known| known.product == line.product) {
@@ -197,11 +193,12 @@ fn add_totals(sum: &mut PackingList, more: PackingList) {
     add_measures(&mut sum.with_pallets, more.with_pallets);
 }
 
-/// Also completes the containers from the plan and the departures.
+/// The route and carriage of a shipment. Also completes the packing's containers and marks from the shipment's records.
 fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingList) -> Result<Transport> {
     let (Some(first), Some(last)) = (view.legs.first(), view.legs.last()) else {
         return Err(ErrorCode::PaperTooEarly.into());
     };
+    // The main carriage is the first leg by sea, else by air, else by rail.
     let mut modes = [Mode::Vessel, Mode::Air, Mode::Rail].into_iter();
     let main = modes.find_map(|mode| view.legs.iter().find(|leg| leg.mode == mode));
     let main = main.unwrap_or(first);
@@ -211,22 +208,24 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
     let seals = fields.complete_containers(&mut packing.containers);
     packing.marks = packing.marks.take().or_else(|| fields.marks());
     let mut movements = view.movements.iter();
-    let departed = movements.find(|one| one.event == MovementKind::Departed && one.mode == Some(main.mode));
-    let packed = view.movements.iter().rfind(|one| one.event == MovementKind::Packed);
+    let departed = movements.find(|moved| moved.event == MovementKind::Departed && moved.mode == Some(main.mode));
+    let packed = view.movements.iter().rfind(|moved| moved.event == MovementKind::Packed);
     let plan = view.plan.as_deref();
     let conveyance = plan.and_then(|plan| plan.conveyance.clone());
     let document = plan.and_then(|plan| plan.bill_of_lading.clone());
     Ok(Transport {
         number: view.number.clone(),
-        packed: packed.map(|one| day_of_event(&one.at)),
+        packed: packed.map(|moved| day_of_event(&moved.at)),
         mode: main.mode,
         from: first.from.clone(),
         loading: main.from.clone(),
         discharge: main_end.to.clone(),
         to: last.to.clone(),
-        departure: departed.map(|one| day_of_event(&one.at)).or(main.departs.map(day_of)),
+        departure: departed
+            .map(|moved| day_of_event(&moved.at))
+            .or(main.departs.map(day_of)),
         carrier: plan.and_then(|plan| plan.carrier.clone()),
-        conveyance: conveyance.or_else(|| departed.and_then(|one| one.conveyance.clone())),
+        conveyance: conveyance.or_else(|| departed.and_then(|moved| moved.conveyance.clone())),
         document: document
             .or_else(|| view.tracking.clone())
             .or_else(|| fields.text("master_bill")),

@@ -26,7 +26,7 @@ pub struct GoodsValues {
     pub invoice: Option<Hash>,
 }
 
-/// What one document charges for the shipment, with an amount that it takes off beside its calculation.
+/// What one document charges for the shipment: its calculation, and an adjustment beside that, negative for a discount.
 type Charged = (Calculation, i64);
 
 /// `None` if there are no documents, or their currencies differ.
@@ -49,6 +49,7 @@ fn add_up(documents: &[Charged]) -> Option<GoodsValues> {
     Some(values)
 }
 
+/// An invoice's part for one shipment, with a proportional share of its adjustment.
 fn charged_in(billed: &Billed, shipment: &Subject) -> Result<Charged> {
     let whole = billed.calculation();
     let adjustment = billed.net() - whole.net;
@@ -77,7 +78,7 @@ pub(super) fn by_invoices(
     Ok(by_billed(billed, shipment, goods)?.map(|values| GoodsValues { invoice, ..values }))
 }
 
-/// Likewise, from what they bill.
+/// The values by what invoices bill; `None` unless that is exactly these goods, in one currency.
 pub fn by_billed<'a>(
     billed: impl Iterator<Item = &'a Billed>,
     shipment: &Subject,
@@ -87,10 +88,8 @@ pub fn by_billed<'a>(
         .map(|billed| charged_in(billed, shipment))
         .collect::<Result<Vec<_>>>()?;
     let lines = charged.iter().flat_map(|(calculation, _)| &calculation.lines);
-    let is_exact = are_same_goods(
-        &sum_by_product(lines.map(|line| (&line.product, &line.quantity))),
-        goods,
-    );
+    let billed_goods = sum_by_product(lines.map(|line| (&line.product, &line.quantity)));
+    let is_exact = are_same_goods(&billed_goods, goods);
     Ok(add_up(&charged).filter(|_| is_exact))
 }
 
@@ -116,8 +115,7 @@ fn part_for(whole: &Calculation, goods: &Quantities, earlier: &[Calculation]) ->
     })
 }
 
-/// An order's part in a shipment. Free goods travel last, so the shipments
-/// before it count.
+/// An order's part in a shipment. Free goods are taken to travel last, so the earlier shipments are calculated first.
 fn part_in(whole: &Calculation, carried: &Carried) -> Result<Calculation> {
     let mut earlier = Vec::new();
     for goods in &carried.earlier {
@@ -141,10 +139,8 @@ pub(super) fn by_orders(
         parts.push(whole);
     }
     let lines = parts.iter().flat_map(|whole| &whole.lines);
-    if !are_same_goods(
-        &sum_by_product(lines.map(|line| (&line.product, &line.quantity))),
-        goods,
-    ) {
+    let ordered = sum_by_product(lines.map(|line| (&line.product, &line.quantity)));
+    if !are_same_goods(&ordered, goods) {
         parts = match (orders, parts.as_slice()) {
             ([order], [whole]) if order.shipments.len() == 1 => vec![part_for(whole, goods, &[])?],
             _ => {
@@ -157,7 +153,7 @@ pub(super) fn by_orders(
             }
         };
     }
-    // As one invoice for all of them would divide the fees.
+    // Joined, the orders divide their fees as one invoice for all of them would.
     let parts = Calculation::joined(&parts).map_or(parts, |joined| vec![joined]);
     Ok(add_up(&Vec::from_iter(parts.into_iter().map(|part| (part, 0)))))
 }

@@ -23,9 +23,13 @@ pub struct IssuedPapers;
 
 impl CorrectionHooks for IssuedPapers {
     fn before_void(&self, _correction: &mut Plan, original: &Step) -> Result<()> {
-        store::paper_of(&original.record).map_or(Ok(()), |_| Err(ErrorCode::PaperIssued.into()))
+        if store::paper_of(&original.record).is_some() {
+            return Err(ErrorCode::PaperIssued.into());
+        }
+        Ok(())
     }
 
+    /// Names the issued documents that the correction cancels or outdates.
     fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let subjects = affected_subjects(correction)?;
         let mut changed = stale_documents(correction.after(), &subjects)?;
@@ -33,22 +37,20 @@ impl CorrectionHooks for IssuedPapers {
             let before = stale_documents(correction.before(), &subjects)?;
             changed.retain(|stale| !before.contains(stale));
         }
-        let sentence = |(code, is_cancelled): (&str, bool)| {
-            let named = || {
-                changed
-                    .iter()
-                    .filter(move |stale| stale.differences.is_none() == is_cancelled)
-            };
-            let titles = |language| Vec::from_iter(named().map(|stale| in_language(&stale.title, language))).join("; ");
-            named()
-                .next()
-                .map(|_| effect_message(code, [("papers", in_each_language(titles))]))
-        };
-        let codes = [
-            ("consequence.papers-cancelled", true),
-            ("consequence.papers-outdated", false),
-        ];
-        Ok(codes.into_iter().filter_map(sentence).collect())
+        let (cancelled, outdated): (Vec<_>, Vec<_>) = changed.iter().partition(|stale| stale.differences.is_none());
+        let mut effects = Vec::new();
+        for (code, documents) in [
+            ("consequence.papers-cancelled", cancelled),
+            ("consequence.papers-outdated", outdated),
+        ] {
+            if !documents.is_empty() {
+                let titles = |language| {
+                    Vec::from_iter(documents.iter().map(|stale| in_language(&stale.title, language))).join("; ")
+                };
+                effects.push(effect_message(code, [("papers", in_each_language(titles))]));
+            }
+        }
+        Ok(effects)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Says what differs between two states of a document. It compares their faces, so data that the document does not
+//! Says what differs between two states of a document. It compares them as printed, so data that the document does not
 //! show never outdates it, and whatever a layout adds is compared too.
 
 use crate::papers::render::TradeDocument;
@@ -17,17 +17,17 @@ fn text_of(lines: &[(Style, String)]) -> String {
     lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
-/// A row is named by its article number, or else by its first cell.
+/// A printed value's label, and how often that label came before.
+type FactKey = (String, u32);
+
+/// Adds each cell under the label `row · column`. A row is named by its article number, or else by its first cell.
 fn add_table(facts: &mut Vec<(String, String)>, table: &Section, language: Language) {
     let heads: Vec<String> = table.head.iter().map(|cell| text_of(&cell.lines)).collect();
     let article = translate(language, "paper.article", &[]);
     let article = heads.iter().position(|head| *head == article).unwrap_or_default();
     for (index, row) in table.rows.iter().enumerate() {
-        let naming = if index + table.sums < table.rows.len() {
-            article
-        } else {
-            0
-        };
+        let is_total = index + table.sums >= table.rows.len();
+        let naming = if is_total { 0 } else { article };
         let name = row.get(naming).map(|cell| text_of(&cell.lines)).unwrap_or_default();
         let mut column = 0;
         for (position, cell) in row.iter().enumerate() {
@@ -39,8 +39,8 @@ fn add_table(facts: &mut Vec<(String, String)>, table: &Section, language: Langu
     }
 }
 
-/// Each value of a face in reading order, by its label and by how often that label came before.
-fn facts_of(sheet: &Sheet, language: Language) -> Vec<((String, u32), String)> {
+/// Each printed value, in reading order.
+fn facts_of(sheet: &Sheet, language: Language) -> Vec<(FactKey, String)> {
     let mut facts = Vec::new();
     for section in &sheet.sections {
         if section.kind == SectionKind::Grid {
@@ -69,26 +69,27 @@ fn pictures(sheet: &Sheet) -> impl Iterator<Item = &(Picture, [u16; 2])> {
     cells.flat_map(|cell: &Cell| &cell.pictures)
 }
 
-fn in_language(documents: [&TradeDocument; 2], language: Language) -> String {
-    let sheets = documents.map(|document| document.build_sheet(Languages::only(language)));
-    let [issued, present] = sheets.each_ref().map(|sheet| facts_of(sheet, language));
-    let mut issued = BTreeMap::from_iter(issued);
+/// A line `label: before → now` for each difference.
+fn in_language(issued: &TradeDocument, present: &TradeDocument, language: Language) -> String {
+    let issued_sheet = issued.build_sheet(Languages::only(language));
+    let present_sheet = present.build_sheet(Languages::only(language));
+    let mut unmatched = BTreeMap::from_iter(facts_of(&issued_sheet, language));
     let mut lines = Vec::new();
-    for (key, now) in present {
-        let before = issued.remove(&key).unwrap_or_else(|| "–".to_owned());
-        lines.extend((before != now).then(|| format!("{}: {before} → {now}", key.0)));
+    for (key, now) in facts_of(&present_sheet, language) {
+        let before = unmatched.remove(&key).unwrap_or_else(|| "–".to_owned());
+        if before != now {
+            lines.push(format!("{}: {before} → {now}", key.0));
+        }
     }
-    // A vessel's name takes the place of the mode, which has not changed for that.
-    let modes = documents.map(|document| document.consignment.transport.as_ref().map(|transport| transport.mode));
-    if modes[0] == modes[1] {
-        issued.remove(&(translate(language, "paper.transport-mode", &[]), 0));
+    // Once a vessel is named, its name is printed in place of the mode. That is no change of mode.
+    let mode = |document: &TradeDocument| document.consignment.transport.as_ref().map(|transport| transport.mode);
+    if mode(issued) == mode(present) {
+        unmatched.remove(&(translate(language, "paper.transport-mode", &[]), 0));
     }
-    lines.extend(
-        issued
-            .into_iter()
-            .map(|((label, _), before)| format!("{label}: {before} → –")),
-    );
-    if !pictures(&sheets[0]).eq(pictures(&sheets[1])) {
+    for ((label, _), before) in unmatched {
+        lines.push(format!("{label}: {before} → –"));
+    }
+    if !pictures(&issued_sheet).eq(pictures(&present_sheet)) {
         lines.push(translate(language, "papers.differs.pictures", &[]));
     }
     if lines.len() > MAX_NAMED {
@@ -98,9 +99,9 @@ fn in_language(documents: [&TradeDocument; 2], language: Language) -> String {
     lines.join("\n")
 }
 
-/// One difference in each line; `None` if the faces are equal in all languages.
+/// One difference in each line; `None` if both print the same in all languages.
 pub(super) fn between(issued: &TradeDocument, present: &TradeDocument) -> Option<LocalText> {
-    let mut found = in_each_language(|language| in_language([issued, present], language));
+    let mut found = in_each_language(|language| in_language(issued, present, language));
     // A name may have changed in one language only.
     let any = found.texts().find(|text| !text.is_empty())?.to_owned();
     for text in [&mut found.en, &mut found.zh, &mut found.de].into_iter().flatten() {

@@ -28,10 +28,12 @@ pub(super) struct Revision {
 }
 
 impl Revision {
-    /// `2`; of a rival, `2b`.
+    /// `2` for revision 2, and `2b` for its first rival.
     pub(super) fn label(&self) -> String {
-        let letter = ('a'..='z').nth(self.rival.into()).filter(|_| self.rival > 0);
-        format!("{}{}", self.number, String::from_iter(letter))
+        match ('a'..='z').nth(self.rival.into()) {
+            Some(letter) if self.rival > 0 => format!("{}{letter}", self.number),
+            _ => self.number.to_string(),
+        }
     }
 }
 
@@ -66,6 +68,7 @@ pub(super) fn next_number(revisions: &[Revision]) -> u32 {
         .unwrap_or(1)
 }
 
+/// One trade document: its issued revisions, and what it would say today.
 pub(super) struct Document {
     /// The subject under which it is stored.
     pub(super) home: Subject,
@@ -87,7 +90,8 @@ impl Document {
                 if !is_gone || revisions.is_empty() {
                     return Err(error.clone());
                 }
-                // An invoice that cannot be read in full here is not cancelled for that, nor is its credit note.
+                // `PaperTooEarly` would show the document as cancelled, which is wrong for an invoice or credit note
+                // whose amounts are merely missing on this device.
                 if home.is_a(SubjectType::Invoice)
                     && (stored_as.paper == PdfKind::Invoice
                         || read_invoice(&builder.pending, &home)?.is_incomplete.is_some())
@@ -104,6 +108,7 @@ impl Document {
         })
     }
 
+    /// The latest revision that is no rival.
     pub(super) fn in_force(&self) -> Option<&Revision> {
         self.revisions.iter().rfind(|revision| revision.rival == 0)
     }
@@ -124,7 +129,7 @@ impl Document {
         in_each_language(|language| format!("{} {}", translate(language, &key, &[]), self.number()))
     }
 
-    /// Whether what it is about is void or cancelled.
+    /// Whether the document's order, invoice or shipment is void or cancelled.
     pub(super) fn is_cancelled(&self) -> bool {
         match &self.present {
             Ok(content) => content.consignment.is_void || content.consignment.is_cancelled,
@@ -138,7 +143,7 @@ impl Document {
         present.filter(|content| !content.consignment.lacks_fields && !self.is_cancelled())
     }
 
-    /// What a new revision would hold. Unlike a lone first printing, it names firms and products as they are now.
+    /// What a new revision would hold: the present data, with the present names of firms and products.
     pub(super) fn revised(&self, workspace: &Workspace) -> Result<Option<Content>> {
         let mut content = self.issuable().cloned();
         if let Some(content) = &mut content {
@@ -147,7 +152,7 @@ impl Document {
         Ok(content)
     }
 
-    /// A revision with the marks of what has happened to the trade since.
+    /// A revision's stored content with the present status of its trade, such as void or credited.
     pub(super) fn content_of(&self, revision: &Revision) -> Option<Content> {
         let mut content = revision.stored.content()?;
         match &self.present {
@@ -165,7 +170,7 @@ impl Document {
         let Some(mut revised) = self.revised(builder.pending.workspace)? else {
             return Ok(None);
         };
-        // Neither a later day, nor that an account is no longer new, is a reason to revise.
+        // A later date is no reason to revise, nor is a changed notice on the same bank account.
         revised.date = issued.date;
         if let (Some(now), Some(then)) = (&mut revised.consignment.bank, &issued.consignment.bank)
             && now.account == then.account
@@ -197,7 +202,7 @@ impl Document {
         Ok(is_withdrawn.then(|| number.clone()))
     }
 
-    /// A warning about it, with one more value for the message.
+    /// A warning that names the document. `value` fills the message's placeholder of that name.
     pub(super) fn warning(&self, code: Code, value: &str) -> PaperWarning {
         let title = self.title();
         let text = |language| {
@@ -216,7 +221,7 @@ impl Document {
 
     /// Why it should be revised, if it should.
     pub(super) fn reason_to_revise(&self, builder: &Builder<'_>) -> Result<Option<PaperWarning>> {
-        let Some(in_force) = self.in_force().filter(|_| self.issuable().is_some()) else {
+        let (Some(in_force), Some(_)) = (self.in_force(), self.issuable()) else {
             return Ok(None);
         };
         let details = self.differences(builder)?;

@@ -6,7 +6,7 @@
 use crate::orders::types::NamedAddress;
 use crate::papers::build::Content;
 use crate::papers::render::TradeKind;
-use crate::papers::render::consignment::Consignment;
+use crate::papers::render::consignment::{CARTON, Consignment};
 use base::convert::{decode_base64, encode_base64};
 use base::error::{Result, UserError};
 use formats::gazetteer::days::day_ending_at;
@@ -27,7 +27,7 @@ const ENTRY: &str = "1.json";
 /// Bounds what an archive may unpack to.
 const MAX_BYTES: u64 = 64 << 20;
 
-/// A document without its persons.
+/// A document without its personal data, which [`Persons`] holds.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Body {
     /// A ZIP archive, base64.
@@ -36,12 +36,12 @@ pub(super) struct Body {
     texts: BTreeSet<String>,
 }
 
-/// What names the customer's side. It is a field of its own and not compressed, so that an erasure finds it and leaves
-/// the figures.
+/// The parts of a document that may name persons. They are stored uncompressed in a field of their own, so that an
+/// erasure finds them and leaves the figures.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Persons {
-    /// The firms with which it is erased.
+    /// The partners whose erasure erases this field.
     pub(super) firms: Vec<String>,
     /// Only if we are not the seller.
     seller: Option<Letterhead>,
@@ -81,18 +81,24 @@ impl Persons {
         if let Some(seller) = self.seller {
             trade.seller = seller;
         }
-        (trade.buyer, trade.consignee, trade.consigned_to) = (self.buyer, self.consignee, self.consigned_to);
-        (trade.ship_to, trade.notify, trade.references) = (self.ship_to, self.notify, self.references);
+        trade.buyer = self.buyer;
+        trade.consignee = self.consignee;
+        trade.consigned_to = self.consigned_to;
+        trade.ship_to = self.ship_to;
+        trade.notify = self.notify;
+        trade.references = self.references;
         trade.note = self.note.map(|lines| lines.join("\n"));
         trade.packing.marks = self.marks.map(|lines| lines.join("\n"));
     }
 }
 
-/// Drops what this type of document does not show, and makes its times days that read the same in every time zone.
+/// Drops what this type of document does not show, and moves each time to the end of its day, so that it prints as the
+/// same day in every time zone.
 pub(super) fn reduce(content: &mut Content) {
     let trade = &mut content.consignment;
     if !content.kind.shows_prices() {
-        (trade.charges, trade.payment_terms) = (None, None);
+        trade.charges = None;
+        trade.payment_terms = None;
         for line in &mut trade.lines {
             line.price = None;
             line.amount = None;
@@ -102,8 +108,8 @@ pub(super) fn reduce(content: &mut Content) {
         }
     }
     if !matches!(content.kind, TradeKind::PackingList) {
-        // The others only ask whether all packages are cartons.
-        trade.packing.ranges.retain(|range| range.kind != "CT");
+        // Other documents only tell whether all packages are cartons, for which one range of another kind is enough.
+        trade.packing.ranges.retain(|range| range.kind != CARTON);
         trade.packing.ranges.truncate(1);
     }
     let mut times: Vec<&mut Time> = trade.delivery.iter_mut().map(|delivery| &mut delivery.by).collect();

@@ -66,7 +66,8 @@ pub fn print<T>(
     let mut documents = Vec::new();
     for (choice, subject) in papers {
         let mut document = Document::read(&builder, choice, subject)?;
-        // Alone, a first printing has the names of its record's time. In a set these times differ, so all take the present.
+        // A document that is first printed alone names firms and products as at the time of its record. The records of
+        // a set have different times, so its documents all take the present names.
         let is_first_in_set = papers.len() > 1 && wanted == Wanted::InForce && document.in_force().is_none();
         let new = to_issue(&builder, &document, if is_first_in_set { Wanted::Next } else { wanted })?;
         let is_new = new.is_some();
@@ -83,20 +84,21 @@ pub fn print<T>(
     if printing.is_unissued {
         return Ok((written, printing));
     }
-    // A mandate may allow only one of the two kinds.
+    // Documents with and without prices are signed separately, since this device's mandate may allow only one kind.
     for is_logistics in [false, true] {
         printing.warnings.extend(save(workspace, &documents, is_logistics));
     }
     Ok((written, printing))
 }
 
-/// A carrier, lender or officer only looks at the documents of others.
+/// Whether we issue the document. A carrier, lender or customs officer only views the documents of others.
 fn takes_part(workspace: &Workspace, document: &Document, content: &Content) -> bool {
     let us = workspace.party();
     let mut sides = content.consignment.sides.iter().flatten();
     document.home.owner() == Some(us) || sides.any(|side| *side == PartyRef::Party(us))
 }
 
+/// The content of the new revision that this request issues, if it issues one.
 fn to_issue(builder: &Builder<'_>, document: &Document, wanted: Wanted<'_>) -> Result<Option<Content>> {
     let workspace = builder.pending.workspace;
     let Some(present) = document
@@ -106,10 +108,10 @@ fn to_issue(builder: &Builder<'_>, document: &Document, wanted: Wanted<'_>) -> R
         return Ok(None);
     };
     match (wanted, document.in_force()) {
-        // The Latin name that was asked for is younger than the record.
+        // A Latin name that was added to make the document printable is newer than the record, so present names apply.
         (Wanted::InForce, None) if present.consignment.unprintable_partner().is_some() => document.revised(workspace),
         (Wanted::InForce, None) => {
-            // So is a translation that has closed a gap.
+            // Present names also apply if a name that was only Chinese has been translated since.
             let is_translated = |revised: &Content| {
                 count_chinese_names(&revised.consignment) < count_chinese_names(&present.consignment)
             };
@@ -163,12 +165,17 @@ fn save(workspace: &Workspace, documents: &[(Document, bool)], is_logistics: boo
         let stored = stored.filter(|stored| !stored.is_signed && stored.is_logistics() == is_logistics);
         let before = unsigned.len();
         unsigned.extend(stored.map(|stored| (&document.home, stored)));
-        new.extend((*is_new && unsigned.len() > before).then_some(document));
+        if *is_new && unsigned.len() > before {
+            new.push(document);
+        }
     }
-    let code = match (!unsigned.is_empty()).then(|| store::save(workspace, &unsigned)) {
-        None | Some(Storage::Ledger) => return Vec::new(),
-        Some(Storage::Device) => Code::OnlyHere,
-        Some(Storage::Nowhere) => Code::NotStored,
+    if unsigned.is_empty() {
+        return Vec::new();
+    }
+    let code = match store::save(workspace, &unsigned) {
+        Storage::Ledger => return Vec::new(),
+        Storage::Device => Code::OnlyHere,
+        Storage::Nowhere => Code::NotStored,
     };
     new.iter().map(|document| document.warning(code, "")).collect()
 }
@@ -228,7 +235,8 @@ impl Printing {
         })
     }
 
-    /// The present data. Beside a revision that this device cannot read it is a draft, so that it cannot pass for that.
+    /// The present data, for when no stored revision is printed. If a revision exists that this device cannot read, the
+    /// printout is marked as a draft, so that it cannot pass for that revision.
     fn unissued(&mut self, workspace: &Workspace, document: &Document, wanted: Wanted<'_>) -> Result<(Content, Marks)> {
         let mut content = document.present.clone()?;
         if wanted == Wanted::Draft {
@@ -239,12 +247,10 @@ impl Printing {
             self.warnings.push(document.warning(Code::NotStored, ""));
         }
         let is_draft = wanted == Wanted::Draft || !document.revisions.is_empty();
-        Ok((
-            content,
-            Marks {
-                is_draft,
-                ..Marks::default()
-            },
-        ))
+        let marks = Marks {
+            is_draft,
+            ..Marks::default()
+        };
+        Ok((content, marks))
     }
 }

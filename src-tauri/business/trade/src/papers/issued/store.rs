@@ -18,7 +18,7 @@ use workspace::records::details::{self, Change};
 use workspace::records::private::readable_fields;
 use workspace::signing::review::sign_changes;
 
-/// The revisions that are not signed yet, by firm and subject.
+/// Local store namespace of the revisions that are not signed yet, by firm and subject.
 pub(super) const NAMESPACE: &str = "issued-papers";
 /// The head's field ends in the type of document, so a device that lacks the values knows which one was issued.
 const HEAD_PREFIX: &str = "issued_";
@@ -32,7 +32,8 @@ pub(super) struct Head {
     /// From 1.
     pub(super) revision: u32,
     pub(super) at: Time,
-    /// The record that created its subject. Another may get that number if this one is rejected or void.
+    /// The record that created the document's subject. If that record is rejected or void, another order or invoice may
+    /// take its number, and must not inherit the document.
     pub(super) of: Option<Hash>,
 }
 
@@ -114,6 +115,7 @@ fn unsigned(workspace: &Workspace, about: &Subject) -> Result<Vec<Stored>> {
         .unwrap_or_default())
 }
 
+/// The id of the record that created a subject, even if that still waits in the outbox.
 pub(super) fn creation(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Hash>> {
     let waiting = pending.outbox_of(subject)?.first().map(Record::id);
     Ok(pending
@@ -173,6 +175,7 @@ pub(super) fn save(workspace: &Workspace, revisions: &[(&Subject, &Stored)]) -> 
     }
 }
 
+/// Adds a revision to those kept on this device, or removes it once it is signed.
 fn set_unsigned(workspace: &Workspace, about: &Subject, stored: &Stored, is_unsigned: bool) -> Result<()> {
     let mut all = unsigned(workspace, about)?;
     let key = local_key(workspace, about);

@@ -26,12 +26,8 @@ pub(super) fn add_order_terms(form: &mut Form<'_>, until: Option<Time>) {
 
 /// A quotation, an order confirmation or, with the account to pay into, a pro forma invoice.
 pub(super) fn offer(form: &mut Form<'_>, until: Option<Time>, with_bank: bool) {
-    form.add_boxes(
-        4,
-        form.heading_facts("document-number")
-            .into_iter()
-            .chain(form.order_facts()),
-    );
+    let numbers = form.heading_facts("document-number").into_iter();
+    form.add_boxes(4, numbers.chain(form.order_facts()));
     form.add_parties();
     add_order_terms(form, until);
     form.add_prices(false, "to-pay");
@@ -45,7 +41,8 @@ pub(super) fn offer(form: &mut Form<'_>, until: Option<Time>, with_bank: bool) {
     form.close(beside);
 }
 
-/// The date of supply, and why no VAT is charged. An exemption is not claimed without the number that it rests on.
+/// Adds the date of supply and the VAT statement. An exemption that needs the buyer's VAT number is not claimed without
+/// it.
 fn add_supply(form: &mut Form<'_>) {
     let trade = form.trade;
     let words = form.words;
@@ -85,12 +82,8 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
         form.add_notice(notice);
     }
     let if_payable = |cell: Cell| if is_cancelled { Cell::default() } else { cell };
-    form.add_boxes(
-        4,
-        form.heading_facts("invoice-number")
-            .into_iter()
-            .chain(form.order_facts()),
-    );
+    let numbers = form.heading_facts("invoice-number").into_iter();
+    form.add_boxes(4, numbers.chain(form.order_facts()));
     form.add_parties();
     let terms = [
         form.incoterm_fact(),

@@ -1,6 +1,6 @@
 //! The parts that all trade documents share: letterhead, title, and the boxes for parties, transport and signature.
 
-use super::consignment::{Consignment, Transport};
+use super::consignment::{CARTON, Consignment, Transport};
 use super::table::text;
 use super::{Printer, Stationery, TradeDocument, TradeKind};
 use crate::orders::types::NamedAddress;
@@ -143,8 +143,8 @@ impl<'a> Form<'a> {
         self.fact(code, value.filter(|value| !value.is_empty()).unwrap_or(" "))
     }
 
-    /// Adds the boxes that are not empty, this many in a row. The last of a shorter row takes the rest, and
-    /// a single small one joins the row before.
+    /// Adds the boxes that are not empty, `per_row` in a row. The last box of a shorter row takes the remaining width.
+    /// With more than three in a row, a single box that is left over joins the row before.
     pub(super) fn add_boxes(&mut self, per_row: usize, cells: impl IntoIterator<Item = Cell>) {
         let cells: Vec<Cell> = cells.into_iter().filter(|cell| !cell.is_empty()).collect();
         let mut rest = cells.as_slice();
@@ -214,8 +214,8 @@ impl<'a> Form<'a> {
     }
 
     pub(super) fn address(&self, code: &str, address: Option<&NamedAddress>) -> Cell {
-        let cell = address.map(|one| {
-            Cell::new(Style::CompactStrong, one.name.as_str()).with_line(Style::Compact, one.address.as_str())
+        let cell = address.map(|named| {
+            Cell::new(Style::CompactStrong, named.name.as_str()).with_line(Style::Compact, named.address.as_str())
         });
         self.boxed(code, cell.unwrap_or_default())
     }
@@ -353,7 +353,7 @@ impl<'a> Form<'a> {
     pub(super) fn package_facts(&self) -> [Cell; 4] {
         let words = self.words;
         let packing = &self.trade.packing;
-        let kind = if packing.cargo.is_none() && packing.ranges.iter().all(|range| range.kind == "CT") {
+        let kind = if packing.cargo.is_none() && packing.ranges.iter().all(|range| range.kind == CARTON) {
             "cartons-count"
         } else {
             "packages-count"
@@ -370,7 +370,7 @@ impl<'a> Form<'a> {
             self.boxed(code, cell)
         };
         let totals = packing.with_pallets;
-        // A bank compares it with the total of the cartons.
+        // A bank compares the gross weight with the cartons' total, so the label says when pallets are included.
         let gross = if packing.pallets.is_empty() {
             "gross-weight"
         } else {
@@ -394,8 +394,8 @@ impl<'a> Form<'a> {
         let cell = Cell::new(Style::CompactStrong, self.words.local(&firm.name));
         let cell = self
             .boxed(code, cell.with_line(Style::Compact, signatory.unwrap_or_default()))
-            .with_picture(stationery.and_then(|one| one.stamp.as_ref()), STAMP_BOUNDS)
-            .with_picture(stationery.and_then(|one| one.signature.as_ref()), SIGNATURE_BOUNDS);
+            .with_picture(stationery.and_then(|own| own.stamp.as_ref()), STAMP_BOUNDS)
+            .with_picture(stationery.and_then(|own| own.signature.as_ref()), SIGNATURE_BOUNDS);
         if cell.pictures.is_empty() {
             cell.with_line(Style::Compact, SIGNING_SPACE)
         } else {

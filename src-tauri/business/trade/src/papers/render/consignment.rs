@@ -19,6 +19,9 @@ use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
 use systems::shared::money::{Bps, minor_digits};
 use workspace::query::plan_fields::Measures;
 
+/// The package type of a carton in UN/ECE Recommendation 21.
+pub(crate) const CARTON: &str = "CT";
+
 /// Record ids, each with the private fields that a document shows.
 pub type ShownFields = Vec<(Hash, Vec<&'static str>)>;
 
@@ -30,11 +33,11 @@ pub struct Consignment {
     pub seller: Letterhead,
     /// The buyer; without an order, the consignee.
     pub buyer: Letterhead,
-    /// Who these two are on the ledger.
+    /// The seller and the buyer on the ledger, in that order.
     pub sides: Option<[PartyRef; 2]>,
     /// The consignee, if it is not the buyer.
     pub consignee: Option<Letterhead>,
-    /// Who that is on the ledger.
+    /// The consignee on the ledger.
     pub consignee_id: Option<PartyRef>,
     /// What is printed in place of the consignee: `TO ORDER`.
     pub consigned_to: Option<String>,
@@ -60,7 +63,7 @@ pub struct Consignment {
     /// Whether this device lacks the amount of a payment or credit note on the invoice.
     #[serde(skip)]
     pub is_incomplete: bool,
-    /// Whether they take back all of it.
+    /// Whether credit notes take back the whole invoice.
     #[serde(skip)]
     pub is_cancelled: bool,
     /// Whether its order, contract, invoice or shipment is void or cancelled.
@@ -78,7 +81,7 @@ pub struct Consignment {
     pub supply: Option<PrintedSupply>,
     /// `None` also if its orders differ in Incoterm or place.
     pub delivery: Option<Delivery>,
-    /// In that case, the terms of each by its number.
+    /// If the orders differ in Incoterm or place: the terms of each, by order number.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub deliveries: Vec<(String, Delivery)>,
     pub payment_terms: Option<LocalText>,
@@ -252,14 +255,19 @@ impl Consignment {
         sum_by_product(self.lines.iter().map(|line| (&line.product, &line.quantity)))
     }
 
-    /// Gives a stored one the members that are not stored.
+    /// Gives a stored consignment the present status, which is not stored.
     pub(crate) fn take_status_of(&mut self, present: &Self) {
         self.credit_notes.clone_from(&present.credit_notes);
         self.sources.clone_from(&present.sources);
-        (self.is_void, self.is_cancelled) = (present.is_void, present.is_cancelled);
-        (self.is_incomplete, self.differs_from_invoices) = (present.is_incomplete, present.differs_from_invoices);
-        if let (Some(charges), Some(now), true) = (&mut self.charges, &present.charges, present.is_cancelled) {
-            (charges.deductions, charges.payable) = (now.deductions.clone(), now.payable);
+        self.is_void = present.is_void;
+        self.is_cancelled = present.is_cancelled;
+        self.is_incomplete = present.is_incomplete;
+        self.differs_from_invoices = present.differs_from_invoices;
+        if present.is_cancelled
+            && let (Some(charges), Some(now)) = (&mut self.charges, &present.charges)
+        {
+            charges.deductions.clone_from(&now.deductions);
+            charges.payable = now.payable;
         }
     }
 
@@ -333,7 +341,8 @@ impl TradeLine {
         });
         let (mut price, mut scale) = found.unwrap_or_else(|| derived(minor + 6));
         while scale > minor && price % 10 == 0 {
-            (price, scale) = (price / 10, scale - 1);
+            price /= 10;
+            scale -= 1;
         }
         Some((price, scale as usize))
     }

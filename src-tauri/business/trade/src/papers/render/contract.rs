@@ -24,12 +24,8 @@ pub(super) fn sales_contract(form: &mut Form<'_>, terms: Option<&ContractTerms>)
     if terms.is_some_and(|terms| !terms.is_concluded) {
         form.add_notice(words.label("not-concluded"));
     }
-    form.add_boxes(
-        4,
-        form.heading_facts("contract-number")
-            .into_iter()
-            .chain(form.order_facts()),
-    );
+    let numbers = form.heading_facts("contract-number").into_iter();
+    form.add_boxes(4, numbers.chain(form.order_facts()));
     form.add_parties();
     add_order_terms(form, None);
     form.sheet.add_text(text(words.stacked("contract-preamble")));
@@ -73,7 +69,12 @@ fn add_later_terms(form: &mut Form<'_>, terms: &ContractTerms) {
             form.sheet.add_text(text(f.translate(code, &values)));
         }
     }
-    let added: usize = terms.amendments.iter().map(|(_, one)| one.clauses.len()).sum();
+    // The clauses that amendments have added are the last, in the order of the amendments.
+    let added: usize = terms
+        .amendments
+        .iter()
+        .map(|(_, amendment)| amendment.clauses.len())
+        .sum();
     let mut first = terms.clauses.len().saturating_sub(added);
     for (number, (at, amendment)) in (1u32..).zip(&terms.amendments) {
         let ended = amendment.ended.iter().map(|index| usize::from(*index));
@@ -103,7 +104,8 @@ fn in_each(words: Languages, clause: impl Fn(&LocaleFormat) -> String) -> Vec<Ce
     words.formats().map(|f| text(clause(&f))).collect()
 }
 
-/// The numbered clauses, with a column for each language.
+/// The numbered clauses, with a column for each language: those of the ledger's contract, else the seller's own general
+/// terms, else the standard ones.
 fn clauses_table(form: &Form<'_>, terms: Option<&ContractTerms>) -> Section {
     let words = form.words;
     let count = words.formats().count();

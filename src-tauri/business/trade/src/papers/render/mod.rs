@@ -48,7 +48,7 @@ pub struct Marks {
 }
 
 impl Marks {
-    /// The revision, unless it is the first, which says nothing of revisions.
+    /// The revision to print. A first issue bears no revision number.
     fn later_revision(&self) -> Option<&str> {
         self.revision.as_deref().filter(|revision| *revision != "1")
     }
@@ -100,9 +100,9 @@ pub struct ContractTerms {
 #[derive(Clone, Debug)]
 pub enum Printer {
     Seller(Stationery),
-    /// It signs a purchase order or sales contract; of any other document it makes a copy.
+    /// The buyer signs a purchase order or sales contract, and prints any other document as a copy.
     Buyer(Stationery),
-    /// It makes a copy.
+    /// A third firm, with its name, which prints only copies.
     Other(LocalText),
 }
 
@@ -148,7 +148,7 @@ impl TradeKind {
 }
 
 impl TradeDocument {
-    /// Its number with what tells its file from those of other revisions.
+    /// The number for the file's name, such as `INV-7-rev2` or `INV-7-draft`.
     pub fn file_number(&self) -> String {
         match self.marks.later_revision() {
             Some(revision) => format!("{}-rev{revision}", self.number),

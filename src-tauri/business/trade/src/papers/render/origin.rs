@@ -21,7 +21,10 @@ pub(super) fn application(form: &mut Form<'_>) {
         ]),
     );
     add_parties(form);
-    let destination = trade.transport.as_ref().and_then(|one| one.to.country.as_deref());
+    let destination = trade
+        .transport
+        .as_ref()
+        .and_then(|transport| transport.to.country.as_deref());
     let destination = words.country(destination.unwrap_or(&form.consignee().country));
     let countries = [
         form.origin_fact(),

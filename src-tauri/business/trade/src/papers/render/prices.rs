@@ -17,8 +17,30 @@ use systems::shared::order_terms::Incoterm;
 /// Unit prices are padded with zeros to a common number of decimals, up to this one.
 const MAX_PADDED_SCALE: usize = 4;
 
-/// A row below the goods: label, amount and whether it is emphasised.
-type TotalRow = (String, i64, bool);
+/// A row below the goods.
+struct TotalRow {
+    label: String,
+    amount: i64,
+    is_strong: bool,
+}
+
+impl TotalRow {
+    const fn plain(label: String, amount: i64) -> Self {
+        Self {
+            label,
+            amount,
+            is_strong: false,
+        }
+    }
+
+    const fn strong(label: String, amount: i64) -> Self {
+        Self {
+            label,
+            amount,
+            is_strong: true,
+        }
+    }
+}
 
 impl<'a> Form<'a> {
     /// A table of the lines with position, article number, name and tariff number.
@@ -145,29 +167,29 @@ impl<'a> Form<'a> {
         let terms = if is_credit { String::new() } else { self.incoterm() };
         let total = format!("{} {terms}", words.label("total"));
         let total = total.trim_end().to_owned();
-        let mut section = match has_extras {
-            // Customs would take a sum before discount and fees for the value.
-            true if charges.discount != 0 || !charges.fees.is_empty() || !charges.included_taxes.is_empty() => {
-                table.finish(words.label("subtotal"))
-            }
-            true => table.finish(words.label("goods-value")),
-            false => table.finish(total.clone()),
+        let label = if !has_extras {
+            total.clone()
+        } else if charges.discount != 0 || !charges.fees.is_empty() || !charges.included_taxes.is_empty() {
+            // Customs would take a sum before discount and fees for the value of the goods.
+            words.label("subtotal")
+        } else {
+            words.label("goods-value")
         };
+        let mut section = table.finish(label);
         if trade.lines.is_empty() {
             let head = vec![strong(text(words.stacked("description"))), strong(text(currency))];
             section = Section::ruled(vec![WIDE, NUMBER], head, Vec::new());
         }
-        rows.extend(has_extras.then_some((total, charges.total, true)));
-        rows.extend(
-            charges
-                .included_taxes
-                .iter()
-                .map(|group| self.tax_row("vat-included", group, currency)),
-        );
-        for (label, amount, is_strong) in rows.into_iter().chain(self.payment_rows(charges, due)) {
-            let [label, amount] = [text(label), words.amount(amount, currency)];
-            let [label, amount] = [label, amount].map(|cell| if is_strong { strong(cell) } else { cell });
-            section.add_total_row(label, vec![amount]);
+        if has_extras {
+            rows.push(TotalRow::strong(total, charges.total));
+        }
+        for group in &charges.included_taxes {
+            rows.push(self.tax_row("vat-included", group, currency));
+        }
+        for row in rows.into_iter().chain(self.payment_rows(charges, due)) {
+            let styled = |cell| if row.is_strong { strong(cell) } else { cell };
+            let amount = styled(words.amount(row.amount, currency));
+            section.add_total_row(styled(text(row.label)), vec![amount]);
         }
         self.sheet.add_table(section);
         let spelt = words.join("\n", |f| amount_in_words(charges.total, currency, f.language));
@@ -179,12 +201,11 @@ impl<'a> Form<'a> {
     /// On an invoice with free goods that no price covers, the value that the declaration starts from.
     fn customs_fact(&self, charges: &Charges) -> Cell {
         let free: i64 = self.trade.lines.iter().map(|line| line.terms.customs_value).sum();
-        if free == 0
-            || !matches!(
-                self.document.kind,
-                TradeKind::Invoice { .. } | TradeKind::ProForma { .. }
-            )
-        {
+        let is_invoice = matches!(
+            self.document.kind,
+            TradeKind::Invoice { .. } | TradeKind::ProForma { .. }
+        );
+        if free == 0 || !is_invoice {
             return Cell::default();
         }
         let tax: i64 = charges
@@ -193,25 +214,18 @@ impl<'a> Form<'a> {
             .chain(&charges.included_taxes)
             .map(|group| group.tax)
             .sum();
-        self.fact(
-            "customs-total",
-            self.words.format().money(
-                charges.total - tax - charges.rounding.unwrap_or_default() + free,
-                &charges.currency,
-            ),
-        )
+        let value = charges.total - tax - charges.rounding.unwrap_or_default() + free;
+        self.fact("customs-total", self.words.format().money(value, &charges.currency))
     }
 
     fn tax_row(&self, code: &str, group: &TaxGroup, currency: &str) -> TotalRow {
         let first = self.words.format();
         let rate = first.percent(group.rate);
         let net = first.amount(group.net, currency);
-        (
-            self.words
-                .join(" / ", |f| f.translate(code, &[("rate", &rate), ("net", &net)])),
-            group.tax,
-            false,
-        )
+        let label = self
+            .words
+            .join(" / ", |f| f.translate(code, &[("rate", &rate), ("net", &net)]));
+        TotalRow::plain(label, group.tax)
     }
 
     /// The rows that lead from the sum of the lines to the total.
@@ -220,40 +234,40 @@ impl<'a> Form<'a> {
         let rate = charges
             .discount_rate
             .map(|rate| format!(" {}", words.format().percent(rate)));
-        let mut rows = vec![(
-            words.label("discount") + &rate.unwrap_or_default(),
-            -charges.discount,
-            false,
-        )];
+        let discount = words.label("discount") + &rate.unwrap_or_default();
+        let mut rows = vec![TotalRow::plain(discount, -charges.discount)];
         let name = |fee: &PricedFee| {
             let key = format!("sales.fee.{}", json!(fee.kind).as_str().unwrap_or_default());
             fee.text
                 .clone()
                 .unwrap_or_else(|| words.join(" / ", |f| translate(f.language, &key, &[])))
         };
-        rows.extend(charges.fees.iter().map(|fee| (name(fee), fee.amount, false)));
+        rows.extend(charges.fees.iter().map(|fee| TotalRow::plain(name(fee), fee.amount)));
         // Only under these terms does the seller owe an insurance.
         let incoterm = self.trade.delivery.as_ref().map(|delivery| delivery.incoterm);
         let freight = match incoterm {
             Some(Incoterm::CIF | Incoterm::CIP) => words.label("freight"),
             _ => words.join(" / ", |f| translate(f.language, "sales.fee.freight", &[])),
         };
-        rows.push((freight, charges.freight, false));
-        rows.retain(|(_, amount, _)| *amount != 0);
-        rows.extend(
-            charges
-                .added_taxes
-                .iter()
-                .map(|group| self.tax_row("vat-added", group, &charges.currency)),
-        );
-        rows.extend(charges.rounding.map(|amount| (words.label("rounding"), amount, false)));
+        rows.push(TotalRow::plain(freight, charges.freight));
+        rows.retain(|row| row.amount != 0);
+        for group in &charges.added_taxes {
+            rows.push(self.tax_row("vat-added", group, &charges.currency));
+        }
+        if let Some(rounding) = charges.rounding {
+            rows.push(TotalRow::plain(words.label("rounding"), rounding));
+        }
         let adjustment = match charges.reason.as_str() {
             "" => words.label("adjustment"),
             reason => reason.to_owned(),
         };
         let granted = charges.adjustment + charges.deducted;
-        rows.extend((granted != 0).then_some((adjustment, granted, false)));
-        rows.extend((charges.deducted != 0).then(|| (words.label("less-reductions"), -charges.deducted, false)));
+        if granted != 0 {
+            rows.push(TotalRow::plain(adjustment, granted));
+        }
+        if charges.deducted != 0 {
+            rows.push(TotalRow::plain(words.label("less-reductions"), -charges.deducted));
+        }
         rows
     }
 
@@ -265,19 +279,22 @@ impl<'a> Form<'a> {
         if schedule.len() > 1 {
             let instalments = schedule.iter();
             return instalments
-                .filter_map(|part| Some((one_line(&part.wording), part.amount?, false)))
+                .filter_map(|part| Some(TotalRow::plain(one_line(&part.wording), part.amount?)))
                 .collect();
         }
         let deductions = charges.deductions.iter();
         let mut rows: Vec<_> = deductions
-            .map(|(name, amount)| (one_line(name), -amount, false))
+            .map(|(name, amount)| TotalRow::plain(one_line(name), -amount))
             .collect();
-        let rest = charges.payable - charges.total - rows.iter().map(|(_, amount, _)| amount).sum::<i64>();
+        let rest = charges.payable - charges.total - rows.iter().map(|row| row.amount).sum::<i64>();
         if rest != 0 {
-            rows.push((words.label(if rest < 0 { "not-charged" } else { "added" }), rest, false));
+            rows.push(TotalRow::plain(
+                words.label(if rest < 0 { "not-charged" } else { "added" }),
+                rest,
+            ));
         }
         if !rows.is_empty() {
-            rows.push((words.label(due), charges.payable, true));
+            rows.push(TotalRow::strong(words.label(due), charges.payable));
         }
         rows
     }

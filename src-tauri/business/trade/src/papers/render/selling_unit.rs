@@ -19,14 +19,15 @@ impl SellingUnit {
         translate(language, &key, &[])
     }
 
-    /// What one is called.
+    /// The unit's name in the singular, such as "carton".
     pub(crate) fn name(&self, language: Language) -> String {
         self.translated_name("selling-unit", language)
     }
 }
 
 impl TradeLine {
-    /// Its quantity in millionths of its selling unit. With a broken carton it is printed in the unit of the stock.
+    /// The quantity in millionths of the selling unit. `None` unless that is a whole number: a line with a broken
+    /// carton is printed in the unit of the stock.
     pub(super) fn selling_count(&self) -> Option<i64> {
         self.terms.selling_unit.as_ref()?.whole_count(&self.quantity)
     }

@@ -1,7 +1,7 @@
 //! Lays out the documents for the carrier and the receiver, which show no prices: packing list and shipping instruction.
 
 use super::boxes::Form;
-use super::consignment::TradeLine;
+use super::consignment::{CARTON, TradeLine};
 use super::table::{NUMBER, TEXT, Table, WIDE, text};
 use crate::pricing::{SellingUnit, SellingUnitKind};
 use crate::shipments::types::{Dimensions, PackedRange, PackingList, RangeContent};
@@ -15,7 +15,7 @@ use systems::shared::order_terms::Incoterm;
 use systems::{HasSubjectType, SubjectType};
 use workspace::query::plan_fields::Measures;
 
-/// A product in a range of cartons. The first of a mixed range carries what belongs to the cartons.
+/// One product in a range of cartons. In a mixed range, only the first row shows the cartons' count, size and weight.
 struct PackedRow<'a> {
     range: &'a PackedRange,
     content: &'a RangeContent,
@@ -24,7 +24,8 @@ struct PackedRow<'a> {
 }
 
 impl PackedRow<'_> {
-    /// The unit in which its contents are counted, if not that of the stock. Sold cartons are its packages.
+    /// The selling unit in which the contents are counted, if any. Goods sold by the carton are counted in the unit of
+    /// the stock, since the cartons are the packages.
     fn selling_unit(&self) -> Option<&SellingUnit> {
         let unit = self.line.terms.selling_unit.as_ref()?;
         let count = unit.whole_count(&self.content.per_carton);
@@ -66,7 +67,7 @@ impl PackedRow<'_> {
         let numbered = |code: &str, number: u32| format!("{} {number}", first.message(code));
         let container = range.container.filter(|_| packing.containers.len() > 1);
         let carton = [
-            (range.kind != "CT").then(|| words.join(" / ", |f| f.package_kind(&range.kind))),
+            (range.kind != CARTON).then(|| words.join(" / ", |f| f.package_kind(&range.kind))),
             range.size.map(|size| centimetres(words, size)),
             range.pallet.map(|pallet| numbered("pallet", pallet)),
             container.map(|container| numbered("container", container)),
@@ -80,11 +81,13 @@ impl PackedRow<'_> {
             }
         };
         for (wanted, code) in [(SubjectType::Lot, "lot"), (SubjectType::Item, "serial")] {
-            let goods = self.content.goods.iter().filter(|one| one.is_a(wanted));
+            let goods = self.content.goods.iter().filter(|goods| goods.is_a(wanted));
             let mut seen = BTreeSet::new();
             let mut numbers: Vec<String> = goods.map(with_expiry).collect();
             numbers.retain(|number| seen.insert(number.clone()));
-            details.extend((!numbers.is_empty()).then(|| format!("{} {}", first.message(code), numbers.join(", "))));
+            if !numbers.is_empty() {
+                details.push(format!("{} {}", first.message(code), numbers.join(", ")));
+            }
         }
         // The columns say what these cartons hold, which may be less than those that were sold.
         let note = self.selling_unit().map(|_| words.selling_note(self.line, None));
@@ -131,7 +134,7 @@ pub(super) fn packing_list(form: &mut Form<'_>) {
     if form.trade.packing.containers.len() > 1 {
         add_containers(form);
     }
-    // Beside the signature, so that this is never alone on a page.
+    // The totals go beside the signature, so that the signature is never alone on a page.
     let totals = form
         .package_facts()
         .into_iter()
@@ -185,7 +188,11 @@ fn add_cargo(form: &mut Form<'_>) {
         .as_ref()
         .map(|cargo| cargo.description.as_str());
     form.add_boxes(1, [form.fact("description", cargo.unwrap_or_default())]);
-    let dangerous = form.trade.transport.as_ref().map(|one| one.dangerous_goods.join("\n"));
+    let dangerous = form
+        .trade
+        .transport
+        .as_ref()
+        .map(|transport| transport.dangerous_goods.join("\n"));
     form.add_boxes(1, [form.fact("dangerous-goods", dangerous.unwrap_or_default())]);
 }
 
@@ -233,7 +240,10 @@ pub(super) fn instruction(form: &mut Form<'_>) {
     form.add_boxes(4, numbers.chain([form.invoice_fact()]).chain(form.order_facts()));
     let notify = Some(form.notify_fact()).filter(|cell| !cell.is_empty());
     let notify = notify.unwrap_or_else(|| form.fact("notify", words.label("same-as-consignee")));
-    let carrier = trade.transport.as_ref().and_then(|one| one.carrier.as_deref());
+    let carrier = trade
+        .transport
+        .as_ref()
+        .and_then(|transport| transport.carrier.as_deref());
     let parties = [
         form.party("consignor", &trade.seller),
         form.consignee_fact(),

@@ -86,8 +86,8 @@ impl<'a, T> Table<'a, T> {
         let languages = self.languages;
         let all: Vec<PrintedQuantity> = self.items.iter().map(&quantity).collect();
         let unit = all.first().map(|first| first.unit.as_str());
-        let unit = unit.filter(|unit| all.iter().all(|one| one.unit == *unit));
-        let sum: i128 = all.iter().map(|one| i128::from(one.millionths)).sum();
+        let unit = unit.filter(|unit| all.iter().all(|row| row.unit == *unit));
+        let sum: i128 = all.iter().map(|row| i128::from(row.millionths)).sum();
         let total = unit.map(|_| languages.quantity(sum)).unwrap_or_default();
         let number = |item: &T| languages.quantity(quantity(item).millionths);
         self.add(NUMBER, ["quantity", ""], number, total);
