@@ -1,4 +1,5 @@
-//! Takes a bulk departure or arrival as a report about each container that it can concern, be that one or several.
+//! Applies a bulk departure or arrival to one shipment: finds the containers that it moves, and records it on the
+//! ledger, in the shipment's log, or in both. A container is *rolled* if it has missed its vessel or train.
 
 use super::shipment::Shipment;
 use super::types::BulkMovement;
@@ -17,7 +18,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
 
 /// Whether a container's departure from a place, or its arrival there, is known.
-fn has_made(cargo: &ContainerProgress, kind: StatusKind, place: &Place) -> bool {
+fn is_recorded(cargo: &ContainerProgress, kind: StatusKind, place: &Place) -> bool {
     let is_there = |other: &Option<Place>| other.as_ref().is_some_and(|other| is_same_place(other, place));
     let is_on_leg = |leg: &ContainerLeg| match kind {
         Departed => leg.departed.is_some() && is_there(&leg.from),
@@ -38,7 +39,7 @@ struct Move<'a> {
 }
 
 impl<'a> Move<'a> {
-    fn names(&self, conveyance: Option<&String>) -> bool {
+    fn names_conveyance(&self, conveyance: Option<&String>) -> bool {
         let both = self.given.conveyance.as_ref().zip(conveyance);
         both.is_some_and(|(named, other)| is_same_conveyance(named, other))
     }
@@ -47,46 +48,47 @@ impl<'a> Move<'a> {
         self.given.reported == Some(true)
     }
 
-    /// A rolled container goes on only with another train or vessel than it has missed.
-    fn takes_rolled(&self, cargo: &ContainerProgress) -> bool {
+    /// Whether the movement carries a rolled container, which can go on only with another train or vessel than the one
+    /// that it has missed.
+    fn carries_rolled(&self, cargo: &ContainerProgress) -> bool {
         let missed = cargo.rolled.as_ref().and_then(|rolled| rolled.from.as_ref());
         match (&cargo.conveyance, &self.given.conveyance) {
-            (Some(own), Some(_)) => self.names(Some(own)),
+            (Some(own), Some(_)) => self.names_conveyance(Some(own)),
             (Some(_), None) => self.kind == Departed,
-            (None, Some(_)) => !self.names(missed.or(self.shipment.conveyance())),
+            (None, Some(_)) => !self.names_conveyance(missed.or(self.shipment.conveyance())),
             (None, None) => false,
         }
     }
 
-    /// The containers on the named vessel if some were rolled onto it, or else those that travel together. The one that
-    /// is furthest behind comes first.
-    fn meant(&self) -> Result<Vec<&'a ContainerProgress>> {
+    /// The containers that the action addresses, the one furthest behind first. If it names a vessel onto which single
+    /// containers were rolled, it addresses those; otherwise, the containers that travel together.
+    fn addressed(&self) -> Result<Vec<&'a ContainerProgress>> {
         let shipment = self.shipment;
         let all = || shipment.containers.iter();
-        let is_named = |cargo: &ContainerProgress| self.names(cargo.conveyance.as_ref());
-        let is_of_rolled = all().any(|cargo| shipment.is_apart(cargo) && is_named(cargo));
-        let mut meant = Vec::from_iter(all().filter(|cargo| match cargo.status {
+        let is_named = |cargo: &ContainerProgress| self.names_conveyance(cargo.conveyance.as_ref());
+        let is_for_rolled = all().any(|cargo| shipment.is_apart(cargo) && is_named(cargo));
+        let mut addressed = Vec::from_iter(all().filter(|cargo| match cargo.status {
             // In a port of transshipment, a container still names the vessel that brought it.
             CargoStatus::AtTransshipment if !shipment.is_apart(cargo) && self.kind == Departed => true,
-            _ if is_of_rolled => is_named(cargo),
-            CargoStatus::Rolled if !self.takes_rolled(cargo) => false,
+            _ if is_for_rolled => is_named(cargo),
+            CargoStatus::Rolled if !self.carries_rolled(cargo) => false,
             _ => !shipment.is_apart(cargo),
         }));
-        meant.order_by_key(|cargo| cargo.status);
-        let code = match meant.first() {
+        addressed.order_by_key(|cargo| cargo.status);
+        let code = match addressed.first() {
             None => ErrorCode::BulkCargoRolled,
             Some(last) if last.status > CargoStatus::Delivered => ErrorCode::BulkCargoGone,
-            Some(_) => return Ok(meant),
+            Some(_) => return Ok(addressed),
         };
         let numbers = all().map(|cargo| cargo.container.as_deref().unwrap_or(&shipment.view.number));
         Err(code.with("value", Vec::from_iter(numbers).join(", ")))
     }
 
-    /// The given place, or else where a container is or its next stop.
+    /// The given place. Without one, a container departs from where it is and arrives at its next stop.
     fn place(&self, cargo: &ContainerProgress) -> Place {
         let shipment = self.shipment;
         let stops = Vec::from_iter(shipment.view.legs.iter().map(|leg| &leg.to));
-        let is_reached = |stop: &&Place| has_made(cargo, Arrived, stop) || has_made(cargo, Departed, stop);
+        let is_reached = |stop: &&Place| is_recorded(cargo, Arrived, stop) || is_recorded(cargo, Departed, stop);
         let usual = if self.kind == Departed {
             shipment.place_of(cargo)
         } else {
@@ -96,7 +98,7 @@ impl<'a> Move<'a> {
         movements::place_or(shipment, self.given.place.as_ref(), &shipment.own_spelling(usual))
     }
 
-    /// Whether the rules take it as the shipment's next movement, and not only as a reported one.
+    /// Whether this is the movement that the ledger expects next. Any other must be signed as `reported`.
     fn continues_ledger(&self, place: &Place) -> bool {
         match self.shipment.view.stage {
             Stage::UnderWay => self.kind == Arrived,
@@ -104,7 +106,7 @@ impl<'a> Move<'a> {
         }
     }
 
-    /// Says why it is neither the next movement of a container nor one that its history lacks.
+    /// Fails unless the report is the container's next movement, or fills a gap in its history.
     fn require_next(&self, cargo: &ContainerProgress, report: &Report, has_any_left: bool) -> Result<()> {
         let place = self.shipment.place_of(cargo);
         let is_there = report.is_at(Some(place)) || report.is_at(cargo.place.as_ref());
@@ -127,35 +129,36 @@ impl<'a> Move<'a> {
         }
     }
 
-    /// Those of the meant containers that it moves.
+    /// The addressed containers that have yet to make this movement and are able to.
     fn moved(
         &self,
-        meant: &[&'a ContainerProgress],
+        addressed: &[&'a ContainerProgress],
         report: &Report,
         place: &Place,
     ) -> Result<Vec<&'a ContainerProgress>> {
-        let mut moved = meant.to_vec();
-        moved.retain(|cargo| !has_made(cargo, self.kind, place));
+        let mut moved = addressed.to_vec();
+        moved.retain(|cargo| !is_recorded(cargo, self.kind, place));
         let is_undisputed = self.continues_ledger(place)
             && !self.is_signed(report)
             && self.shipment.containers.iter().all(|cargo| cargo.rolled.is_none());
         let Some(last) = moved.first().copied() else {
             return if is_undisputed {
-                Ok(meant.to_vec())
+                Ok(addressed.to_vec())
             } else {
                 Err(ErrorCode::BulkRecorded.into())
             };
         };
         if !is_undisputed && !self.is_reported() {
-            let has_any_left = meant.iter().any(|cargo| cargo.status >= CargoStatus::InTransit);
-            // Filling in the history of some is no reason to pass over the one that is furthest behind in silence.
+            let has_any_left = addressed.iter().any(|cargo| cargo.status >= CargoStatus::InTransit);
+            // If the container furthest behind cannot move, the user is told why. Others that cannot are left out.
             self.require_next(last, report, has_any_left)?;
             moved.retain(|cargo| self.require_next(cargo, report, has_any_left).is_ok());
         }
         Ok(moved)
     }
 
-    fn require_free(&self, moved: &[&ContainerProgress]) -> Result<()> {
+    /// Cargo under a customs hold cannot depart, unless the carrier reports that it has.
+    fn require_not_held(&self, moved: &[&ContainerProgress]) -> Result<()> {
         let mut holds = moved.iter().flat_map(|cargo| &cargo.holds);
         let is_held = holds.any(|hold| hold.kind == StatusKind::Held)
             || self.shipment.view.filings.iter().any(|filing| filing.held.is_some());
@@ -197,8 +200,8 @@ pub(super) fn move_cargo(
         kind,
         given,
     };
-    let meant = movement.meant()?;
-    let last = meant[0];
+    let addressed = movement.addressed()?;
+    let last = addressed[0];
     let place = movement.place(last);
     if kind == Departed && given.place.is_none() && last.is_at_end && journey.is_destination(Some(&place)) {
         return Err(ErrorCode::BulkAtDestination.into());
@@ -209,21 +212,23 @@ pub(super) fn move_cargo(
         mode: given.mode,
         ..reports::newest_report(journey, kind, &place, given.at.clone())
     };
-    let moved = movement.moved(&meant, &report, &place)?;
-    movement.require_free(&moved)?;
-    let is_of_all = moved.len() == shipment.containers.len();
+    let moved = movement.moved(&addressed, &report, &place)?;
+    movement.require_not_held(&moved)?;
+    let moves_all = moved.len() == shipment.containers.len();
+    // The ledger moves with the first container, and reaches the destination with the last.
     let is_for_ledger = !movement.is_signed(&report)
-        && (is_of_all || !(journey.is_shared_end(&report) || movement.is_overtaken(&report)));
+        && (moves_all || !(journey.is_shared_end(&report) || movement.is_overtaken(&report)));
     let mut step = Step::default();
     if is_for_ledger {
         let skips_stage = movement.is_reported() || !movement.continues_ledger(&place);
         step = movements::record(workspace, shipment, &report, &place, skips_stage)?;
     }
-    // A record counts for all containers that travel together, unless the log says whose it is.
-    let is_told = journey
+    // A signed movement counts for all containers that travel together, so those need no entries in the log, unless the
+    // log already attributes the movement to single containers.
+    let is_in_log = journey
         .logged()
         .any(|known| known.is_like(&report.status) && known.is_then(&report.status));
-    if is_for_ledger && is_of_all && !is_told && !moved.iter().any(|cargo| shipment.is_apart(cargo)) {
+    if is_for_ledger && moves_all && !is_in_log && !moved.iter().any(|cargo| shipment.is_apart(cargo)) {
         return Ok(step);
     }
     let own = Vec::from_iter(moved.iter().map(|cargo| Report {

@@ -44,6 +44,7 @@ pub(crate) fn draft(
     }
     let travelling = || open.iter().filter(|shipment| !shipment.is_at_destination());
     let is_under_way = |shipment: &&Shipment| shipment.view.stage == Stage::UnderWay;
+    // A shipment that the ledger has under way can still depart from a later stop at which it was reported.
     let waiting = travelling()
         .filter(|shipment| !is_under_way(shipment) || !is_same_place(shipment.present_place(), shipment.place()));
     let conveyance = open.first().and_then(Shipment::conveyance);

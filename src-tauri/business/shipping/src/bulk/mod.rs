@@ -41,7 +41,7 @@ use workspace::roles::guard::check_with_role;
 use workspace::signing::sanctions::require_no_hit;
 use workspace::signing::types::RecordStatus;
 
-/// Shipments in one action. Lists show the changes of this many unconfirmed records.
+/// The most shipments in one action. It is also the most unconfirmed records whose changes the lists show.
 const MAX_SHIPMENTS: usize = 2_000;
 const MAX_DELAY_DAYS: u32 = 365;
 
@@ -71,7 +71,7 @@ impl Step {
         payloads.chain(self.log.iter().map(|change| (&change.0, &change.1)))
     }
 
-    /// Lists a value, if it changes.
+    /// Adds a value to the preview, if it changes.
     fn show(&mut self, field: &str, before: Option<BulkValue>, after: Option<BulkValue>) {
         if before != after {
             let field = field.to_owned();
@@ -90,7 +90,7 @@ fn time_at(time: Time, place: &Place) -> BulkValue {
 /// An action whose records are signed and checked, but not submitted.
 struct Prepared {
     lines: Vec<BulkLine>,
-    /// Each with the index of its line.
+    /// Each record with the index of its shipment in `lines`.
     records: Vec<(usize, (Record, SaltedFields))>,
     fingerprint: String,
 }
@@ -130,11 +130,13 @@ fn check_action(action: &BulkAction) -> Result<()> {
 /// The records for one shipment; the error says why it is passed over.
 fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> Result<Step> {
     let workspace = pending.workspace;
-    // Detention runs after the delivery.
-    let is_freight = matches!(action, BulkAction::Edit(edit) if edit.freight.is_some());
-    if !(matches!(action, BulkAction::Restore {})
-        || (is_freight && shipment.view.stage == systems::view::Stage::Delivered))
-    {
+    let may_be_closed = match action {
+        BulkAction::Restore {} => true,
+        // Detention runs on after the delivery, so the freight terms stay editable.
+        BulkAction::Edit(edit) => edit.freight.is_some() && shipment.view.stage == systems::view::Stage::Delivered,
+        _ => false,
+    };
+    if !may_be_closed {
         shipment.require_open()?;
     }
     let us = workspace.party();
@@ -180,8 +182,14 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let identity = workspace.identity();
     let pending = workspace.pending();
     let mut found = Shipment::load_all(&pending, &subjects)?;
-    let (mut composer, mut consignees) = (Composer::new(workspace), BTreeMap::new());
-    let (mut lines, mut owners, mut drafts, mut content) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut composer = Composer::new(workspace);
+    let mut consignees = BTreeMap::new();
+    let mut lines = Vec::new();
+    let mut drafts = Vec::new();
+    // For each draft, the index of its line.
+    let mut line_indexes = Vec::new();
+    // The input of the fingerprint: each shipment's version and new records, and then which are passed over.
+    let mut fingerprinted = Vec::new();
     for (index, subject) in subjects.iter().enumerate() {
         let mut line = BulkLine {
             shipment: subject.clone(),
@@ -214,8 +222,8 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
         match drafted {
             Ok((own, step)) => {
                 let text = serde_json::to_vec(&(shipment.entry.count, Vec::from_iter(step.records())));
-                content.extend(text.map_err(UserError::bad_reply)?);
-                owners.extend(own.iter().map(|_| index));
+                fingerprinted.extend(text.map_err(UserError::bad_reply)?);
+                line_indexes.extend(own.iter().map(|_| index));
                 drafts.extend(own);
                 line.changes = step.changes;
                 if let Some(eta) = step.eta {
@@ -228,21 +236,21 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     }
     let (drafts, salted): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
     let records = sign_all(workspace, &identity, &drafts)?;
-    for (index, outcome) in owners.iter().zip(check_with_role(workspace, &records)?) {
+    for (index, outcome) in line_indexes.iter().zip(check_with_role(workspace, &records)?) {
         if let Err(violation) = outcome {
             pass_over(&mut lines, *index, violation.into());
         }
     }
-    content.extend(lines.iter().map(|line| u8::from(line.passed_over.is_some())));
+    fingerprinted.extend(lines.iter().map(|line| u8::from(line.passed_over.is_some())));
     let is_valid = |(index, _): &(usize, _)| lines.get(*index).is_some_and(|line| line.passed_over.is_none());
     Ok(Prepared {
-        records: owners
+        records: line_indexes
             .into_iter()
             .zip(records.into_iter().zip(salted))
             .filter(is_valid)
             .collect(),
         lines,
-        fingerprint: short_hash(&content),
+        fingerprint: short_hash(&fingerprinted),
     })
 }
 
@@ -290,7 +298,7 @@ pub(crate) fn sign(
             &prepared.changes(workspace)?,
         )?)?;
     }
-    let (owners, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();
+    let (line_indexes, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();
     private::store_openings(workspace, &records, salted)?;
     let receipts = if records.is_empty() {
         Vec::new()
@@ -299,7 +307,7 @@ pub(crate) fn sign(
     };
     private::discard_refused(workspace, &receipts)?;
     let mut signed = Vec::with_capacity(receipts.len());
-    for (index, receipt) in owners.into_iter().zip(receipts) {
+    for (index, receipt) in line_indexes.into_iter().zip(receipts) {
         match receipt.outcome {
             Outcome::Confirmed { .. } => signed.push((receipt.id.to_string(), RecordStatus::Confirmed)),
             Outcome::Signed => signed.push((receipt.id.to_string(), RecordStatus::Signed)),

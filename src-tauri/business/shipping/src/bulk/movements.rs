@@ -23,6 +23,10 @@ use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
 use workspace::query::pending::PendingView;
 
+/// The ledger's limits on the seals of one departure.
+const MAX_SEALS: usize = 10;
+const MAX_SEAL_CHARS: usize = 40;
+
 fn one_place(place: &Place) -> Option<BulkValue> {
     Some(BulkValue::Places(vec![place.clone()]))
 }
@@ -51,8 +55,8 @@ fn seals(workspace: &Workspace, shipment: &Shipment) -> Result<Vec<String>> {
         .filter(|seal| !seal.is_empty() && *seal != workspace::query::plan_fields::NO_VALUE)
         .map(str::to_owned)
         .collect();
-    // More than a departure holds stay with the plan.
-    let fits = seals.len() <= 10 && seals.iter().all(|seal| seal.chars().count() <= 40);
+    // Seals that do not fit into a departure stay only in the plan.
+    let fits = seals.len() <= MAX_SEALS && seals.iter().all(|seal| seal.chars().count() <= MAX_SEAL_CHARS);
     Ok(if fits { seals } else { Vec::new() })
 }
 
@@ -113,7 +117,7 @@ pub(super) fn record(
     Ok(step)
 }
 
-/// The delivery of cargo whose arrival no report has dated. It stands in for that.
+/// Enters a delivery as a report, for cargo whose arrival is not on the ledger. The arrival gets the delivery's time.
 fn report_delivery(workspace: &Workspace, shipment: &Shipment, at: &EventTime) -> Result<Step> {
     let journey = shipment.journey()?;
     let is_there = shipment.containers.iter().all(|cargo| cargo.is_at_end);
@@ -143,7 +147,7 @@ pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &Event
     let (State::Shipment(state), Stage::AtPlace, true) = (&*shipment.entry.state, view.stage, may_end_here) else {
         return report_delivery(pending.workspace, shipment, at);
     };
-    // The first link is the plan, which counts nothing.
+    // The first link of custody comes from the plan, and is no count of packages.
     let counted = view.custody.iter().skip(1).next_back();
     let packages = counted.map_or(state.packages, |link| link.packages.min(state.packages));
     let delivered = Delivered {
@@ -157,6 +161,7 @@ pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &Event
     Ok(step)
 }
 
+/// Raises a delay, and moves the ETA by its days unless the shipment is at its destination.
 pub(super) fn delay(shipment: &Shipment, delay: &BulkDelay) -> Result<Step> {
     let view = &shipment.view;
     let stated = view.expected.as_ref().or(view.due.as_ref());
@@ -175,8 +180,8 @@ pub(super) fn delay(shipment: &Shipment, delay: &BulkDelay) -> Result<Step> {
     }));
     step.eta = expected;
     step.show("delay", None, Some(BulkValue::Text(delay.note.clone())));
-    let [before, after] = [before, expected.or(before)].map(|eta| Some(time_at(eta?, &shipment.destination)));
-    step.show("eta", before, after);
+    let shown = |eta: Time| time_at(eta, &shipment.destination);
+    step.show("eta", before.map(shown), expected.or(before).map(shown));
     Ok(step)
 }
 
@@ -195,6 +200,7 @@ pub(super) fn end_delay(shipment: &Shipment, note: &str) -> Step {
     step
 }
 
+/// Corrects the latest signed movement as not having occurred. A first ETA that was entered with it goes too.
 pub(super) fn undo(workspace: &Workspace, shipment: &Shipment, note: &str) -> Result<Step> {
     let last = shipment
         .view

@@ -17,16 +17,16 @@ use workspace::open_ledger::Workspace;
 use workspace::query::amendment::initial_amendment;
 use workspace::query::plan_fields::PlanFields;
 
-/// Amends a shipment by `change`, which lists what it changes.
+/// Builds an amendment, which only the planner or the forwarder may sign. `change` edits it and fills the preview.
 fn amend(
     shipment: &Shipment,
     us: &Party,
     change: impl FnOnce(&mut Amendment<ShipmentPlanned>, &mut Step),
 ) -> Result<Step> {
     let is_forwarder = matches!(&*shipment.entry.state, State::Shipment(state) if state.is_forwarded_by(us));
+    let may_amend = is_forwarder || shipment.subject.owner() == Some(*us);
     let next = initial_amendment(&shipment.entry.state, &shipment.records);
-    let ours = next.filter(|_| is_forwarder || shipment.subject.owner() == Some(*us));
-    let Some(Payload::ShipmentAmended(mut amendment)) = ours else {
+    let (true, Some(Payload::ShipmentAmended(mut amendment))) = (may_amend, next) else {
         return Err(ErrorCode::BulkNotOurs.into());
     };
     let mut step = Step::default();
@@ -45,11 +45,9 @@ fn set_time(step: &mut Step, field: &str, old: &mut Option<Time>, new: Option<Ti
 pub(super) fn edit(shipment: &Shipment, us: &Party, edit: &BulkEdit) -> Result<Step> {
     let departed = shipment.last_departure().map(|movement| movement.at.time);
     let departure = departed.or(edit.departs).or(shipment.leg.departs);
-    // A day without a time is its last moment.
-    if edit
-        .eta
-        .zip(departure)
-        .is_some_and(|(eta, departure)| eta.plus_millis(DAY_MILLIS) < departure)
+    // A day without a time is stored as its last moment, so the comparison allows a day.
+    if let Some((eta, departure)) = edit.eta.zip(departure)
+        && eta.plus_millis(DAY_MILLIS) < departure
     {
         return Err(ErrorCode::BulkEtaEarly.into());
     }
@@ -137,24 +135,24 @@ pub(super) fn reroute(shipment: &Shipment, us: &Party, stops: &[StopChange]) -> 
     })
 }
 
+fn show_stage(step: &mut Step, before: Stage, after: Stage) {
+    step.show("stage", Some(BulkValue::Stage(before)), Some(BulkValue::Stage(after)));
+}
+
 pub(super) fn cancel(shipment: &Shipment, us: &Party, reason: Option<String>) -> Result<Step> {
     amend(shipment, us, |amendment, step| {
-        (amendment.lifecycle, amendment.reason) = (Lifecycle::Cancelled, reason);
-        let [before, after] = [shipment.view.stage, Stage::Cancelled].map(BulkValue::Stage);
-        step.show("stage", Some(before), Some(after));
+        amendment.lifecycle = Lifecycle::Cancelled;
+        amendment.reason = reason;
+        show_stage(step, shipment.view.stage, Stage::Cancelled);
     })
 }
 
 pub(super) fn restore(shipment: &Shipment, us: &Party) -> Result<Step> {
     amend(shipment, us, |amendment, step| {
         if std::mem::take(&mut amendment.lifecycle) == Lifecycle::Cancelled {
-            let stage = amendment
-                .details
-                .cargo
-                .as_ref()
-                .map_or(Stage::Planned, |_| Stage::Packed);
-            let [before, after] = [Stage::Cancelled, stage].map(BulkValue::Stage);
-            step.show("stage", Some(before), Some(after));
+            let has_cargo = amendment.details.cargo.is_some();
+            let stage = if has_cargo { Stage::Packed } else { Stage::Planned };
+            show_stage(step, Stage::Cancelled, stage);
         }
     })
 }

@@ -15,7 +15,8 @@ use systems::shared::goods::{EventTime, Place};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change};
 
-/// The rules judge a step as a whole. Its records have no ids yet, and none of them refers to another.
+/// Collects the records instead of signing them, since the rules check a step as a whole. A placeholder serves as each
+/// record's id, which is safe because none of the records refers to another.
 impl Sink for &mut Step {
     fn sign(&mut self, (payload, _): Change) -> Result<Hash> {
         let stand_in = Hash::of(payload.body().to_string().as_bytes());
@@ -28,7 +29,8 @@ impl Sink for &mut Step {
     }
 }
 
-/// A report that is as new as the newest so far. The present time would differ between preview and signing.
+/// A report entered by hand. It is noted at the time of the newest report or ETA so far, because the present time would
+/// differ between preview and signing, and so change the fingerprint.
 pub(super) fn newest_report(journey: &Journey, kind: StatusKind, place: &Place, at: EventTime) -> Report {
     let logged = journey.logged().filter_map(|report| report.noted);
     let status = ShipmentStatus {
@@ -54,7 +56,7 @@ pub(super) fn log(
     details::change(workspace, &journey.subject, &log.stored())
 }
 
-/// Adds reports of what has happened to a step, with the records that follow from them as from a carrier's.
+/// Logs the reports in a step, and adds the ledger's records that follow from them, as for a carrier's reports.
 pub(super) fn take_in(workspace: &Workspace, journey: &Journey, reports: Vec<Report>, step: &mut Step) -> Result<()> {
     let setting = Setting::of(workspace)?;
     let before = journey.clone().with_origins(workspace)?;
@@ -66,7 +68,8 @@ pub(super) fn take_in(workspace: &Workspace, journey: &Journey, reports: Vec<Rep
         if report.time() > setting.now.plus_millis(CLOCK_SLACK_MILLIS) {
             return Err(ErrorCode::StatusFuture.into());
         }
-        // A movement that was signed for the others at the same time must not be taken for that of this container.
+        // A movement signed at the same time for the other containers is logged first. Otherwise it would be taken for
+        // the movement of this container alone.
         let mut simultaneous = before.movements.iter().filter(|signed| signed.is_told_by(&report));
         if let Some(signed) = simultaneous.find(|signed| !intake.journey.is_logged(signed)) {
             intake.log(signed.report())?;
@@ -95,11 +98,13 @@ pub(super) fn describe(reports: &[Report]) -> Vec<(&'static str, BulkValue)> {
         (event, BulkValue::Places(vec![place.clone()])),
         ("at", time_at(first.time(), place)),
     ];
-    values.extend((!numbers.is_empty()).then(|| ("container", BulkValue::Text(numbers.join(", ")))));
+    if !numbers.is_empty() {
+        values.push(("container", BulkValue::Text(numbers.join(", "))));
+    }
     values
 }
 
-/// Takes back the latest movement if a person has entered it as a report, and the ledger has only earlier ones.
+/// Takes back the latest movement if it is only in the log: entered by hand, and later than all signed movements.
 pub(super) fn undo(workspace: &Workspace, shipment: &Shipment) -> Result<Option<Step>> {
     let journey = shipment.journey()?;
     let signed = journey.movements.last().map(|step| step.status.at.time);

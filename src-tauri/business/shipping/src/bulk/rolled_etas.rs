@@ -13,7 +13,7 @@ use formats::status_words::StatusKind;
 use ledger::{DAY_MILLIS, Time};
 use workspace::open_ledger::Workspace;
 
-/// The containers that were rolled on their own and have yet to arrive.
+/// The containers that missed the vessel of the rest of their shipment, and have yet to arrive.
 pub(super) fn rolled_apart(shipment: &Shipment) -> impl Iterator<Item = &ContainerProgress> {
     let containers = shipment.containers.iter();
     containers.filter(|cargo| shipment.is_apart(cargo) && cargo.status < CargoStatus::Arrived)
@@ -26,7 +26,7 @@ struct Rolled<'a> {
 }
 
 impl<'a> Rolled<'a> {
-    /// None if the action is for the whole shipment. One with nothing on the named vessel is passed over.
+    /// None if the action is for the whole shipment. Fails if the shipment has nothing on the named vessel.
     fn find(shipment: &'a Shipment, vessel: Option<&String>) -> Result<Option<Self>> {
         let Some(vessel) = vessel else { return Ok(None) };
         let is_aboard = |own: Option<&String>| own.is_some_and(|own| is_same_conveyance(own, vessel));
@@ -41,7 +41,8 @@ impl<'a> Rolled<'a> {
         Err(ErrorCode::BulkUnchanged.into())
     }
 
-    /// `new_eta` gets a container's present ETA at the port of discharge, and then that beyond it.
+    /// Logs new ETAs for the containers. `new_eta` maps a present ETA to the new one, and is asked for the port of
+    /// discharge and for the destination beyond it.
     fn log_etas(
         &self,
         workspace: &Workspace,
@@ -91,6 +92,7 @@ pub(super) fn edit(workspace: &Workspace, shipment: &Shipment, edit: &BulkEdit) 
     let mut rest = edit.clone();
     let eta = rest.eta.take();
     let mut step = plan::edit(shipment, &us, &rest)?;
+    // The ETA goes into the log, so an amendment that changes nothing else is not signed.
     if step.changes.is_empty() && edit.freight.is_none() {
         step.payloads.clear();
     }
@@ -114,7 +116,8 @@ pub(super) fn delay(workspace: &Workspace, shipment: &Shipment, delay: &BulkDela
     Ok(step)
 }
 
-/// A new ETA of the shipment outdates those of its containers only if it is new to them all. Otherwise it is logged.
+/// Makes the containers that travel together follow the shipment's new ETA. A date that is new supersedes their own
+/// ETAs by itself. A date that was stated before does not, so it is logged for each container.
 pub(super) fn align_etas(workspace: &Workspace, shipment: &Shipment, eta: Time, step: &mut Step) -> Result<()> {
     let journey = shipment.journey()?;
     let is_final = journey.eta_section() == Section::Beyond;

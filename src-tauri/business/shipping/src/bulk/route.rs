@@ -58,14 +58,16 @@ fn add_stop(legs: &mut Vec<Leg>, stop: Place) {
         departs: None,
         ..leg.clone()
     };
-    (leg.to, leg.arrives) = (stop, None);
+    leg.to = stop;
+    leg.arrives = None;
     legs.insert(index + 1, rest);
 }
 
 /// Joins the leg at `index` with the next one, whose mode is given up.
 fn remove_stop(legs: &mut Vec<Leg>, index: usize) {
     let next = legs.remove(index + 1);
-    (legs[index].to, legs[index].arrives) = (next.to, next.arrives);
+    legs[index].to = next.to;
+    legs[index].arrives = next.arrives;
 }
 
 /// Changes the stops of the legs that lie ahead. A route without any stops gets the new ones, since sheets often give
@@ -74,6 +76,7 @@ pub fn change_stops(route: &mut Vec<Leg>, legs_done: usize, changes: &[StopChang
     let is_direct = route.len() == 1;
     let mut legs = route.split_off(legs_done.min(route.len()));
     for change in changes {
+        // The leg that ends at the stop to be replaced.
         let index = change.instead_of.as_ref().map(resolve).and_then(|old| {
             let mut stops = legs.iter().skip(1);
             stops.position(|leg| is_same_place(&leg.from, &old))
@@ -85,9 +88,12 @@ pub fn change_stops(route: &mut Vec<Leg>, legs_done: usize, changes: &[StopChang
         match (index, change.via.as_ref().map(resolve)) {
             (Some(index), Some(stop)) if is_same_place(&legs[index].to, &stop) => {}
             (Some(index), Some(stop)) if is_new(&stop) => {
-                (legs[index].to, legs[index].arrives) = (stop.clone(), None);
-                (legs[index + 1].from, legs[index + 1].departs) = (stop, None);
+                legs[index].to = stop.clone();
+                legs[index].arrives = None;
+                legs[index + 1].from = stop;
+                legs[index + 1].departs = None;
             }
+            // No new stop is given, or the route already has it.
             (Some(index), _) => remove_stop(&mut legs, index),
             (None, Some(stop)) if is_new(&stop) && (is_direct || change.instead_of.is_none()) => {
                 add_stop(&mut legs, stop);

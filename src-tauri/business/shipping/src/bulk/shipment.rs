@@ -37,7 +37,7 @@ pub(super) struct Shipment {
 }
 
 impl Shipment {
-    /// Leaves out those that are unknown or lack their plan.
+    /// Leaves out shipments that are unknown or lack their plan.
     pub(super) fn load_all(pending: &PendingView<'_>, subjects: &[Subject]) -> Result<BTreeMap<Subject, Self>> {
         let all = Vec::from_iter(pending.find_shipments(subjects)?);
         let journeys = read_each(&all, |(subject, found)| {
@@ -106,7 +106,7 @@ impl Shipment {
         }
     }
 
-    /// Whether a container was rolled and others were not.
+    /// Whether a container travels apart: it has missed its vessel, and others of the shipment have not.
     pub(super) fn is_apart(&self, cargo: &ContainerProgress) -> bool {
         self.journey.as_ref().is_some_and(|journey| cargo.is_apart(journey))
     }
@@ -133,7 +133,7 @@ impl Shipment {
         reported.unwrap_or_else(|| self.place())
     }
 
-    /// That of the container that is furthest behind on its train or vessel.
+    /// The place of the container that is furthest behind, among those that travel together.
     pub(super) fn present_place(&self) -> &Place {
         let together = self.containers.iter().filter(|cargo| !self.is_apart(cargo));
         let last = together.min_by_key(|cargo| cargo.status);
@@ -147,8 +147,8 @@ impl Shipment {
             .rfind(|movement| movement.event == MovementKind::Departed)
     }
 
-    /// Its train or vessel, as on the board: that of the latest departure that names one, unless the plan has named
-    /// another since.
+    /// The train or vessel that the board shows: the one named last, by a change of the plan or by a departure that has
+    /// not been taken back.
     pub(super) fn conveyance(&self) -> Option<&String> {
         let mut planned = None;
         let mut current = None;

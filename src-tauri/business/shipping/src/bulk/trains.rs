@@ -22,7 +22,7 @@ fn step_of(row: &Row, cargo: Option<&ContainerProgress>) -> TrainStep {
         Some(cargo) if cargo.is_at_end => TrainStep::Deliver,
         Some(cargo) if cargo.status == CargoStatus::InTransit => TrainStep::Arrive,
         Some(cargo) if cargo.status < CargoStatus::InTransit => TrainStep::Depart,
-        _ if row.transport.as_ref().is_some_and(|one| one.at_destination) => TrainStep::Deliver,
+        _ if row.transport.as_ref().is_some_and(|transport| transport.at_destination) => TrainStep::Deliver,
         _ if row.has_status(Stage::UnderWay) => TrainStep::Arrive,
         _ => TrainStep::Depart,
     }
@@ -55,7 +55,7 @@ fn by_frequency<'a, T: Clone + PartialEq + 'a>(values: impl Iterator<Item = &'a 
     found
 }
 
-/// Gives a row the place and the ETA of its containers on this run. Returns how many have missed it, and its next step.
+/// Gives a row the ETA of its containers on this run. Returns how many containers missed the run, and the next step.
 fn show_progress(pending: &PendingView<'_>, row: &mut Row) -> Result<(u32, TrainStep)> {
     let Some(freight) = Freight::of_row(pending, row)? else {
         return Ok((0, step_of(row, None)));
@@ -113,29 +113,32 @@ pub(crate) fn trains(workspace: &Workspace, list: Option<&ListQuery>, offset: u3
     let mut trains = Vec::new();
     for (run, mut rows) in runs {
         let mut rolled = 0;
-        let mut etas = BTreeMap::<_, (Option<String>, TrainStep)>::new();
+        let mut shared_results = BTreeMap::<_, (Option<String>, TrainStep)>::new();
         let mut steps = Vec::new();
         for row in &mut rows {
-            // Of single containers that are on their way with the same stage and signed ETA, one speaks for all.
+            // Reading a shipment's progress is slow. Shipments of one container that have the same stage and signed ETA
+            // share the result of the first, unless they stand at a stop.
             let is_single = row
                 .transport
                 .as_ref()
                 .is_some_and(|transport| transport.more_containers.is_none());
             let alike =
                 (is_single && !row.has_status(Stage::AtPlace)).then(|| (row.status.clone(), row.expected.clone()));
-            if let Some((eta, step)) = alike.as_ref().and_then(|signed| etas.get(signed)) {
+            if let Some((eta, step)) = alike.as_ref().and_then(|signed| shared_results.get(signed)) {
                 row.expected.clone_from(eta);
                 steps.push(*step);
                 continue;
             }
             let (missed, step) = show_progress(&pending, row)?;
             steps.push(step);
-            rolled += if is_single { 0 } else { missed };
-            etas.extend(
-                alike
-                    .filter(|_| missed == 0)
-                    .map(|signed| (signed, (row.expected.clone(), step))),
-            );
+            if !is_single {
+                rolled += missed;
+            }
+            if let Some(signed) = alike
+                && missed == 0
+            {
+                shared_results.insert(signed, (row.expected.clone(), step));
+            }
         }
         trains.extend(train((run, rows), rolled, next_step(&steps)));
     }

@@ -1,4 +1,4 @@
-//! Compares a container's ETA with the first that was stated for the same place.
+//! Finds how far a container's ETA has slipped: the days by which it is later than the first ETA for the same place.
 
 use super::types::ContainerProgress;
 use crate::journey::Journey;
@@ -21,7 +21,7 @@ use workspace::signing::types::SignResult;
 
 /// A few hours can move an ETA to the next day, so one day is shown but does not alert.
 const ALERT_DAYS: u32 = 2;
-/// An ETA that lies further back had the wrong year.
+/// An ETA more than this many days before the current one was entered with the wrong year, and is ignored.
 const MAX_SLIP_DAYS: i64 = 300;
 
 /// The largest slip; one that alerts comes first.
@@ -64,6 +64,7 @@ impl Journey {
             .ok()
             .filter(|days| *days > 0)?;
         let first = first.to_string();
+        // An accepted slip alerts again once it has grown by `ALERT_DAYS`.
         let is_accepted = self.log.accepted_slips.iter().any(|slip| {
             slip.container.as_ref() == container && slip.first == first && days < slip.days.saturating_add(ALERT_DAYS)
         });
@@ -75,7 +76,7 @@ impl Journey {
         })
     }
 
-    /// At the port of discharge and at a destination beyond it.
+    /// A container's slips at the port of discharge and at a destination beyond it.
     fn slips_of(&self, cargo: &ContainerProgress) -> Vec<EtaSlip> {
         let etas = [(&cargo.eta, Section::Discharge), (&cargo.final_eta, Section::Beyond)].into_iter();
         etas.filter_map(|(eta, section)| self.slip_to(eta.as_ref()?, cargo.container.as_ref(), section))
@@ -117,7 +118,7 @@ pub(super) fn settle(workspace: &Workspace, shipment: &Subject, is_mistake: bool
     sign_log(workspace, &journey, log)
 }
 
-/// Lets the ETA of a day count again, or without a day, lets accepted slips alert again.
+/// Takes back [`settle`]: the ETA of `day` counts again, or without a day, accepted slips alert again.
 pub(super) fn reopen(workspace: &Workspace, shipment: &Subject, day: Option<&str>) -> Result<SignResult> {
     let journey = Journey::load_for_change(workspace, shipment)?;
     let mut log = journey.log.clone();

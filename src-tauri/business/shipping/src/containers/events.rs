@@ -34,7 +34,7 @@ pub fn as_events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<St
     Ok(events)
 }
 
-/// A time as a [`StatusEvent`] has it.
+/// Formats a time for a [`StatusEvent`]: RFC 3339, with the event's own offset if that can be read.
 pub fn event_time(at: &EventTime) -> String {
     let local =
         chrono::DateTime::from_timestamp_millis(at.time.millis()).zip(at.zone.parse::<chrono::FixedOffset>().ok());

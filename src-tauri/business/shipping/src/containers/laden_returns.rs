@@ -16,7 +16,8 @@ fn may_be_transfer(journey: &Journey, report: &Report) -> bool {
 }
 
 impl ContainerProgress {
-    /// Whether a report from the port of discharge, the last of its history so far, shows it back in the terminal.
+    /// Whether a report from the port of discharge shows the container back in the terminal. The report must already be
+    /// the last entry of `history`.
     pub(super) fn comes_back_with(&self, journey: &Journey, report: &Report) -> bool {
         match (report.kind(), self.status) {
             _ if self.empty_returned.is_some() => false,
@@ -32,7 +33,8 @@ impl ContainerProgress {
         }
     }
 
-    /// Without hours, a gate-in is sorted before the gate-out of its day. What came by sea must have left first.
+    /// Reports without hours sort a gate-in before the gate-out of the same day. A container that came by sea must have
+    /// left the terminal first, so such a gate-in is its return.
     fn has_gate_in_on_day_of(&self, gate_out: &Report) -> bool {
         self.history.iter().any(|event| {
             event.kind == StatusKind::GateIn
@@ -42,7 +44,7 @@ impl ContainerProgress {
         })
     }
 
-    /// Its free time in the terminal runs on as if it had never left.
+    /// Puts the container back in the terminal, where its free time runs on as if it had never left.
     pub(super) fn put_back(&mut self, report: &Report) {
         self.status = CargoStatus::Discharged;
         self.picked_up = None;

@@ -38,7 +38,7 @@ fn load(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Journey>
 
 impl ShipmentProgress {
     /// Takes the status and place of the container that is furthest behind.
-    fn led_by_last(mut self) -> Self {
+    fn with_overall_status(mut self) -> Self {
         let last = self.containers.iter().min_by_key(|container| container.status);
         self.status = last.map(|container| container.status).unwrap_or_default();
         self.place = last.and_then(|container| container.place.clone());
@@ -46,9 +46,14 @@ impl ShipmentProgress {
         self
     }
 
-    /// Follows each box beyond its cargo to its empty return, as the public call does.
+    /// Shows a container that was returned empty with that status and place. Its cargo's status moves to
+    /// `cargo_status`.
     fn of_boxes(mut self) -> Self {
-        for container in self.containers.iter_mut().filter(|one| one.empty_returned.is_some()) {
+        for container in self
+            .containers
+            .iter_mut()
+            .filter(|cargo| cargo.empty_returned.is_some())
+        {
             let mut events = container.history.iter();
             let event = events.rfind(|event| event.kind == StatusKind::EmptyReturned);
             container.place = event.and_then(|event| event.place.clone());
@@ -56,7 +61,7 @@ impl ShipmentProgress {
             container.cargo_status = Some(container.status);
             container.status = container.box_status();
         }
-        self.led_by_last()
+        self.with_overall_status()
     }
 
     /// Whether some containers have reached an order's place of delivery, and others have not.
@@ -106,5 +111,5 @@ pub(crate) fn summarise(journey: &Journey) -> ShipmentProgress {
         containers,
         ..ShipmentProgress::default()
     };
-    progress.led_by_last()
+    progress.with_overall_status()
 }

@@ -1,5 +1,5 @@
-//! Warns when an amendment replaces a container that has statuses. They pass to the new number, which is right only
-//! after a typo.
+//! Warns when an amendment replaces a container that has statuses. The statuses pass to the new number, which is right
+//! only if the old number was mistyped.
 
 use base::error::Result;
 use systems::{Payload, SubjectType};
@@ -8,7 +8,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::query::pending::PendingView;
 use workspace::signing::types::SigningEffect;
 
-/// Container numbers, separated by commas.
+/// The replaced container numbers and the new ones, each separated by commas.
 pub struct Replacement {
     pub old: String,
     pub new: String,
@@ -26,6 +26,7 @@ pub fn find(pending: &PendingView<'_>, payload: &Payload) -> Result<Option<Repla
     let mut added = Vec::from_iter(plan.containers().cloned());
     let mut replaced = Vec::new();
     for cargo in progress.into_iter().flat_map(|progress| progress.containers) {
+        // Only events that we can correct have an id; the packing and other firms' reports have none.
         let has_statuses = cargo.history.iter().any(|event| event.id.is_some());
         match cargo.container {
             Some(number) if added.contains(&number) => added.retain(|other| *other != number),

@@ -6,8 +6,9 @@ use crate::journey::route::{Section, is_same_country, main_carriage, port_of_dis
 use crate::journey::{Journey, times};
 use formats::status_words::{StatusKind, names_no_actor};
 use ledger::Time;
-use systems::shared::goods::Mode;
+use systems::shared::goods::{EventTime, Mode};
 
+/// The state of one container while the reports are applied to it, oldest first.
 struct Walk<'a> {
     journey: &'a Journey,
     reports: &'a [Report],
@@ -27,7 +28,7 @@ pub(crate) fn all(journey: &Journey) -> Vec<ContainerProgress> {
         .collect()
 }
 
-/// The progress that some of the shipment's reports give.
+/// The progress of one container according to `reports`.
 pub(crate) fn follow(journey: &Journey, reports: &[Report], container: Option<&String>) -> ContainerProgress {
     let journey = &*journey.of_container(container);
     let progress = ContainerProgress {
@@ -69,6 +70,27 @@ fn event_of(journey: &Journey, report: &Report) -> ContainerEvent {
 }
 
 impl ContainerProgress {
+    /// Dates the milestones that a status proves. The first report of each counts.
+    fn note_milestone(&mut self, status: CargoStatus, section: Section, at: &EventTime) {
+        let note = |milestone: &mut Option<EventTime>| {
+            milestone.get_or_insert_with(|| at.clone());
+        };
+        match status {
+            CargoStatus::InTransit if section == Section::Loading => note(&mut self.departed),
+            CargoStatus::Arrived => note(&mut self.arrived),
+            CargoStatus::Discharged => {
+                note(&mut self.arrived);
+                note(&mut self.discharged);
+            }
+            CargoStatus::PickedUp => note(&mut self.picked_up),
+            CargoStatus::Delivered => {
+                note(&mut self.picked_up);
+                note(&mut self.delivered);
+            }
+            _ => {}
+        }
+    }
+
     /// Whether it was rolled and others of its shipment were not.
     pub(crate) fn is_apart(&self, journey: &Journey) -> bool {
         let is_rolled = |container: &Option<&String>| {
@@ -79,7 +101,7 @@ impl ContainerProgress {
         self.rolled.is_some() && !journey.units().iter().all(is_rolled)
     }
 
-    /// Whether a report is of the vessel that left without it.
+    /// Whether a report does not apply to this rolled container, because it is about the vessel that left without it.
     pub(crate) fn misses(&self, journey: &Journey, report: &Report) -> bool {
         use StatusKind::{Arrived, Departed, Discharged, Loaded};
         let Some(rolled) = self.rolled.as_ref().filter(|_| !report.is_on(self.conveyance.as_ref())) else {
@@ -94,7 +116,8 @@ impl ContainerProgress {
 }
 
 impl<'a> Walk<'a> {
-    /// A vessel takes all that is on board with it.
+    /// Infers from another container's departure or arrival, unless this one has its own report: on the same vessel it
+    /// moves too, and if it waits at the place of departure it may have been left behind.
     fn see_other_container(&mut self, report: &'a Report) {
         let progress = &self.progress;
         let departs = report.kind() == StatusKind::Departed;
@@ -155,10 +178,12 @@ impl<'a> Walk<'a> {
             && (is_passing || is_hold_or_release)
             && (CargoStatus::InTransit..=CargoStatus::AtTransshipment).contains(&self.progress.status)
         {
-            (self.progress.place, self.progress.at) = (report.status.place.clone(), at);
+            self.progress.place.clone_from(&report.status.place);
+            self.progress.at = at;
         }
     }
 
+    /// Takes over the vessel that a report names.
     fn board(&mut self, report: &Report) {
         if report.conveyance.is_some() {
             self.vessel_noted = report.noted;
@@ -168,18 +193,19 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// Notes that the container has missed its vessel, and undoes its departure unless it has since travelled on.
     fn roll(&mut self, report: &Report) {
         let progress = &mut self.progress;
-        // A row may name the old vessel or the new one. If it names the booked one, which it missed is not known.
-        let is_clear = !report.is_on(report.former.as_ref());
+        // A rollover may name the old vessel or the new one. If it names the booked vessel, neither is known.
+        let knows_vessels = !report.is_on(report.former.as_ref());
         progress.rolled = Some(Rollover {
             at: report.status.at.clone(),
-            from: report.former.clone().filter(|_| is_clear),
-            to: report.conveyance.clone().filter(|_| is_clear),
+            from: report.former.clone().filter(|_| knows_vessels),
+            to: report.conveyance.clone().filter(|_| knows_vessels),
             is_open: true,
         });
         let open_leg = progress.legs.last().filter(|leg| leg.arrived.is_none());
-        let is_aboard = is_clear && open_leg.is_some_and(|leg| report.is_on(leg.conveyance.as_ref()));
+        let is_aboard = knows_vessels && open_leg.is_some_and(|leg| report.is_on(leg.conveyance.as_ref()));
         if is_aboard || progress.status >= CargoStatus::Arrived {
             return;
         }
@@ -187,13 +213,16 @@ impl<'a> Walk<'a> {
             .legs
             .pop_if(|leg| leg.arrived.is_none() && report.is_at(leg.from.as_ref()));
         progress.departed.take_if(|_| progress.legs.is_empty());
-        progress.conveyance = report.conveyance.clone().filter(|_| is_clear);
+        progress.conveyance = report.conveyance.clone().filter(|_| knows_vessels);
         progress.place = report.status.place.clone().or_else(|| progress.place.take());
-        (progress.status, progress.at) = (CargoStatus::Rolled, Some(report.status.at.clone()));
-        (self.vessel_noted, self.left_behind) = (report.noted, None);
+        progress.status = CargoStatus::Rolled;
+        progress.at = Some(report.status.at.clone());
+        self.vessel_noted = report.noted;
+        self.left_behind = None;
     }
 
-    /// It ends the free time, but says nothing of the cargo: a consolidation's box goes back before that is delivered.
+    /// An empty return ends the free time but leaves the status: a groupage container goes back before its cargo is
+    /// delivered.
     fn return_empty(&mut self, report: &Report) {
         if self.section_of(report) > Section::Loading {
             self.progress
@@ -212,7 +241,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Off the route, what went before tells.
+    /// The part of the route in which a report lies. For a place off the route, the progress so far decides.
     fn section_of(&self, report: &Report) -> Section {
         use StatusKind::{Available, Departed, Discharged, GateIn, GateOut, Loaded};
         let journey = self.journey;
@@ -241,6 +270,7 @@ impl<'a> Walk<'a> {
         })
     }
 
+    /// The status that a report gives the container; none if the report does not move it.
     fn status_after(&self, report: &Report, section: Section) -> Option<CargoStatus> {
         use Section::{Before, Between, Beyond, Discharge, Loading};
         use StatusKind::{Arrived, Available, Delivered, Departed, Discharged, GateIn, GateOut, Loaded, Transloaded};
@@ -295,7 +325,9 @@ impl<'a> Walk<'a> {
         let was_there = self.progress.status >= CargoStatus::Arrived;
         if was_there && status == CargoStatus::OnBoard && report.place().is_none() {
             // The discharge before it named no place either, and was a transshipment.
-            (self.progress.status, self.progress.arrived, self.progress.discharged) = (status, None, None);
+            self.progress.status = status;
+            self.progress.arrived = None;
+            self.progress.discharged = None;
             self.progress.reached_end = None;
         }
         let is_carriage = (Section::Loading..=Section::Discharge).contains(&section)
@@ -317,26 +349,7 @@ impl<'a> Walk<'a> {
             // What looked like a port on the way was that of discharge.
             progress.discharged.clone_from(&progress.at);
         }
-        for (time, is_now) in [
-            (
-                &mut progress.departed,
-                status == CargoStatus::InTransit && section == Section::Loading,
-            ),
-            (
-                &mut progress.arrived,
-                matches!(status, CargoStatus::Arrived | CargoStatus::Discharged),
-            ),
-            (&mut progress.discharged, status == CargoStatus::Discharged),
-            (
-                &mut progress.picked_up,
-                matches!(status, CargoStatus::PickedUp | CargoStatus::Delivered),
-            ),
-            (&mut progress.delivered, status == CargoStatus::Delivered),
-        ] {
-            if is_now {
-                time.get_or_insert_with(|| at.clone());
-            }
-        }
+        progress.note_milestone(status, section, at);
         if status >= CargoStatus::PickedUp {
             progress.back_in_terminal = None;
             progress.holds.retain(|hold| hold.kind != StatusKind::CarrierHeld);
@@ -344,14 +357,18 @@ impl<'a> Walk<'a> {
         // Terminals confirm a loading after the vessel has sailed.
         let is_late = (progress.status, status) == (CargoStatus::InTransit, CargoStatus::OnBoard)
             && report.is_at(progress.place.as_ref());
-        // Of a delivery and a return, the later one counts.
-        if !is_late && (progress.status < CargoStatus::Arrived || status >= progress.status.min(CargoStatus::Delivered))
-        {
-            (progress.status, progress.place, progress.at) = (status, report.status.place.clone(), Some(at.clone()));
+        // After the arrival a status never goes back, except that the later of a delivery and a return counts.
+        let may_follow =
+            progress.status < CargoStatus::Arrived || status >= progress.status.min(CargoStatus::Delivered);
+        if may_follow && !is_late {
+            progress.status = status;
+            progress.place.clone_from(&report.status.place);
+            progress.at = Some(at.clone());
         }
         self.left_behind = None;
     }
 
+    /// Enters a loading, departure or arrival in the current leg, or begins a new leg with it.
     fn extend_legs(&mut self, report: &Report) {
         let legs = &mut self.progress.legs;
         let at = Some(report.status.at.clone());
@@ -392,6 +409,7 @@ impl<'a> Walk<'a> {
         own.filter(|report| is_wanted(report)).max_by_key(|report| report.noted)
     }
 
+    /// Adds what no single report says: an inferred rollover, a loss, the current vessel, the ETAs and the legs ahead.
     fn finish(mut self) -> ContainerProgress {
         let journey = self.journey;
         if let Some(departure) = self.left_behind.filter(|_| journey.main_mode() == Mode::Vessel) {
@@ -401,7 +419,8 @@ impl<'a> Walk<'a> {
             });
         }
         if journey.is_lost && self.progress.status < CargoStatus::Delivered {
-            (self.progress.status, self.progress.back_in_terminal) = (CargoStatus::Lost, None);
+            self.progress.status = CargoStatus::Lost;
+            self.progress.back_in_terminal = None;
         }
         self.progress.is_at_end = self.progress.status >= self.end();
         let last_free_day = self.newest(|report| report.kind() == StatusKind::LastFreeDay);
@@ -411,7 +430,7 @@ impl<'a> Walk<'a> {
         progress.last_free_day = last_free_day.map(|report| report.status.at.clone());
         progress.last_free_day_noted = last_free_day.and_then(|report| report.noted);
         if let [_, .., (assigned, noted)] = journey.conveyances.as_slice() {
-            // A person has named a vessel since, which no report knows.
+            // A vessel that a person has since entered in the plan counts, unless the reports already know it.
             let is_past =
                 |report: &Report| report.is_actual() && report.is_on(assigned.as_ref()) || report.former == *assigned;
             if assigned.is_some() && !is_apart && Some(*noted) > self.vessel_noted && !self.reports.iter().any(is_past)

@@ -1,4 +1,5 @@
-//! Cites the movements that orders and contracts need when a report of ours is taken back or corrected.
+//! Adds to a void or correction of our movement the other movements that then count for its orders and contracts.
+//! Those keep only the first report of the goods at their place, so the record must cite the reports that replace it.
 
 use super::history::{History, stop_of};
 use base::error::Result;
@@ -10,13 +11,13 @@ use systems::shared::void::Void;
 use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 
-/// A firm that reports alone need cite nothing.
+/// Citations are needed only if the shipment has an order and another firm has reported on it too.
 fn is_needed(workspace: &Workspace, shipment: &ShipmentState) -> bool {
     shipment.tells.iter().any(|told| told.is_a(SubjectType::Order))
         && shipment.events.iter().any(|event| event.party != workspace.party())
 }
 
-/// The movements from `first` on. Validators cannot check a corrected place, so such a one is left out.
+/// The movements from `first` on, except those with a corrected place, which validators cannot check.
 fn movements_from(history: &History, first: Hash) -> Result<Vec<CitedMovement>> {
     let events = &history.state.events;
     let start = events.iter().position(|event| event.record == first).unwrap_or(0);
@@ -30,7 +31,7 @@ fn movements_from(history: &History, first: Hash) -> Result<Vec<CitedMovement>> 
     Ok(movements)
 }
 
-/// Our own later reports are entered again instead.
+/// Cites only other firms' movements, because our own later ones are voided and entered again.
 pub(super) fn complete_void(workspace: &Workspace, history: &History, void: &mut Void) -> Result<()> {
     if stop_of(&void.original).is_some() && is_needed(workspace, &history.state) {
         let mut cites = movements_from(history, void.record)?;
@@ -40,8 +41,8 @@ pub(super) fn complete_void(workspace: &Workspace, history: &History, void: &mut
     Ok(())
 }
 
-/// Only a change of place lets a later report count instead. `changed` are the movements that earlier records of the
-/// same batch may have corrected.
+/// Cites the corrected movement, and the later ones too if its place changes, since only then can one of them replace
+/// it. `changed` are left out: earlier records of the same batch may have corrected them.
 pub(crate) fn complete_correction(
     workspace: &Workspace,
     corrected: &mut Corrected,

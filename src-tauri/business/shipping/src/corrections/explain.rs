@@ -24,10 +24,10 @@ use workspace::records::details;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
-/// Lots in one sentence, and shipments with sentences of their own.
+/// The most lots that one sentence names, and the most shipments that get their own sentences.
 const MAX_NAMED: usize = 8;
 
-/// Millionths of a lot or item.
+/// A lot or item, with a change of its stock in millionths of the unit. It is positive if goods come back.
 type Amount = (Subject, (i64, Unit));
 
 pub(super) fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
@@ -45,13 +45,10 @@ pub(super) fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
     made.retain(|(lot, _)| shipments.iter().any(|shipment| is_made_for(lot, shipment)));
     let recalled = correction.after().node.with_outbox(|tables| {
         let mut recalled = Vec::new();
-        for amount in &back {
-            recalled.extend(
-                tables
-                    .row(&amount.0)?
-                    .filter(|row| row.recalled)
-                    .map(|_| amount.clone()),
-            );
+        for amount @ (goods, _) in &back {
+            if tables.row(goods)?.is_some_and(|row| row.recalled) {
+                recalled.push(amount.clone());
+            }
         }
         Ok(recalled)
     })?;
@@ -113,8 +110,9 @@ fn shipment_effects(correction: &Plan, shipment: &Subject) -> Result<Vec<Signing
     Ok(effects)
 }
 
-/// Orders and contracts keep only the first report of the goods at their place. Our later ones are entered again, but
-/// another firm's counts only if the void cites it. A carrier reads no order, so any place may be that of delivery.
+/// Warns if a void leaves an order without the arrival of its goods. An order keeps only the first report at its place.
+/// Our later reports are entered again, but another firm's counts only if the void cites it. A carrier cannot read the
+/// order, so any place may be the place of delivery.
 fn lost_arrival(correction: &Plan, shipment: &Subject) -> Result<Option<SigningEffect>> {
     let history = History::load(correction.after(), shipment)?;
     let mut voided = correction
@@ -156,6 +154,7 @@ fn stock_changes(correction: &Plan) -> impl Iterator<Item = Amount> {
     sums.into_iter().filter(|(_, (sum, _))| *sum != 0)
 }
 
+/// Lists amounts in each language, such as "L-1 (2.5 kg), L-2 (40 kg), +3".
 fn listed(workspace: &Workspace, amounts: &[Amount]) -> Result<LocalText> {
     let pending = workspace.pending();
     let numbers = amounts

@@ -1,4 +1,4 @@
-//! Takes back a shipment's first ETA with the departure in whose form it was entered.
+//! When a departure is taken back, also takes back the shipment's first ETA if the two were entered together.
 
 use crate::journey::Journey;
 use base::error::Result;
@@ -14,8 +14,8 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
 use workspace::signing::plan::Plan;
 
-/// The amendment without the ETA and the log that calls it a mistake, if the only ETA so far was signed at this time.
-/// The records of one review have the same time. A reported ETA is a status of its own, and stays.
+/// An amendment that removes the ETA, and a log that marks it as a mistake. None unless the shipment's only ETA was
+/// signed at the time `signed`, which all records of one review share. An ETA that a carrier has reported stays.
 pub(crate) fn withdrawal(workspace: &Workspace, journey: &Journey, signed: Time) -> Result<Option<(Payload, Change)>> {
     let Some((eta, leg)) = journey.plan.eta.zip(journey.plan.legs.last()) else {
         return Ok(None);
@@ -34,7 +34,7 @@ pub(crate) fn withdrawal(workspace: &Workspace, journey: &Journey, signed: Time)
     Ok(Some((amendment, log)))
 }
 
-/// The ETA stays if the shipment still has a movement, such as the departure with its time corrected.
+/// Withdraws the ETA of each voided departure, unless the shipment still has a movement, such as a corrected one.
 pub(super) fn follow_departures(correction: &mut Plan) -> Result<()> {
     let departures = Vec::from_iter(correction.voided.iter().filter_map(|step| match &step.payload {
         Payload::Departed(departed) => Some((departed.shipment.clone(), step.record.claimed())),

@@ -1,4 +1,4 @@
-//! A shipment's standing records, as a correction has left them so far.
+//! Reads the records of a shipment that are still in force while a correction is being planned.
 
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -123,7 +123,7 @@ impl History {
         })
     }
 
-    /// What the state returns to without a record.
+    /// The earlier values that the void of `original` must carry, so that the shipment's state can return to them.
     pub(super) fn restored(&self, original: &Step) -> Option<Restored> {
         let id = original.record.id();
         let mut restored = Restored::default();
@@ -133,12 +133,14 @@ impl History {
                 restored.place = others.rev().find_map(|(_, payload)| stop_of(payload)).cloned();
             }
             Payload::Delivered(_) => {
-                (restored.party, restored.consignee) = (self.holder_before(&id), Some(self.state.consignee.clone()));
+                restored.party = self.holder_before(&id);
+                restored.consignee = Some(self.state.consignee.clone());
             }
             Payload::HandoverAccepted(accepted) => {
                 restored.party = self.holder_before(&id);
                 if let Some((_, Payload::HandoverOffered(offer))) = self.find(&accepted.offer) {
-                    (restored.time, restored.packages) = (Some(offer.at.time), Some(offer.packages));
+                    restored.time = Some(offer.at.time);
+                    restored.packages = Some(offer.packages);
                 }
             }
             Payload::ExceptionRaised(raised) => restored.time = raised.expected.and(self.eta_before(&id)),

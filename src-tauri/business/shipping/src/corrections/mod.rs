@@ -1,4 +1,5 @@
-//! Corrects the records of a shipment. What only stands in the way is voided and entered again, so the journey stays.
+//! Corrects the records of a shipment. Later records that depend on the wrong one are voided first, and entered again
+//! afterwards, so the rest of the journey stays.
 
 pub(crate) mod cited;
 mod explain;
@@ -38,7 +39,7 @@ impl CorrectionHooks for ShipmentCorrections {
     }
 
     fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
-        if let systems::Payload::ShipmentCorrected(wrong) = &original.payload {
+        if let Payload::ShipmentCorrected(wrong) = &original.payload {
             return restated::take_back(correction, &original.record.id(), wrong).map(|()| true);
         }
         take_back::original(correction, original)

@@ -12,7 +12,14 @@ use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::signing::plan::{Plan, Step};
 
-/// Marks a movement as reported unless it continues the journey, since only such a one may stand between others.
+/// The number of packages before and after a correction.
+#[derive(Clone, Copy)]
+struct PackageCounts {
+    wrong: u32,
+    right: u32,
+}
+
+/// Marks a movement as `reported` unless it is the next of the journey. The rules accept no other out of sequence.
 pub(super) fn fit_into_journey(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     let (shipment, time, from, reported) = match payload {
         Payload::Departed(record) => (
@@ -48,7 +55,8 @@ pub(super) fn successor(correction: &Plan) -> Option<Subject> {
         .and_then(shipment_in)
 }
 
-/// Whether the records that were taken along are meant to stay.
+/// Whether a shipment's voided records are entered again. They are if the correction is aimed at a count or at one of
+/// the shipment's own records, or voids a packing.
 fn keeps_journey(correction: &Plan, voided: &[Step]) -> bool {
     let is_target = |step: &Step| correction.target == Some(step.record.id());
     let mut counts = correction.voided.iter().filter(|step| receipt_in(step).is_some());
@@ -58,6 +66,7 @@ fn keeps_journey(correction: &Plan, voided: &[Step]) -> bool {
             .any(|step| is_target(step) || step.payload.kind_id() == KindId::Packed)
 }
 
+/// Enters the voided records again, oldest first, on their shipment or on the one that replaces it.
 pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
     let receipt = |steps: &[Step]| steps.iter().find_map(receipt_in).map(|(_, receipt)| receipt);
     let miscount = receipt(&correction.voided);
@@ -74,10 +83,17 @@ pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
         };
         let Some(onto) = onto else { continue };
         let before = History::load(correction.before(), &shipment)?;
-        let counts = match miscount.as_ref().zip(recount.as_ref()) {
-            Some((wrong, right)) => (wrong.counted, right.counted),
-            None => (before.state.packages, state_of(correction.after(), &onto)?.packages),
+        let packages = match miscount.as_ref().zip(recount.as_ref()) {
+            Some((wrong, right)) => PackageCounts {
+                wrong: wrong.counted,
+                right: right.counted,
+            },
+            None => PackageCounts {
+                wrong: before.state.packages,
+                right: state_of(correction.after(), &onto)?.packages,
+            },
         };
+        // A count that is taken back without a recount takes along the records that bear its time.
         let dropped = miscount
             .as_ref()
             .filter(|_| recount.is_none())
@@ -89,7 +105,7 @@ pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
             let is_kept = journey_time(payload).map_or(onto != shipment, |time| Some(time) != dropped);
             if is_kept
                 && correction.target != Some(record.id())
-                && let Some(payload) = adapt(payload.clone(), &onto, &state_of(correction.after(), &onto)?, counts)
+                && let Some(payload) = adapt(payload.clone(), &onto, &state_of(correction.after(), &onto)?, packages)
                 && let Err(error) = correction.add(vec![(payload, step.private.clone())])
             {
                 return Err(step.in_the_way(correction.after(), error)?);
@@ -102,8 +118,9 @@ pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
     resolve_replacement(correction)
 }
 
-/// The record for the shipment as it is now; none if it has lost its meaning. A count of `wrong` becomes `right`.
-fn adapt(mut payload: Payload, onto: &Subject, state: &ShipmentState, (wrong, right): (u32, u32)) -> Option<Payload> {
+/// Fits a voided record to the corrected shipment `onto`. None if the record makes no sense there.
+fn adapt(mut payload: Payload, onto: &Subject, state: &ShipmentState, counts: PackageCounts) -> Option<Payload> {
+    let PackageCounts { wrong, right } = counts;
     let (shipment, packages) = match &mut payload {
         _ if state.packages == 0 => return None,
         Payload::Departed(record) => (&mut record.shipment, None),
@@ -132,7 +149,7 @@ fn adapt(mut payload: Payload, onto: &Subject, state: &ShipmentState, (wrong, ri
     Some(payload)
 }
 
-/// An exception that was resolved stays so when it is replaced.
+/// Resolves the replacement of an exception if the original was resolved.
 fn resolve_replacement(correction: &mut Plan) -> Result<()> {
     let raised = correction
         .added

@@ -11,6 +11,7 @@ use workspace::signing::plan::{Plan, Step};
 /// States the movement again as it was before the correction `id`.
 pub(super) fn take_back(correction: &mut Plan, id: &Hash, wrong: &Corrected) -> Result<()> {
     let history = correction.after().pending().history(&wrong.shipment)?;
+    // The movement is not in the history, so there is nothing to restore.
     if history.iter().all(|decoded| decoded.stored.record.id() != wrong.record) {
         return Ok(());
     }

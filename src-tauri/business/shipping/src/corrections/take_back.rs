@@ -139,7 +139,8 @@ pub(super) fn goods_receipts<'a>(
     Ok(found)
 }
 
-/// The records that follow from a count of packages; they bear its time. A recount leaves the arrival as it is.
+/// The records that were signed as a result of a count of packages, recognised by its time. The packing and the arrival
+/// are among them only if no recount replaces the count.
 fn signed_with_count(correction: &Plan, original: &Step) -> Result<Vec<Hash>> {
     let Some((shipment, receipt)) = receipt_in(original) else {
         return Ok(Vec::new());
@@ -251,7 +252,7 @@ fn release_reservations(correction: &mut Plan, void: &Void) -> Result<()> {
     Ok(())
 }
 
-/// The cancellation that takes the place of a plan's void, so that the shipment can be restored.
+/// A plan that no order or contract follows is cancelled instead of voided, so that the shipment can be restored.
 fn cancellation(correction: &Plan, original: &Step, history: &History) -> Result<Option<Payload>> {
     let first = match &original.payload {
         Payload::ShipmentPlanned(first) if history.state.tells.is_empty() => first,
@@ -267,10 +268,12 @@ fn cancellation(correction: &Plan, original: &Step, history: &History) -> Result
     };
     let newest = history.records.iter().rev().find_map(|(_, payload)| plan_of(payload));
     let mut amendment = Amendment::following(history.state.version, newest.unwrap_or(first).clone());
-    (amendment.lifecycle, amendment.reason) = (Lifecycle::Cancelled, Some(reason));
+    amendment.lifecycle = Lifecycle::Cancelled;
+    amendment.reason = Some(reason);
     Ok(Some(Payload::ShipmentAmended(amendment)))
 }
 
+/// Voids a goods receipt, and restores the order's fulfilment from before it.
 fn void_receipt(correction: &mut Plan, mut void: Void) -> Result<()> {
     if let Payload::GoodsReceived(receipt) = &*void.original
         && let Some(State::Order(order)) = correction.after().pending().state(&receipt.order)?.as_deref()

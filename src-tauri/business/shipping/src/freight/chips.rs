@@ -1,4 +1,5 @@
-//! Lists a shipment under the chips of the board: where its cargo is, and whether it is late, recalled or has an exception.
+//! Lists a shipment under the board's filter chips: where its cargo is, and whether it is late, recalled or has an
+//! exception.
 
 use super::facts::Freight;
 use crate::containers::types::CargoStatus;
@@ -32,6 +33,8 @@ fn is_due_soon(derivation: &Derivation<'_>) -> bool {
     since.is_some_and(|since| derivation.is_past(since))
 }
 
+/// Lists an open shipment as departing, in transit, arriving or in house. It is both in transit and arriving while only
+/// some of its containers have reached the destination.
 fn list_positions(derivation: &Derivation<'_>, transport: &RowTransport, known: Option<(&ShipmentView, &Freight)>) {
     let us = Some(derivation.workspace.party().to_string());
     let containers = known.map_or(&[][..], |(_, freight)| freight.progress.containers.as_slice());
@@ -54,6 +57,7 @@ fn list_positions(derivation: &Derivation<'_>, transport: &RowTransport, known: 
     list_if(derivation, IN_HOUSE, is_in_house);
 }
 
+/// Also has the shipment derived again when a date passes that may make it late.
 fn is_late(derivation: &Derivation<'_>, freight: &Freight) -> bool {
     derivation.expire_after_each(derivation.row.due.iter().chain(&derivation.row.expected));
     for eta in freight.facts.lines.iter().filter_map(|line| line.eta.as_ref()) {
@@ -67,7 +71,7 @@ pub(crate) fn derive_recalled(derivation: &Derivation<'_>) {
     list_if(derivation, RECALLED, derivation.row.recalled);
 }
 
-/// A parcel, and a shipment whose containers are not `known`, go by the ledger's stage and dates.
+/// `known` is none for a parcel and for a shipment that cannot be read. These go by the ledger's stage and dates.
 pub(crate) fn derive(derivation: &Derivation<'_>, known: Option<(&ShipmentView, &Freight)>) {
     let row = derivation.row;
     let Some(transport) = &row.transport else { return };
@@ -75,7 +79,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, known: Option<(&ShipmentView, 
     list_if(
         derivation,
         EXCEPTION,
-        exceptions.map_or(row.exceptions, |one| one.open) > 0,
+        exceptions.map_or(row.exceptions, |exceptions| exceptions.open) > 0,
     );
     if row.has_status(Stage::Delivered) || row.has_status(Stage::Cancelled) {
         return;

@@ -17,6 +17,7 @@ use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::signing::types::SigningEffect;
 
+/// Why a container cannot be delivered, the gravest reason first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Obstacle {
     Gone,
@@ -60,7 +61,7 @@ pub fn containers_behind(pending: &PendingView<'_>, shipment: &Subject) -> Resul
     let mut found = obstacles(&freight, shipment);
     found.retain(|obstacle, _| matches!(obstacle, Obstacle::Rolled | Obstacle::UnderWay | Obstacle::Held));
     let behind = Vec::from_iter(found.into_values().flatten());
-    // If none has come, it is the reports that are behind.
+    // If all containers seem to be behind, the reports are outdated, since the caller is counting some of the cargo.
     Ok(if behind.len() < freight.progress.containers.len() {
         behind
     } else {
@@ -68,7 +69,7 @@ pub fn containers_behind(pending: &PendingView<'_>, shipment: &Subject) -> Resul
     })
 }
 
-/// Hours are not compared, since sources mix time zones.
+/// Refuses a delivery dated before a container's last report. Only days are compared, since sources mix time zones.
 fn require_after_reports(freight: &Freight, at: &EventTime) -> Result<()> {
     let open = freight
         .progress
@@ -85,7 +86,7 @@ fn require_after_reports(freight: &Freight, at: &EventTime) -> Result<()> {
     }
 }
 
-/// Refuses a delivery that nobody reviews on its own.
+/// Refuses a delivery in a bulk action if an obstacle stands against it. A hold counts only with `skip_held`.
 pub(crate) fn require_deliverable(
     pending: &PendingView<'_>,
     shipment: &Subject,

@@ -11,7 +11,7 @@ use formats::spelling::spelling_key;
 use formats::status_words::StatusKind;
 use ledger::Time;
 use serde_json::json;
-use systems::shared::goods::Place;
+use systems::shared::goods::{LocalText, Place};
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use systems::shared::working_status::EtaSlip;
@@ -21,6 +21,7 @@ use workspace::query::freight_types::{FreePeriod, FreeTime};
 use workspace::query::shipments::{FLAGGED, NUMBERED, number_key};
 use workspace::read_model::Derivation;
 
+/// Adds the task and the chip for a container's free time. Without an alert, it only sets when to look again.
 fn add_free_time(derivation: &Derivation<'_>, time: &FreeTime, port: &Place) {
     let expire_with = |day: NaiveDate| {
         end_at(day, port)
@@ -34,7 +35,7 @@ fn add_free_time(derivation: &Derivation<'_>, time: &FreeTime, port: &Place) {
         let eve = last_day.and_then(|last| last.checked_sub_signed(TimeDelta::days(WARNING_DAYS + 1)));
         return eve.into_iter().for_each(expire_with);
     };
-    // Yesterday's end counts only if midnight has passed since the days were counted.
+    // The days are counted again at midnight. Yesterday's end is included in case midnight has passed since the count.
     let today = day_at(derivation.workspace.clock.now(), port);
     today.pred_opt().into_iter().chain([today]).for_each(expire_with);
     let (column, chip) = match code {
@@ -49,7 +50,9 @@ fn add_free_time(derivation: &Derivation<'_>, time: &FreeTime, port: &Place) {
     values.extend(time.next.clone().map(|kind| ("next", kind)));
     if let Some(period) = period {
         values.push(("last_day", period.last_day.clone()));
-        values.extend(period.is_estimated.then(|| ("estimated", "true".to_owned())));
+        if period.is_estimated {
+            values.push(("estimated", "true".to_owned()));
+        }
         values.extend(period.days_over.map(|days| ("count", days.to_string())));
     }
     let due = last_day.and_then(|last| end_at(last, port)).map(|end| end.to_string());
@@ -85,7 +88,8 @@ fn add_container_alerts(derivation: &Derivation<'_>, cargo: &ContainerProgress) 
     }
 }
 
-/// Alerts while a container stands in another port than was booked. A place without a code may be a terminal of that one.
+/// Alerts while a container stands in another port than the booked one. Both places need a code, since a place without
+/// one may be a terminal of the booked port.
 fn add_diversion(derivation: &Derivation<'_>, cargo: &ContainerProgress, port: &Place) {
     if matches!(cargo.status, CargoStatus::Discharged | CargoStatus::Available)
         && cargo.empty_returned.is_none()
@@ -119,20 +123,15 @@ fn add_eta_slip(derivation: &Derivation<'_>, slip: &EtaSlip) {
     }
 }
 
-pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
-    let Freight {
-        facts,
-        progress,
-        working,
-        ..
-    } = freight;
-    let inside = || facts.free_time.iter().filter_map(|time| time.demurrage.as_ref());
+/// Sets the values by which the board's columns sort.
+fn set_sort_keys(derivation: &Derivation<'_>, freight: &Freight, reported: Option<&LocalText>) {
+    let Freight { facts, progress, .. } = freight;
+    let demurrages = || facts.free_time.iter().filter_map(|time| time.demurrage.as_ref());
     let running = facts.free_time.iter().filter_map(FreeTime::running_demurrage);
     let unreturned = facts.free_time.iter().filter(|time| time.next.is_some());
-    let outside = || facts.free_time.iter().filter_map(|time| time.detention.as_ref());
+    let detentions = || facts.free_time.iter().filter_map(|time| time.detention.as_ref());
     let days = |period: &FreePeriod| period.days_over.filter(|days| *days > 0);
-    let reported = freight.reported_place(derivation.row);
-    let shown = reported.as_ref().or(derivation.row.place.as_ref());
+    let shown = reported.or(derivation.row.place.as_ref());
     let place_key = shown.and_then(|place| place.texts().next()).map(spelling_key);
     derivation.set_sort_keys(&json!({
         // In the order of a journey; a cancelled shipment has none, and comes last.
@@ -143,11 +142,17 @@ pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
         "place": place_key,
         "expected": facts.lines.first().and_then(|line| line.eta.as_ref()).map(|eta| eta.time),
         "last_free_day": running.map(|period| &period.last_day).min(),
-        "demurrage": inside().filter_map(days).max(),
+        "demurrage": demurrages().filter_map(days).max(),
         "return_by": unreturned.filter_map(|time| time.detention.as_ref()).map(|period| &period.last_day).min(),
-        "detention": outside().filter_map(days).max(),
+        "detention": detentions().filter_map(days).max(),
     }));
-    // The row names only one vessel.
+}
+
+pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
+    let Freight { facts, progress, .. } = freight;
+    let reported = freight.reported_place(derivation.row);
+    set_sort_keys(derivation, freight, reported.as_ref());
+    // The row names only one vessel, so the others are made searchable here.
     for vessel in progress.conveyances.iter().filter(|_| progress.is_mixed) {
         derivation.relate_ranked(NUMBERED, &number_key(vessel), i64::MAX, None);
     }
@@ -173,7 +178,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
             add_diversion(derivation, cargo, port);
         }
     }
-    if let Some(slip) = working.as_ref().and_then(|status| status.eta_slip.as_ref()) {
+    if let Some(slip) = freight.working.as_ref().and_then(|status| status.eta_slip.as_ref()) {
         add_eta_slip(derivation, slip);
     }
 }

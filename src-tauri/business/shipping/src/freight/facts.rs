@@ -32,7 +32,7 @@ pub struct Freight {
     pub is_log_missing: bool,
 }
 
-/// A voyage that was entered apart belongs to a vessel that names none.
+/// Appends the plan's separate voyage number to a vessel's name, unless the name already ends in one.
 pub(crate) fn with_voyage(vessel: &str, fields: &PlanFields) -> String {
     let last = vessel.rsplit([' ', '/']).next().unwrap_or_default();
     let has_voyage = last.len() >= 3 && last.contains(char::is_numeric);
@@ -40,32 +40,32 @@ pub(crate) fn with_voyage(vessel: &str, fields: &PlanFields) -> String {
     voyage.map_or_else(|| vessel.to_owned(), |voyage| format!("{vessel} {voyage}"))
 }
 
+/// A container's vessel, with the voyage number if that is known.
+fn shown_conveyance(cargo: &ContainerProgress, fields: &PlanFields) -> Option<String> {
+    let vessel = cargo.conveyance.as_ref()?;
+    // The plan may name the vessel alone, and the carrier its voyage too.
+    let mut reported = cargo.legs.iter().filter_map(|leg| leg.conveyance.as_ref());
+    let adds_voyage = |name: &&String| {
+        is_same_conveyance(name, vessel) && name.contains(char::is_numeric) && !vessel.contains(char::is_numeric)
+    };
+    let vessel = reported.rfind(adds_voyage).unwrap_or(vessel);
+    // The plan's voyage number belongs to the first vessel, and not to one after a transshipment or rollover.
+    let first = cargo.legs.first().and_then(|leg| leg.conveyance.as_ref());
+    if cargo.rolled.is_none() && first.is_none_or(|first| is_same_conveyance(first, vessel)) {
+        Some(with_voyage(vessel, fields))
+    } else {
+        Some(vessel.clone())
+    }
+}
+
+/// One line for each container. If all have the same status and vessel, those that show the same values share a line.
 fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consignment) -> Vec<CargoLine> {
     let line = |cargo: &ContainerProgress| CargoLine {
         containers: Vec::from_iter(cargo.container.clone()),
         status: (serde_json::json!(cargo.box_status()).as_str().map(str::to_owned))
             .filter(|_| !consignment.is_told_by_stage(cargo.box_status())),
         working: consignment.status_of(std::slice::from_ref(cargo)),
-        conveyance: cargo.conveyance.as_ref().map(|vessel| {
-            // The plan may name the vessel alone, and the carrier its voyage too.
-            let mut reported = cargo.legs.iter().filter_map(|leg| leg.conveyance.as_ref());
-            let adds_voyage = |name: &&String| {
-                is_same_conveyance(name, vessel)
-                    && name.contains(char::is_numeric)
-                    && !vessel.contains(char::is_numeric)
-            };
-            let vessel = reported.rfind(adds_voyage).unwrap_or(vessel);
-            let is_first = cargo.legs.first().is_none_or(|leg| {
-                leg.conveyance
-                    .as_ref()
-                    .is_none_or(|first| is_same_conveyance(first, vessel))
-            });
-            if is_first && cargo.rolled.is_none() {
-                with_voyage(vessel, fields)
-            } else {
-                vessel.clone()
-            }
-        }),
+        conveyance: shown_conveyance(cargo, fields),
         eta: cargo.last_eta().cloned(),
         is_held: consignment.stage != Stage::Delivered && cargo.holds.iter().any(|hold| hold.kind == StatusKind::Held),
         is_held_by_carrier: cargo.holds.iter().any(|hold| hold.kind == StatusKind::CarrierHeld),
@@ -73,7 +73,7 @@ fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consign
     let mut sorted = Vec::from_iter(&progress.containers);
     sorted.order_by_key(|cargo| (rank(cargo), cargo.rolled.is_none(), cargo.holds.is_empty()));
     let mut lines = Vec::from_iter(sorted.into_iter().map(line));
-    let rest = |line: &CargoLine| {
+    let shown_values = |line: &CargoLine| {
         (
             line.eta.as_ref().map(|eta| eta.time),
             line.status.clone(),
@@ -85,7 +85,7 @@ fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consign
     };
     if !progress.is_mixed {
         lines.dedup_by(|next, first| {
-            let is_alike = rest(next) == rest(first);
+            let is_alike = shown_values(next) == shown_values(first);
             if is_alike {
                 first.containers.append(&mut next.containers);
                 first.working.count += 1;
@@ -145,18 +145,13 @@ impl Freight {
             now: pending.workspace.clock.now(),
         };
         let today = day_at(consignment.now, &main.to);
-        // The consolidator answers for a shared container.
         let has_free_time = |cargo: &&ContainerProgress| {
             let is_agreed = terms != Terms::default() || cargo.last_free_day.is_some();
             let is_by_sea = main.mode == Mode::Vessel;
             let is_numbered = cargo.container.is_some();
-            !fields.is_lcl()
-                && cargo.status != CargoStatus::Lost
-                && if is_agreed {
-                    is_by_sea || is_numbered
-                } else {
-                    is_by_sea && is_numbered
-                }
+            let applies = (is_by_sea && is_numbered) || (is_agreed && (is_by_sea || is_numbered));
+            // The consolidator answers for the free time of a shared (LCL) container.
+            !fields.is_lcl() && cargo.status != CargoStatus::Lost && applies
         };
         let counted = progress.containers.iter().filter(has_free_time);
         let mut facts = FreightFacts {
@@ -171,7 +166,7 @@ impl Freight {
         };
         let parcel = working_status::of_parcel(pending, shipment, plan)?;
         let parcel = parcel.filter(|_| progress.status != CargoStatus::Lost);
-        // Exports print the lines in freight's words, which have none for a return.
+        // Exports print the lines, and the statuses of freight have no word for a returned parcel.
         let returned = parcel.as_ref().filter(|status| status.code == "returned");
         if let Some((line, parcel)) = facts.lines.first_mut().zip(returned) {
             line.working.clone_from(parcel);
@@ -210,7 +205,7 @@ impl Freight {
             && containers.iter().all(|cargo| !is_awaited(cargo, row.due.is_some()))
     }
 
-    /// The progress of the container of a line that moved last. A job has arrived when its last container has.
+    /// Of the containers of a line, the one that moved last, since a job has arrived when its last container has.
     pub fn cargo_of(&self, line: &CargoLine) -> Option<&ContainerProgress> {
         let is_of_line = |cargo: &&ContainerProgress| match &cargo.container {
             Some(number) => line.containers.contains(number),

@@ -2,6 +2,7 @@
 //!
 //! Days are calendar days at the port of discharge. The day of discharge is the first free day in the terminal, and the
 //! day of the pick-up the first outside it. Of the carriers' ways to count, this ends earliest, so no warning is late.
+//! Demurrage is charged for further days inside the terminal, and detention for those outside it.
 
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use chrono::{NaiveDate, TimeDelta};
@@ -15,7 +16,7 @@ use workspace::query::plan_fields::PlanFields;
 
 /// Home warns on the last free day and on this many days before it.
 pub(super) const WARNING_DAYS: i64 = 6;
-/// So long after its last free day, a container that nobody holds has more likely left without a report.
+/// Longer after its last free day, a container that nobody holds has probably left unreported, so nothing is counted.
 const MAX_OVERDUE_DAYS: i64 = 60;
 /// For this long Home asks for a discharge or a return that may just not have been reported.
 const REMINDER_DAYS: i64 = 14;
@@ -64,7 +65,8 @@ impl Terms {
         }
     }
 
-    /// Of the carrier's last free day, that of the job and the free days, the one that was entered last counts.
+    /// The last free day that the carrier has reported or a person has entered, whichever is newer. None if the number
+    /// of free days was edited later still, since that then decides.
     fn stated_day(
         &self,
         cargo: &ContainerProgress,
@@ -83,6 +85,7 @@ impl Terms {
     }
 }
 
+/// The last day of a period of `days` that begins on `first`.
 fn last_of(first: Option<NaiveDate>, days: Option<u16>) -> Option<NaiveDate> {
     first?.checked_add_signed(TimeDelta::days(i64::from(days?) - 1))
 }
@@ -102,6 +105,7 @@ fn period(last: NaiveDate, charged_after: NaiveDate, end: Option<NaiveDate>, rat
     }
 }
 
+/// The next event that matters for the free time.
 fn next_status(cargo: &ContainerProgress) -> Option<&'static str> {
     match cargo.status {
         _ if cargo.empty_returned.is_some() => None,
@@ -132,6 +136,7 @@ pub(super) fn of_container(
     let stated = terms.stated_day(cargo, port, is_current);
     let last_free = stated.or(last_of(start, terms.free_days.or(terms.combined_days)));
     let picked_up = day(&cargo.picked_up);
+    // Without a reported gate-out, `picked_up` holds the time of the delivery.
     let is_gate_out = cargo.picked_up != cargo.delivered;
     let running = |last: NaiveDate| Some(today).filter(|_| since(last) <= MAX_OVERDUE_DAYS || !cargo.holds.is_empty());
     let demurrage = last_free.map(|last| {
@@ -165,14 +170,22 @@ pub(super) fn of_container(
     let over = |period: &Option<FreePeriod>| period.as_ref().and_then(|period| period.days_over);
     let is_lately_out =
         picked_up.is_some_and(|out| since(out) <= REMINDER_DAYS) && (is_gate_out || last_free.is_some());
-    let alert = match (is_out, last_free.map(since), over(&demurrage), over(&detention)) {
-        _ if cargo.empty_returned.is_some() => None,
-        (true, _, _, Some(1..)) => Some("detention"),
-        (true, _, _, days) => (days.is_some() || is_lately_out).then_some("empty-to-return"),
-        (false, _, Some(1..), _) => Some("demurrage"),
-        (false, Some(1..=REMINDER_DAYS), None, _) => Some("discharge-unknown"),
-        (false, Some(past), ..) if (-WARNING_DAYS..=0).contains(&past) => Some("last-free-day"),
-        _ => None,
+    let days_past_free = last_free.map(since);
+    let alert = if cargo.empty_returned.is_some() {
+        None
+    } else if is_out {
+        match over(&detention) {
+            Some(1..) => Some("detention"),
+            None if !is_lately_out => None,
+            _ => Some("empty-to-return"),
+        }
+    } else {
+        match (days_past_free, over(&demurrage)) {
+            (_, Some(1..)) => Some("demurrage"),
+            (Some(1..=REMINDER_DAYS), None) => Some("discharge-unknown"),
+            (Some(past), _) if (-WARNING_DAYS..=0).contains(&past) => Some("last-free-day"),
+            _ => None,
+        }
     };
     (demurrage.is_some() || detention.is_some() || alert.is_some()).then(|| FreeTime {
         container: cargo.container.clone(),

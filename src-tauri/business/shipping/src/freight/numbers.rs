@@ -21,6 +21,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, plan: &ShipmentPlanned, fields
             .chain(fields.text("customer"))
             .collect(),
     ];
+    // Each key is listed once, with its best rank. The empty key is never listed.
     let mut seen = BTreeSet::from([String::new()]);
     for (rank, numbers) in (0..).zip(by_rank) {
         let keys = numbers.iter().flat_map(|text| text.split(" / ")).map(number_key);

@@ -11,7 +11,7 @@ use workspace::query::pending::PendingView;
 use workspace::reads::{if_here, or_mark_row};
 
 impl Freight {
-    /// That of a row of the board, which it completes. A row that cannot be read is marked.
+    /// Reads the freight of a board row, and completes the row with it. A row that cannot be read is marked.
     pub fn of_row(pending: &PendingView<'_>, row: &mut Row) -> Result<Option<Self>> {
         if row.transport.is_none() {
             return Ok(None);

@@ -2,6 +2,7 @@
 
 use super::types::ShipmentStatus;
 
+/// The index of customs in [`AUTHORITIES`].
 const CUSTOMS: usize = 0;
 /// The stems that name each authority. A space is the edge of a word.
 const AUTHORITIES: [&str; 7] = [
@@ -18,7 +19,8 @@ const CLEARANCE: &str =
     "free circulation|for export|out of charge|import clear|überlass|freien verkehr|清关|通关|结关|放关|海放|报关";
 
 impl ShipmentStatus {
-    /// The reason after a colon counts only if the status itself names nobody.
+    /// The indexes of the authorities that the text names. In "status: reason", the reason counts only if the status
+    /// names none.
     fn authorities(&self) -> Vec<usize> {
         let named = |part: &str| {
             let words = format!(" {} ", part.to_lowercase().replace(|c: char| !c.is_alphanumeric(), " "));
@@ -37,7 +39,7 @@ impl ShipmentStatus {
             .unwrap_or_default()
     }
 
-    /// Of two holds or two releases. One that names nobody is taken for that of customs.
+    /// Whether two holds, or two releases, are by the same authority. A text that names none is taken to mean customs.
     pub(crate) fn has_authority_of(&self, other: &Self) -> bool {
         let named = |status: &Self| {
             Some(status.authorities())

@@ -17,7 +17,8 @@ impl Journey {
         etas.filter(move |report| self.section_of(report) == Some(section))
     }
 
-    /// What the shipment's own ETA is for. A job's only ETA is that at the port of discharge, if it names one.
+    /// Which place the shipment's own ETA is for. It is the port of discharge, unless the route goes on from there and
+    /// is overland, was planned without a port, or has separate ETAs for port and destination.
     pub(crate) fn eta_section(&self) -> Section {
         let has_both = || self.planned_discharge().is_some() || self.logged_etas(Section::Beyond).next().is_some();
         if self.has_on_carriage() && (self.is_overland() || self.is_planned_direct() || has_both()) {
@@ -48,6 +49,7 @@ impl Journey {
     /// The ETA of containers that have none of their own.
     pub(crate) fn planned_eta(&self, section: Section) -> Option<EventTime> {
         let is_final = |eta: &Time| self.logged_etas(Section::Beyond).any(|report| report.time() == *eta);
+        // The shipment's ETA was for the port until an ETA for the destination replaced it.
         let earlier = || {
             self.etas
                 .iter()

@@ -38,7 +38,7 @@ pub(crate) struct Report {
     pub noted: Option<Time>,
     #[serde(default, skip_serializing_if = "Not::not")]
     pub by_hand: bool,
-    /// A departure or arrival that nobody reported was signed with its time.
+    /// Its time was used to sign a departure or arrival that nobody reported.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub stands_in: bool,
     /// A movement that is signed once the shipment has packages.
@@ -77,11 +77,11 @@ pub(crate) struct AcceptedSlip {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StatusLog {
-    /// As stored, only what released programs can read. [`Self::joined`] puts all reports here.
+    /// As stored, only what older releases can read. [`Self::joined`] puts all reports here.
     pub(crate) entries: Vec<Report>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     more_entries: Vec<Report>,
-    /// Released programs fail on a return in any list that they know.
+    /// Older releases fail on a return in any list that they know.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     returns: Vec<Report>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -131,6 +131,7 @@ impl Details for StatusLog {
 }
 
 impl StatusLog {
+    /// Undoes [`Self::stored`]: gathers all reports in `entries` and `removed_entries`.
     pub(crate) fn joined(mut self) -> Self {
         self.entries.append(&mut self.more_entries);
         self.entries.append(&mut self.returns);
@@ -138,7 +139,8 @@ impl StatusLog {
         self
     }
 
-    /// The form that is signed. Released programs fail on a new kind, and take each entry for where the whole shipment is.
+    /// The form that is signed. Older releases fail on a kind that they do not know, and take each of `entries` for the
+    /// position of the whole shipment, so all other reports go into separate lists.
     #[must_use]
     pub fn stored(self) -> Self {
         use StatusKind::{Discharged, GateIn, GateOut, Loaded, Other, Packed, Released, Transloaded};
@@ -222,6 +224,7 @@ impl Report {
         )
     }
 
+    /// Whether it tells what has happened. A status of unknown kind that was dated in the future is a forecast too.
     pub fn is_actual(&self) -> bool {
         let is_ahead = self.kind() == StatusKind::Other && self.noted.is_some_and(|noted| noted < self.time());
         !self.kind().is_forecast() && !is_ahead
@@ -243,6 +246,7 @@ impl Report {
         self.kind() == other.kind && self.is_at(other.place.as_ref())
     }
 
+    /// Whether the two times agree, to the minute or, if one has no hour, to the day.
     pub fn is_then(&self, other: &ShipmentStatus) -> bool {
         times::agree(&self.status.at, &other.at, false) || times::agree(&other.at, &self.status.at, false)
     }
@@ -285,7 +289,7 @@ impl StatusEvent {
         ]
     }
 
-    /// As a plan lists it. A column of containers may hold other numbers too.
+    /// The container number in the plan's spelling. None if the source's column holds another kind of number.
     pub(crate) fn container_number(&self) -> Option<String> {
         let number: String = self
             .container
@@ -310,7 +314,7 @@ pub(crate) fn signable(text: &str, most: usize) -> Option<String> {
 
 /// Sources punctuate a vessel and its voyage differently, and some leave out the voyage.
 pub(crate) fn is_same_conveyance(left: &str, right: &str) -> bool {
-    let parts = |text: &str| {
+    let name_and_voyage = |text: &str| {
         let text = text.to_uppercase();
         let (name, voyage) = text.split_at(text.find(|c: char| c.is_ascii_digit()).unwrap_or(text.len()));
         let words = name.split(|c: char| !c.is_alphanumeric());
@@ -324,11 +328,12 @@ pub(crate) fn is_same_conveyance(left: &str, right: &str) -> bool {
             .collect();
         (name, voyage)
     };
-    let left = parts(left);
-    let right = parts(right);
-    // A voyage such as FE612W begins with letters.
-    let lacks_voyage = |short: &(String, String), long: &(String, String)| {
-        short.1.is_empty() && !long.1.is_empty() && long.0.strip_prefix(&short.0).is_some_and(|rest| rest.len() <= 2)
+    let left = name_and_voyage(left);
+    let right = name_and_voyage(right);
+    // A voyage such as FE612W begins with up to two letters, which the split has left at the end of the name.
+    let lacks_voyage = |(name, voyage): &(String, String), (full_name, full_voyage): &(String, String)| {
+        let letters = full_name.strip_prefix(name.as_str());
+        voyage.is_empty() && !full_voyage.is_empty() && letters.is_some_and(|letters| letters.len() <= 2)
     };
     left == right || lacks_voyage(&left, &right) || lacks_voyage(&right, &left)
 }

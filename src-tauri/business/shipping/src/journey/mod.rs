@@ -68,7 +68,7 @@ pub(crate) struct Journey {
     pub(crate) movements: Vec<Step>,
     /// Movements that were corrected as not having occurred.
     pub(crate) undone: Vec<Step>,
-    /// Each with whether it is open.
+    /// Each hold with whether it is still open.
     pub(crate) holds: Vec<(Step, bool)>,
     /// Every ETA so far; the last is in force.
     pub(crate) etas: Vec<Option<Time>>,
@@ -82,7 +82,7 @@ pub(crate) struct Journey {
     pub(crate) conveyances: Vec<(Option<String>, Time)>,
     /// It was planned without containers, so its carrier names them.
     pub(crate) is_booking: bool,
-    /// Ours, with all reports among its entries.
+    /// Our own log, with all its reports in `entries`.
     pub(crate) log: StatusLog,
     /// Our log is still on its way from another device, and must not be overwritten.
     pub(crate) is_log_missing: bool,
@@ -105,7 +105,7 @@ impl Journey {
         found.map_or(Ok(None), |found| Self::of(pending, reader, subject, &found))
     }
 
-    /// A shipment whose log may be replaced.
+    /// Loads a shipment in order to sign a new version of its log. Fails while the present log has not reached us.
     pub(crate) fn load_for_change(workspace: &Workspace, shipment: &Subject) -> Result<Self> {
         let pending = workspace.pending();
         match Self::load(&pending, &DetailsReader::sharing(&pending)?, shipment)? {
@@ -122,7 +122,7 @@ impl Journey {
         subject: &Subject,
         found: &PendingSubject,
     ) -> Result<Option<Self>> {
-        let plan = found.records.iter().find_map(|one| plan_of(&one.payload));
+        let plan = found.records.iter().find_map(|decoded| plan_of(&decoded.payload));
         let (State::Shipment(state), Some(plan)) = (&*found.entry.state, plan) else {
             return Ok(None);
         };
@@ -161,22 +161,26 @@ impl Journey {
         }
         journey.signed_etas.clone_from(&journey.log.inherited_etas);
         let mut is_eta_undone = false;
-        for one in &found.records {
-            // The ETA of an undone import is no earlier one, which a source must not bring back.
-            if plan_of(&one.payload).is_some() {
+        for decoded in &found.records {
+            // The ETA of an undone import is forgotten, since a source may not set an earlier ETA again.
+            if plan_of(&decoded.payload).is_some() {
                 journey.etas.pop_if(|_| is_eta_undone);
-                is_eta_undone = is_undone(pending.workspace, &one.stored.record.id())?;
+                is_eta_undone = is_undone(pending.workspace, &decoded.stored.record.id())?;
             }
-            journey.add(one.stored.record.id(), &one.payload, one.stored.record.claimed());
+            journey.add(
+                decoded.stored.record.id(),
+                &decoded.payload,
+                decoded.stored.record.claimed(),
+            );
             if !is_eta_undone {
-                journey.note_etas(&one.payload, one.stored.record.claimed());
+                journey.note_etas(&decoded.payload, decoded.stored.record.claimed());
             }
-            if let Some(count) = package_count(&one.payload).filter(|count| count.shipment == *subject) {
+            if let Some(count) = package_count(&decoded.payload).filter(|count| count.shipment == *subject) {
                 journey.packages = count.packages.unwrap_or(state.packages);
             }
         }
         journey.follow_container_numbers(&Vec::from_iter(
-            found.records.iter().filter_map(|one| plan_of(&one.payload)),
+            found.records.iter().filter_map(|decoded| plan_of(&decoded.payload)),
         ));
         journey.find_port();
         Ok((state.stage != Stage::Cancelled).then_some(journey))
@@ -223,30 +227,29 @@ impl Journey {
         SubjectType::Shipment.subject(&self.subject.owner()?, number).ok()
     }
 
+    /// Drops from the log the split-off shipments that were cancelled or are unknown.
     fn forget_cancelled_parts(&mut self, pending: &PendingView<'_>) -> Result<()> {
         for split in std::mem::take(&mut self.log.split_into) {
-            let entry = self
-                .sibling(&split.number)
-                .map(|part| pending.entry(&part))
-                .transpose()?
-                .flatten();
-            if entry
-                .is_some_and(|entry| matches!(&*entry.state, State::Shipment(state) if state.stage != Stage::Cancelled))
-            {
+            let Some(part) = self.sibling(&split.number) else {
+                continue;
+            };
+            let Some(entry) = pending.entry(&part)? else { continue };
+            if matches!(&*entry.state, State::Shipment(state) if state.stage != Stage::Cancelled) {
                 self.log.split_into.push(split);
             }
         }
         Ok(())
     }
 
-    /// A source that repeats one of these must not sign it again. It is called before any record is taken in.
+    /// The movements that were voided, which a source must not sign again by repeating them. Call it before any record
+    /// is added, while `movements` is empty.
     fn voided_movements(&self, pending: &PendingView<'_>) -> Result<Vec<Step>> {
         let mut voided = self.clone();
         let mut records = pending.unconfirmed(&self.subject)?;
         records.extend(signed_history(pending.workspace, &self.subject)?);
         for decoded in &records {
             let Some(void) = decoded.payload.void() else { continue };
-            // The right file may have some rows of the wrong one.
+            // Movements of an undone import may come again, since the right file can share rows with the wrong one.
             if !is_undone(pending.workspace, &void.record)? {
                 voided.add(void.record, &void.original, decoded.stored.record.claimed());
             }
@@ -277,44 +280,45 @@ impl Journey {
             }
         };
         match payload {
-            Payload::ShipmentAmended(one) => {
-                let lifecycle = one.lifecycle;
-                let revision = one.revision;
+            Payload::ShipmentAmended(body) => {
+                let lifecycle = body.lifecycle;
+                let revision = body.revision;
                 self.version = Some(Version {
                     lifecycle,
                     record,
                     revision,
                 });
-                self.plan = one.details.clone();
-                self.etas.push(one.details.eta);
+                self.plan = body.details.clone();
+                self.etas.push(body.details.eta);
             }
-            Payload::Packed(one) if one.shipment == self.subject => {
-                self.movements.push(step(StatusKind::Packed, &one.place, &one.at, None));
+            Payload::Packed(body) if body.shipment == self.subject => {
+                self.movements
+                    .push(step(StatusKind::Packed, &body.place, &body.at, None));
             }
-            Payload::Departed(one) => {
-                let mut departure = step(StatusKind::Departed, &one.place, &one.at, Some(one.mode));
-                departure.conveyance.clone_from(&one.conveyance);
+            Payload::Departed(body) => {
+                let mut departure = step(StatusKind::Departed, &body.place, &body.at, Some(body.mode));
+                departure.conveyance.clone_from(&body.conveyance);
                 self.movements.push(departure);
             }
-            Payload::Arrived(one) => {
+            Payload::Arrived(body) => {
                 self.movements
-                    .push(step(StatusKind::Arrived, &one.place, &one.at, Some(one.mode)))
+                    .push(step(StatusKind::Arrived, &body.place, &body.at, Some(body.mode)))
             }
-            Payload::Delivered(one) => self
+            Payload::Delivered(body) => self
                 .movements
-                .push(step(StatusKind::Delivered, &one.place, &one.at, None)),
-            Payload::ShipmentCorrected(one) => self.correct(one),
-            Payload::ExceptionRaised(one) => {
-                self.etas.extend(one.expected.map(Some));
-                if one.code == ExceptionCode::Held {
-                    let mut hold = step(StatusKind::Held, &one.place, &one.at, None);
-                    hold.status.text = Some(one.note.clone());
+                .push(step(StatusKind::Delivered, &body.place, &body.at, None)),
+            Payload::ShipmentCorrected(body) => self.correct(body),
+            Payload::ExceptionRaised(body) => {
+                self.etas.extend(body.expected.map(Some));
+                if body.code == ExceptionCode::Held {
+                    let mut hold = step(StatusKind::Held, &body.place, &body.at, None);
+                    hold.status.text = Some(body.note.clone());
                     self.holds.push((hold, true));
                 }
             }
-            Payload::ExceptionResolved(one) => {
+            Payload::ExceptionResolved(body) => {
                 for (hold, is_open) in &mut self.holds {
-                    *is_open &= hold.record != one.exception;
+                    *is_open &= hold.record != body.exception;
                 }
             }
             _ => {}
@@ -365,7 +369,7 @@ impl Journey {
         self.subject.owner() == Some(firm) || self.plan.forwarder == Some(PartyRef::Party(firm))
     }
 
-    /// Its containers, or none for its cargo.
+    /// What is tracked: each container, or a single `None` for cargo without containers.
     pub(crate) fn units(&self) -> Vec<Option<&String>> {
         let containers = Vec::from_iter(self.plan.containers().map(Some));
         if containers.is_empty() { vec![None] } else { containers }
@@ -382,7 +386,8 @@ impl Journey {
             .find(|step| step.status.kind == StatusKind::Delivered)
     }
 
-    /// One exception stands for the holds of all containers, so resolving it ends those that were known by then.
+    /// Whether a reported hold is still open. One signed exception stands for the holds of all containers, so resolving
+    /// it ends all that were known by then.
     pub(crate) fn is_hold_open(&self, report: &Report) -> bool {
         let is_closed = self
             .holds
@@ -437,8 +442,8 @@ impl Journey {
     /// The delivery, or else the arrival at the destination.
     pub(crate) fn end(&self) -> Option<&ShipmentStatus> {
         let mut statuses = self.movements.iter().map(|step| &step.status);
-        statuses.rfind(|one| match one.kind {
-            StatusKind::Arrived => self.is_destination(one.place.as_ref()),
+        statuses.rfind(|status| match status.kind {
+            StatusKind::Arrived => self.is_destination(status.place.as_ref()),
             kind => kind == StatusKind::Delivered,
         })
     }

@@ -1,4 +1,5 @@
-//! Seals with a status the reading that gave it its meaning, so that each of the firm's computers finds it again.
+//! Stores with each status how the source's words were interpreted (its *reading*), so that every computer of the firm
+//! can find the statuses to correct when a person gives those words another meaning.
 
 use super::Journey;
 use super::log::Report;
@@ -17,7 +18,7 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::read_private_field;
 
-/// By the [`UsedReading::key`] of each status that stands.
+/// Lists a shipment under the [`UsedReading::key`] of each reading that its statuses rest on.
 pub const SHIPMENT_READING: Role = Role::new("shipment-reading", &[SubjectType::Shipment]);
 /// The private field of a movement or hold that has no entry in the log.
 const ORIGIN_FIELD: &str = "status_origin";
@@ -28,7 +29,7 @@ const DIGEST_CHARS: usize = 16;
 /// A reading with the meaning that it had when it was applied. A stored form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UsedReading {
-    /// Of the reading's id, which quotes the source.
+    /// A hash of the reading's id, since the id quotes the source.
     pub digest: String,
     pub meaning: String,
     /// What the row said beside the text. It applies to any other meaning too.
@@ -71,11 +72,11 @@ impl UsedReading {
 /// The present meaning of each changed reading, by the [`UsedReading::key`] of an earlier one.
 pub type ChangedReadings = std::collections::BTreeMap<String, String>;
 
-/// What a report lacks of its event, to be read again with another meaning. A stored form.
+/// The parts of a source's event that its report lacks, and that are needed to interpret it again. A stored form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Origin {
     pub reading: UsedReading,
-    /// A report of another kind was only inferred from the event.
+    /// The kind of the event. A report of another kind was only inferred from it.
     pub kind: StatusKind,
     /// As the source gave it.
     pub time: String,

@@ -3,7 +3,7 @@
 use formats::gazetteer::{self, is_same_place};
 use systems::shared::goods::Place;
 
-/// A place as the route names it. Off the route, a name that several trade places share means the one on the way.
+/// A place as the route names it. Off the route, a name that several trade places share means the shortest detour.
 pub(super) fn on_route(place: &Place, stops: &[&Place]) -> Place {
     if let Some(stop) = stops.iter().find(|stop| is_same_place(stop, place)) {
         return (*stop).clone();

@@ -22,12 +22,13 @@ impl Journey {
         self.is_destination(port_of_discharge(&self.plan.legs))
     }
 
+    /// The planned port of discharge; none if the plan names only a destination that is no seaport.
     pub(crate) fn booked_port(&self) -> Option<&Place> {
         let may_lie_inland = self.main_mode() == Mode::Vessel && self.is_planned_direct();
         port_of_discharge(&self.plan.legs).filter(|port| !may_lie_inland || is_seaport(port))
     }
 
-    /// The shipment takes the port of its first container that has one off the plan.
+    /// Routes the shipment through the port of its first container that was discharged elsewhere than planned.
     pub(crate) fn find_port(&mut self) {
         self.reported_legs = self.units().into_iter().find_map(|unit| self.legs_of(unit));
     }
@@ -58,7 +59,7 @@ impl Journey {
             && self.reports().iter().any(is_landing)
     }
 
-    /// None while the plan is right, as far as is known.
+    /// The route through the unplanned port at which a container was discharged; none while the plan holds.
     fn legs_of(&self, container: Option<&String>) -> Option<Vec<Leg>> {
         let port = self.unplanned_port(container)?;
         let mut legs = self.plan.legs.clone();
@@ -72,12 +73,14 @@ impl Journey {
             legs[last].arrives = None;
             legs.push(on_carriage);
         }
-        (legs[last].to, legs[last + 1].from) = (port.clone(), port.clone());
+        legs[last].to = port.clone();
+        legs[last + 1].from = port.clone();
         Some(legs)
     }
 
-    /// Abroad, a discharge is a transshipment until the source or the way on by land says otherwise. A place without a
-    /// code may be a terminal of the planned port.
+    /// The port of discharge, if the plan does not have it. A discharge outside the destination's country counts as a
+    /// transshipment, unless the source says otherwise or the cargo goes on by land. A place without a code is ignored,
+    /// since it may be a terminal of the planned port.
     fn unplanned_port(&self, container: Option<&String>) -> Option<&Place> {
         if self.main_mode() != Mode::Vessel {
             return None;

@@ -35,7 +35,7 @@ pub(super) fn shared_reports(
         // Theirs may still be on the way.
         let theirs = if_here(reader.read_of::<StatusLog>(&party, shipment))?.flatten();
         let Some(log) = theirs else { continue };
-        // The name of its file or feed would tell us nothing.
+        // The firm is shown as the source, since the name of its file or feed would tell us nothing.
         let firm = any_language(&names::party_name(reader.workspace, &party)?).to_owned();
         reports.extend(log.joined().entries.into_iter().map(|report| Report {
             source: Some(firm.clone()),
@@ -45,7 +45,7 @@ pub(super) fn shared_reports(
     Ok(reports)
 }
 
-/// What members reported until another forwarder took their place.
+/// What each former forwarder reported until the plan replaced it.
 pub(super) fn reports_of_former_forwarders(
     reader: &DetailsReader<'_>,
     shipment: &Subject,

@@ -7,6 +7,9 @@ use formats::gazetteer::days::day_ending_at;
 use formats::status_words::StatusKind;
 use ledger::DAY_MILLIS;
 
+/// The rank of statuses that may come at any point of a stop.
+const UNORDERED: u8 = 5;
+
 /// The order in which things happen at one place.
 const fn rank(kind: StatusKind) -> u8 {
     match kind {
@@ -19,7 +22,7 @@ const fn rank(kind: StatusKind) -> u8 {
         StatusKind::Departed | StatusKind::GateOut => 7,
         StatusKind::Delivered => 8,
         StatusKind::Returned | StatusKind::EmptyReturned => 9,
-        _ => 5,
+        _ => UNORDERED,
     }
 }
 
@@ -35,7 +38,7 @@ impl Step {
         }
     }
 
-    /// Whether it was signed for this loading, discharge or delivery.
+    /// Whether this movement was not reported itself, but inferred from the given loading, discharge or delivery.
     pub(crate) fn rests_on(&self, report: &Report) -> bool {
         let kind = match report.kind() {
             StatusKind::Loaded => StatusKind::Departed,
@@ -77,7 +80,8 @@ impl Journey {
                 .all(|removed| removed.kind() != report.kind())
     }
 
-    /// Whether the log says all that a signed step does. One container dates a movement, but a delivery is of all.
+    /// Whether the log says all that a signed step does. A report of one container is enough for a departure or
+    /// arrival, but a delivery needs reports of all.
     pub(crate) fn is_logged(&self, step: &Step) -> bool {
         let is_delivered = |container: Option<&String>| {
             self.logged().any(|report| {
@@ -105,10 +109,11 @@ impl Journey {
         };
         reports.sort_by_cached_key(|report| (report.time(), order(report), report.container.clone(), report.noted));
         reports.dedup_by(|next, first| next.is_actual() && next.container == first.container && first.covers(next));
-        // A day without a time is its last moment, but precedes what follows from it on that day.
+        // A date without a time is stored as the day's last moment, and so sorts too late. It is moved before what must
+        // follow it at the same place: a discharge "on 5 March" precedes a gate-out at 10:00 that day.
         for index in 1..reports.len() {
             let report = &reports[index];
-            if report.place().is_some() && rank(report.kind()) != 5 && day_ending_at(report.time()).is_some() {
+            if report.place().is_some() && rank(report.kind()) != UNORDERED && day_ending_at(report.time()).is_some() {
                 let follows = |other: &Report| {
                     report.time().millis() - other.time().millis() < DAY_MILLIS
                         && other.is_at(report.place())

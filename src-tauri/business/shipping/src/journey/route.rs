@@ -7,7 +7,7 @@ use formats::status_words::PlaceRole;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
 
-/// Relative to the main carriage.
+/// A part of the route: before, at or between the ports of loading and discharge, or beyond them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Section {
     Before,
@@ -69,7 +69,7 @@ impl Journey {
         })
     }
 
-    /// None if neither the route nor the source tells.
+    /// Where on the route a report lies. None if its place is off the route and the source gives the place no role.
     pub(crate) fn section_of(&self, report: &Report) -> Option<Section> {
         let legs = self.legs();
         let stops = self.stops();

@@ -25,6 +25,7 @@ impl Journey {
         };
         let own = self.etas.last().copied().flatten();
         let at_port = main.arrives.filter(|_| self.has_on_carriage());
+        // The shipment's own ETA is for the destination, and not for the port of discharge, in these cases.
         let is_final = self.is_overland()
             || at_port.is_some()
             || self

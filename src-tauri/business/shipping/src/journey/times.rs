@@ -37,7 +37,7 @@ pub(crate) fn is_day(text: &str) -> bool {
     text.parse::<NaiveDate>().is_ok()
 }
 
-/// Whether a reported time agrees with a signed one: to the minute, or to the day if `by_day` or if that is a day.
+/// Whether two times agree to the minute. The same day is enough with `by_day`, or if `signed` is a date alone.
 pub(crate) fn agree(signed: &EventTime, reported: &EventTime, by_day: bool) -> bool {
     let by_day = by_day || days::day_ending_at(signed.time).is_some();
     (signed.time.millis() - reported.time.millis()).abs() < SAME_MILLIS

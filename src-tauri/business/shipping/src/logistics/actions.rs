@@ -7,36 +7,37 @@ use systems::logistics::view::{ShipmentView, Stage};
 use systems::shared::goods::PartyRef;
 use workspace::hooks::system::AvailableAction;
 
-/// The actions available to `us`, who may be the owner, on a shipment.
+/// Each action on a shipment, with the code of the reason why `us` cannot take it, or `None` if we can.
 pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) -> Vec<AvailableAction> {
     let we = PartyRef::Party(us);
     let holds = shipment.holder == we || (owner && matches!(shipment.holder, PartyRef::Partner(_)));
-    let custody = if holds { None } else { Some("logistics.custody") };
-    let stage = |allowed: &[Stage]| {
+    let not_holder = if holds { None } else { Some("logistics.custody") };
+    let wrong_stage = |allowed: &[Stage]| {
         if allowed.contains(&shipment.stage) {
             None
         } else {
             Some("logistics.stage")
         }
     };
-    let closed = shipment.offer.as_ref().map(|_| "logistics.offer-open");
-    let moves = |allowed: &[Stage]| custody.or(stage(allowed)).or(closed);
+    let offer_open = shipment.offer.as_ref().map(|_| "logistics.offer-open");
+    let cannot_handle = |allowed: &[Stage]| not_holder.or(wrong_stage(allowed)).or(offer_open);
     let forwards = is_forwarder(shipment, us);
-    let reports = |allowed: &[Stage]| custody.filter(|_| !forwards).or(stage(allowed)).or(closed);
+    // The forwarder reports movements without holding the goods.
+    let cannot_report = |allowed: &[Stage]| not_holder.filter(|_| !forwards).or(wrong_stage(allowed)).or(offer_open);
     let resting = [Stage::Packed, Stage::AtPlace];
-    let offered = match &shipment.offer {
+    let cannot_accept = match &shipment.offer {
         None => Some("logistics.offer-gone"),
         Some(offer) if offer.to == we => None,
         Some(_) => Some("logistics.offer-not-to-you"),
     };
-    let may_end = if shipment.offer.is_some() && holds {
+    let cannot_end_offer = if shipment.offer.is_some() && holds {
         None
     } else {
-        offered
+        cannot_accept
     };
     let is_involved = [&shipment.holder, &shipment.consignor, &shipment.consignee].contains(&&we) || owner || forwards;
     let not_involved = if is_involved { None } else { Some("logistics.stranger") };
-    let open = if shipment.exceptions.is_empty() {
+    let cannot_resolve = if shipment.exceptions.is_empty() {
         Some("logistics.exception-unknown")
     } else {
         not_involved
@@ -46,28 +47,28 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
         && (owner || shipment.consignor == we)
         && shipment.packages.is_empty()
         && shipment.plan.as_ref().is_none_or(|plan| plan.cargo.is_none());
-    let has_moved_it = shipment.movements.iter().any(|one| one.author == us.to_string());
+    let has_moved_it = shipment.movements.iter().any(|moved| moved.author == us.to_string());
     vec![
         (
             KindId::Packed,
-            moves(&[Stage::Planned, Stage::Packed]).filter(|_| !is_emptied),
+            cannot_handle(&[Stage::Planned, Stage::Packed]).filter(|_| !is_emptied),
         ),
-        (KindId::Departed, reports(&resting)),
-        (KindId::Arrived, reports(&[Stage::UnderWay])),
-        (KindId::HandoverOffered, moves(&resting)),
-        (KindId::HandoverAccepted, offered),
-        (KindId::HandoverEnded, may_end),
+        (KindId::Departed, cannot_report(&resting)),
+        (KindId::Arrived, cannot_report(&[Stage::UnderWay])),
+        (KindId::HandoverOffered, cannot_handle(&resting)),
+        (KindId::HandoverAccepted, cannot_accept),
+        (KindId::HandoverEnded, cannot_end_offer),
         (
             KindId::CustodyStated,
             if owner {
-                stage(&resting).or(closed)
+                wrong_stage(&resting).or(offer_open)
             } else {
                 Some("logistics.custody-statement")
             },
         ),
-        (KindId::Delivered, reports(&[Stage::AtPlace])),
+        (KindId::Delivered, cannot_report(&[Stage::AtPlace])),
         (KindId::ExceptionRaised, not_involved),
-        (KindId::ExceptionResolved, open),
+        (KindId::ExceptionResolved, cannot_resolve),
         (
             KindId::ShipmentCorrected,
             (!has_moved_it).then_some("logistics.correct-not-yours"),

@@ -13,7 +13,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::signing::types::SigningEffect;
 
-/// Each such container that a plan newly names, with the number of the other shipment.
+/// The containers that a plan newly names and that are under way elsewhere, each with the other shipment's number.
 pub fn named_by(
     tables: &Tables<'_>,
     payload: &Payload,

@@ -15,7 +15,7 @@ use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 
-/// A part that cannot be read does not take the others with it.
+/// `or_mark` marks the row when a part cannot be read, so that the other parts are still derived.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { pending, row, .. } = *derivation;
     if row.is_a(SubjectType::Partner) {
@@ -23,7 +23,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     chips::derive_recalled(derivation);
-    // We have no part in it any more, and would never learn of its end.
+    // We are no longer a party to this shipment and will never learn of its end, so it gets no tasks.
     if derivation.workspace.node.is_outdated_copy(derivation.subject)? {
         return derivation.or_mark(facts::derive(derivation, None)).map(drop);
     }

@@ -14,10 +14,10 @@ use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model::{self, Derivation, Role};
 
-/// A shipment without a reference of its own, by its subject. The data is that of its orders.
+/// Lists each shipment that has no reference of its own under its subject. The data is its orders' references.
 const ORDER_REFERENCES: Role = Role::new("shipment-order-references", &[SubjectType::Shipment]);
 
-/// The day after which a delay grows: the deadline, or an ETA beyond an agreed date.
+/// The day after which the delay grows daily: the deadline, or the ETA if that is later than an agreed date.
 fn delay_grows_after(row: &Row, lateness: &Lateness) -> NaiveDate {
     let deadline = days::day_of_text(&lateness.deadline);
     let eta = lateness.eta.as_ref().filter(|_| row.due.is_some());

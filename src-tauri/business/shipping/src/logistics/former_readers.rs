@@ -1,7 +1,7 @@
-//! Keeps the number of a void shipment from firms that could read it and have no part in its successor.
+//! Refuses to reuse the number of a voided shipment if a firm that could read the old one has no part in the new one.
 //!
-//! The rules compare only consignor and consignee: a void plan's state has neither its orders nor the carriers that
-//! left before rule set 3.
+//! The ledger's rules compare only consignor and consignee, since a voided plan's state has neither its orders nor the
+//! carriers that left before rule set 3.
 
 use base::error::{Result, UserError};
 use std::collections::BTreeSet;
@@ -11,7 +11,7 @@ use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 
-/// Refuses a plan whose number would let such a firm read it.
+/// The error for a plan whose number would let a reader of the voided shipment read it.
 pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
     let shipment = match payload {
         Payload::ShipmentPlanned(plan) if workspace.is_alliance() => {

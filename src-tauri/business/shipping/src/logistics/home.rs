@@ -34,10 +34,12 @@ pub(super) fn add_tasks(
         }
     }
     let Some(offer) = &view.offer else { return Ok(()) };
-    let (column, code, other) = match (offer.to == we, offer.from == we) {
-        (true, _) => (HomeColumn::Now, "offer-to-accept", &offer.from),
-        (_, true) => (HomeColumn::Waiting, "offer-unanswered", &offer.to),
-        _ => return Ok(()),
+    let (column, code, other) = if offer.to == we {
+        (HomeColumn::Now, "offer-to-accept", &offer.from)
+    } else if offer.from == we {
+        (HomeColumn::Waiting, "offer-unanswered", &offer.to)
+    } else {
+        return Ok(());
     };
     // An unconfirmed offer is answered on the direct exchange page.
     let mut unconfirmed = found.records.iter().skip(found.confirmed);

@@ -11,7 +11,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::signing::types::SigningEffect;
 
-/// None unless both are stated.
+/// Whether two numbers are the same; none unless both are stated.
 fn agree(ours: Option<&str>, theirs: Option<&str>) -> Option<bool> {
     Some(number_key(ours?) == number_key(theirs?))
 }
@@ -20,17 +20,20 @@ fn agree(ours: Option<&str>, theirs: Option<&str>) -> Option<bool> {
 fn is_same_job(row: &Row, plan: &ShipmentPlanned) -> bool {
     let bill = agree(plan.bill_of_lading.as_deref(), row.bill_of_lading.as_deref());
     let reference = agree(plan.reference.as_deref(), row.reference.as_deref());
+    // Without B/L numbers to compare, the same reference on an undelivered shipment decides.
+    let has_same_number = bill.unwrap_or(reference == Some(true) && !row.has_status(Stage::Delivered));
     let counts = plan.cargo.as_ref().zip(row.quantity.as_ref());
     let ends = plan.legs.last().zip(row.transport.as_ref());
     row.number != plan.number
         && !row.has_status(Stage::Cancelled)
-        && bill.unwrap_or(reference == Some(true) && !row.has_status(Stage::Delivered))
+        && has_same_number
         && reference != Some(false)
         && counts.is_none_or(|(cargo, stored)| stored.value == 0 || stored.value == i64::from(cargo.packages))
         && ends.is_some_and(|(leg, other)| is_same_place(&leg.to, &other.destination))
 }
 
-/// The number of that shipment. One for orders is compared with what these leave open instead.
+/// The number of the shipment that a new plan repeats. A plan for orders is not checked here, since it is compared with
+/// what its orders leave open.
 pub fn find(tables: &Tables<'_>, payload: &Payload, us: &Party) -> std::result::Result<Option<String>, NodeError> {
     let Payload::ShipmentPlanned(plan) = payload else {
         return Ok(None);
@@ -51,7 +54,7 @@ pub fn find(tables: &Tables<'_>, payload: &Payload, us: &Party) -> std::result::
         .map(|row| row.number))
 }
 
-/// A text that is equal for two new jobs of one file if they are one. None without a number that would tell.
+/// A key by which repeated jobs in one file are found. None without a B/L number, or a container with a reference.
 pub fn job_key(payload: &Payload) -> Option<String> {
     let Payload::ShipmentPlanned(plan) = payload else {
         return None;

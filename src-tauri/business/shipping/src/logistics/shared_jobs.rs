@@ -1,4 +1,12 @@
-//! Decides whether a forwarder's job is a shipment that a customer has already booked with it.
+//! Is a job that we enter as forwarder the same transport as a shipment that a customer has already booked with us?
+//!
+//! Groupage shares container, vessel and master B/L, and containers are used again, so no single number decides.
+//!
+//! - The two differ if they share neither a stop nor a B/L.
+//! - They also differ if their B/Ls differ, or the packages of groupage, unless the job's reference names the shipment.
+//! - That reference, the same B/L, or the same full container on the same vessel proves a match. The match is certain
+//!   unless B/L, packages or containers contradict it.
+//! - A common container alone, or the same number of packages where one names no container, is a doubtful match.
 
 use super::twin_jobs;
 use crate::freight::is_forwarder;
@@ -23,7 +31,7 @@ use workspace::read_model::{Derivation, Role};
 
 /// The shipments that we forward, by the [`number_key`] of our own number for each.
 const NUMBERED: Role = Role::new("forwarded-job", &[SubjectType::Shipment]);
-/// Those without one that are not delivered, under the empty target. The data is the [`Job`].
+/// The open shipments that we forward and have not numbered yet, all under the empty target. The data is the [`Job`].
 const UNNUMBERED: Role = Role::new("forwarded-without-job", &[SubjectType::Shipment]);
 
 /// What tells one transport from another. Numbers are in the form of [`number_key`].
@@ -40,7 +48,7 @@ pub struct Job {
     is_lcl: bool,
 }
 
-/// How much speaks for two jobs being one.
+/// How sure it is that two jobs are one transport. The surer sorts first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Likeness {
     Certain,
@@ -61,10 +69,9 @@ impl Job {
         }
     }
 
-    /// None if this job of ours is not the `shared` shipment. Groupage shares container, vessel and master B/L, and a
-    /// container is used again, so no one number decides.
+    /// Compares this job of ours with a customer's `shared` shipment. None if they are different transports.
     pub(super) fn likeness(&self, shared: &Self) -> Option<Likeness> {
-        // Each is none unless both state it.
+        // Each comparison is `None` unless both sides state the value.
         let same_bill = self.bill_of_lading.as_ref().zip(shared.bill_of_lading.as_ref());
         let same_bill = same_bill.map(|(ours, theirs)| ours == theirs);
         let same_count = self.packages.zip(shared.packages).map(|(ours, theirs)| ours == theirs);
@@ -72,7 +79,7 @@ impl Job {
         let same_vessel = same_vessel.map(|(ours, theirs)| is_same_conveyance(ours, theirs));
         let have_containers = !self.containers.is_empty() && !shared.containers.is_empty();
         let same_container = have_containers.then(|| !self.containers.is_disjoint(&shared.containers));
-        let is_named = self.reference.is_some()
+        let is_referenced = self.reference.is_some()
             && (self.reference == shared.reference || self.reference.as_ref() == Some(&shared.number));
         let is_groupage = self.is_lcl || shared.is_lcl;
         let mut stops = self.stops.iter();
@@ -80,12 +87,14 @@ impl Job {
         if !shares_stop && same_bill != Some(true) {
             return None;
         }
-        if !is_named && (same_bill == Some(false) || (is_groupage && same_count == Some(false))) {
+        let is_other_consignment = same_bill == Some(false) || (is_groupage && same_count == Some(false));
+        if is_other_consignment && !is_referenced {
             return None;
         }
         let is_whole_load = same_container == Some(true) && same_vessel == Some(true) && !is_groupage;
-        let has_proof = is_named || same_bill == Some(true) || is_whole_load;
-        if has_proof && ![same_bill, same_count, same_container].contains(&Some(false)) {
+        let has_proof = is_referenced || same_bill == Some(true) || is_whole_load;
+        let is_contradicted = [same_bill, same_count, same_container].contains(&Some(false));
+        if has_proof && !is_contradicted {
             return Some(Likeness::Certain);
         }
         let has_hint = same_container.or(same_count) == Some(true);
@@ -98,7 +107,8 @@ pub(super) fn is_unnumbered(view: &ShipmentView, fields: &PlanFields) -> bool {
     fields.text(JOB_NUMBER).is_none() && !matches!(view.stage, Stage::Delivered | Stage::Cancelled)
 }
 
-/// Lists a shipment that we forward, with its booking request or its twin as a task.
+/// Adds a shipment that we forward to the read model. Until it has our job number, Home asks us to merge it with a
+/// matching job of ours, or else to book it with a carrier.
 pub(super) fn derive(derivation: &Derivation<'_>, view: &ShipmentView, fields: &PlanFields) -> Result<()> {
     let workspace = derivation.workspace;
     let Some(plan) = view.plan.as_deref().filter(|_| is_forwarder(view, workspace.party())) else {
@@ -153,15 +163,17 @@ impl SharedJobs {
         Ok(None)
     }
 
-    /// The shipments that a new job may be, the likeliest first. Of two that are certain, neither is.
+    /// The shipments that a new job may be, the likeliest first. A job cannot be two shipments, so if two matches are
+    /// certain, all count as doubtful.
     pub fn like(&self, job: &Job) -> Vec<(Likeness, &Subject)> {
         let all = self.unnumbered.iter();
         let mut found = Vec::from_iter(all.filter_map(|(subject, shared)| Some((job.likeness(shared)?, subject))));
         found.sort_unstable();
-        if found.get(1).is_some_and(|(second, _)| *second == Likeness::Certain) {
-            found
-                .iter_mut()
-                .for_each(|(likeness, _)| *likeness = Likeness::Doubtful);
+        let is_ambiguous = matches!(found.get(1), Some((Likeness::Certain, _)));
+        if is_ambiguous {
+            for (likeness, _) in &mut found {
+                *likeness = Likeness::Doubtful;
+            }
         }
         found
     }

@@ -72,11 +72,11 @@ fn candidate(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Can
         }))
 }
 
-/// The likeliest twin among the shipments with one of its numbers.
-fn twin_of(pending: &PendingView<'_>, one: &Candidate) -> Result<Option<Subject>> {
+/// The likeliest twin among the shipments that share a container, B/L, reference or number with `known`.
+fn twin_of(pending: &PendingView<'_>, known: &Candidate) -> Result<Option<Subject>> {
     let workspace = pending.workspace;
     let us = workspace.party();
-    let plan = &one.plan;
+    let plan = &known.plan;
     // Read, so that a derivation is repeated when another shipment names the container.
     for code in plan.codes() {
         workspace.pending().state(&code)?;
@@ -93,10 +93,10 @@ fn twin_of(pending: &PendingView<'_>, one: &Candidate) -> Result<Option<Subject>
     for subject in others {
         let state = workspace.pending().state(&subject)?;
         let is_shared = matches!(state.as_deref(), Some(systems::State::Shipment(state)) if state.is_forwarded_by(&us));
-        if is_shared != one.is_shared
+        if is_shared != known.is_shared
             && let Some(other) = candidate(pending, &subject)?
         {
-            let (job, shared) = if is_shared { (one, &other) } else { (&other, one) };
+            let (job, shared) = if is_shared { (known, &other) } else { (&other, known) };
             found.extend(job.job.likeness(&shared.job).map(|likeness| (likeness, subject)));
         }
     }
@@ -108,11 +108,11 @@ pub fn find(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Twin
     if !shipment.is_a(SubjectType::Shipment) {
         return Ok(None);
     }
-    let Some(one) = candidate(pending, shipment)? else {
+    let Some(known) = candidate(pending, shipment)? else {
         return Ok(None);
     };
-    Ok(twin_of(pending, &one)?.map(|other| {
-        let (job, shared) = if one.is_shared {
+    Ok(twin_of(pending, &known)?.map(|other| {
+        let (job, shared) = if known.is_shared {
             (other, shipment.clone())
         } else {
             (shipment.clone(), other)
@@ -161,8 +161,11 @@ pub(crate) fn merge(workspace: &Workspace, job: &Subject, shared: &Subject) -> R
     let can_merge = is_own_job(workspace, &shipment_view(&pending, job)?)
         && is_forwarder(&shipment_view(&pending, shared)?, workspace.party())
         && own_number.is_none_or(|own| own == number);
-    let versions = (versions::next_amendment(&ours)?, versions::next_amendment(&theirs)?);
-    let (true, (Payload::ShipmentAmended(twin), Payload::ShipmentAmended(mut next))) = (can_merge, versions) else {
+    let job_version = versions::next_amendment(&ours)?;
+    let shared_version = versions::next_amendment(&theirs)?;
+    let (true, Payload::ShipmentAmended(twin), Payload::ShipmentAmended(mut next)) =
+        (can_merge, job_version, shared_version)
+    else {
         return Err(ErrorCode::JobsCannotMerge.with("value", &number));
     };
     let mut events = as_events(&pending, job)?;

@@ -33,6 +33,7 @@ struct PlaceIndex {
 }
 
 impl PlaceIndex {
+    /// Adds the place if it is new. None if its coordinates are not known.
     fn index_of(&mut self, place: &Place) -> Option<u32> {
         let places = vec![place.clone()];
         let point = gazetteer::calls::locate(&PlaceList { places }).pop()?.point?;
@@ -47,15 +48,22 @@ impl PlaceIndex {
     }
 }
 
+/// Finds a shipment's position on the map, and the planned stops after the last one that it has reached.
 fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut PlaceIndex) -> MappedShipment {
-    let moves = view.movements.iter().filter(|one| one.event != MovementKind::Packed);
+    let moves = view
+        .movements
+        .iter()
+        .filter(|moved| moved.event != MovementKind::Packed);
     let moves: Vec<_> = moves
-        .filter_map(|one| Some((index.index_of(&one.place)?, one)))
+        .filter_map(|moved| Some((index.index_of(&moved.place)?, moved)))
         .collect();
-    let place = freight.progress.place.as_ref();
-    let is_moving = freight.progress.status == CargoStatus::InTransit;
-    let reported = place.and_then(|place| index.index_of(place));
-    let reported = reported.filter(|place| !is_moving || moves.last().is_none_or(|(last, _)| last != place));
+    let mut reported = freight.progress.place.as_ref().and_then(|place| index.index_of(place));
+    // Cargo in transit is reported at the place that it has left. If that is the place of the last signed movement, the
+    // report adds nothing and would hide the departure.
+    let last_signed = moves.last().map(|(place, _)| *place);
+    if freight.progress.status == CargoStatus::InTransit && reported == last_signed {
+        reported = None;
+    }
     let eta = freight
         .facts
         .lines
@@ -78,21 +86,24 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
             },
         })
     });
-    let last = moves.last().filter(|_| reported.is_none());
-    let departure = last.filter(|(_, one)| one.event == MovementKind::Departed && row.has_status(Stage::UnderWay));
+    let departed = match moves.last() {
+        Some((_, last)) if reported.is_none() && last.event == MovementKind::Departed => Some(last.at.time),
+        _ => None,
+    };
+    let is_under_way = row.has_status(Stage::UnderWay);
     MappedShipment {
         at: reached
             .last()
             .copied()
             .or_else(|| index.index_of(&view.legs.first()?.from)),
         ahead: ahead.collect(),
-        departed: departure.map(|(_, one)| one.at.time.to_string()),
+        departed: departed.filter(|_| is_under_way).map(|time| time.to_string()),
         lines: Some(freight.facts.lines),
         row,
     }
 }
 
-/// The subjects of all pages of a query.
+/// The late or held shipments among all pages of a query.
 fn late_or_held(workspace: &Workspace, query: &RowQuery) -> Result<Vec<Subject>> {
     let mut subjects = BTreeSet::new();
     for chip in ["late", "held"] {
@@ -127,6 +138,7 @@ pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only:
         among: Some(late_or_held(workspace, &query)?),
         ..query.clone()
     };
+    // The reply has both totals, so the list that is not shown is still counted.
     let (shown, counted) = if is_late_only { (late, query) } else { (query, late) };
     let page = board(workspace, shown)?;
     let others = board(workspace, RowQuery { limit: 1, ..counted })?.total;

@@ -71,8 +71,8 @@ enum Timing {
     Unknown,
 }
 
-/// Of the times from the stop to the destination, the shortest that was ever stated counts, since a delay that is
-/// entered only for the destination may have arisen before the stop.
+/// When a shipment reaches `stop`. Of all travel times ever stated from there to the destination, the shortest counts,
+/// since a delay that is entered only for the destination may have arisen before the stop.
 fn timing(pending: &PendingView<'_>, shipment: &Subject, stop: &Place) -> Result<Timing> {
     let records = pending.history(shipment)?;
     let mut stated = Vec::new();
@@ -127,7 +127,7 @@ pub(super) fn deadlines(
             continue;
         };
         let mut tracked = order.shipments.iter();
-        let is_there = tracked.any(|one| one.subject == *shipment && one.arrived.is_some());
+        let is_there = tracked.any(|sent| sent.subject == *shipment && sent.arrived.is_some());
         if is_there || order.complete || ![&order.buyer, &order.seller].contains(&&us) {
             continue;
         }
@@ -176,10 +176,12 @@ pub(crate) fn contracts_at_risk(
         // The arrival at a later place is only an upper bound, and no ground for a penalty.
         let is_unknown = deadline.timing == Timing::Unknown;
         let charged_until = if is_unknown { earliest } else { arrival };
-        let [share, accrued] = [charged_until, earliest].map(|at| match deadline.contract.as_deref() {
+        let share_until = |at: Time| match deadline.contract.as_deref() {
             Some(State::Contract(contract)) => late_share(contract, at),
             _ => Bps(0),
-        });
+        };
+        let share = share_until(charged_until);
+        let accrued = share_until(earliest);
         found.push(ContractAtRisk {
             subject: deadline.subject,
             number: deadline.number,

@@ -15,10 +15,11 @@ use systems::view::{Row, ShipmentView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{Derivation, Role};
 
-/// By station, its name and run, ranked by the arrival there.
+/// Lists shipments that have stood at a border for too long, under the JSON array `[station, its name, run]`. The rank
+/// is the time of arrival there.
 pub(super) const LONG_STAY: Role = Role::new("long-stay", &[SubjectType::Shipment]);
-/// By the order or contract whose deadline the shipment misses, the last to arrive first. The data is the deadline's
-/// number, party and time.
+/// Lists shipments under the order or contract whose deadline they miss, the last to arrive first. The data is the JSON
+/// array `[number, party, deadline]`.
 pub(super) const MISSES_DEADLINE: Role = Role::new("misses-deadline", &[SubjectType::Shipment]);
 
 /// A train or voyage, and the day that tells its runs apart.

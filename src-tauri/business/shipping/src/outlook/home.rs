@@ -34,7 +34,7 @@ fn parse<T: DeserializeOwned>(text: &str) -> Result<T> {
     serde_json::from_str(text).map_err(UserError::bad_reply)
 }
 
-/// Its row is completed later.
+/// The entry's row is a placeholder, which [`add_entries`] fills in.
 fn shipment_entry(code: &str, shipment: &Subject, millis: i64) -> HomeEntry {
     let time = Time::from_millis(millis).ok().map(|time| time.to_string());
     home_entry(code, Some(Row::from_subject(shipment)), time, &[])

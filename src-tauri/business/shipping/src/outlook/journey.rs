@@ -41,11 +41,11 @@ impl Journey {
         let moves: Vec<&MovementView> = view
             .movements
             .iter()
-            .filter(|one| one.event != MovementKind::Packed)
+            .filter(|moved| moved.event != MovementKind::Packed)
             .collect();
-        let has_arrived = moves.iter().any(|one| {
-            one.event == MovementKind::Delivered
-                || (one.event == MovementKind::Arrived && place_key(&one.place) == destination)
+        let has_arrived = moves.iter().any(|moved| {
+            moved.event == MovementKind::Delivered
+                || (moved.event == MovementKind::Arrived && place_key(&moved.place) == destination)
         });
         if has_arrived || view.stage == Stage::Cancelled {
             return None;

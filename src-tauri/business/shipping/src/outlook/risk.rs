@@ -29,7 +29,7 @@ pub(super) fn transfers(
 ) -> Result<Vec<RiskTransfer>> {
     let orders = agreed_orders(pending, subject)?.into_iter();
     let deliveries = orders.filter_map(|order| order.delivery);
-    let mut terms: Vec<Terms> = deliveries.map(|one| (one.incoterm, Some(one.place))).collect();
+    let mut terms: Vec<Terms> = deliveries.map(|terms| (terms.incoterm, Some(terms.place))).collect();
     if terms.is_empty() {
         terms.extend(imported_terms(pending.workspace, records)?);
     }
@@ -51,7 +51,7 @@ fn imported_terms(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Op
         gln: None,
         point: None,
     };
-    for record in records.iter().rev().filter(|one| plan_of(&one.payload).is_some()) {
+    for record in records.iter().rev().filter(|record| plan_of(&record.payload).is_some()) {
         if let Some(text) = read_private_field::<String>(workspace, &record.stored.record.id(), "incoterm")? {
             return Ok(parse_with_place(&text).map(|(incoterm, place)| (incoterm, place.map(named))));
         }
@@ -73,6 +73,7 @@ fn transfer(view: &ShipmentView, (incoterm, named): Terms) -> Option<RiskTransfe
         keys.iter().position(|stop| *stop == key || *stop == place.name)
     };
     let is_at_end = matches!(incoterm, DAP | DPU | DDP);
+    // The index of the stop at which the rule passes the risk, unless the terms name another place.
     let usual = match incoterm {
         EXW | FCA | CPT | CIP => Some(0),
         FAS | FOB | CFR | CIF => view
@@ -97,15 +98,16 @@ fn transfer(view: &ShipmentView, (incoterm, named): Terms) -> Option<RiskTransfe
         None => (stops[usual].clone(), usual),
     };
     let on_arrival = matches!(incoterm, DAP | DDP);
-    let shows_it = |one: &&MovementView| match (one.event, index_of(&one.place)) {
+    // The risk has passed once the goods leave that stop, or under DAP and DDP once they arrive there.
+    let proves_transfer = |moved: &&MovementView| match (moved.event, index_of(&moved.place)) {
         (MovementKind::Packed, _) => false,
         (MovementKind::Delivered, _) => true,
         (event, Some(at)) => at > index || (at == index && (on_arrival || event == MovementKind::Departed)),
-        (_, None) => index == 0 || (!is_at_end && one.mode == Some(Mode::Vessel)),
+        (_, None) => index == 0 || (!is_at_end && moved.mode == Some(Mode::Vessel)),
     };
     Some(RiskTransfer {
         incoterm,
         place: Some(place),
-        passed: view.movements.iter().find(shows_it).map(|one| one.at.time),
+        passed: view.movements.iter().find(proves_transfer).map(|moved| moved.at.time),
     })
 }

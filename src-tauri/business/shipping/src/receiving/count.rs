@@ -34,7 +34,7 @@ pub(super) struct Count {
     /// The pallet that scans go on.
     pub(super) pallet: Option<u32>,
     pub(super) form: Value,
-    /// Under this name, as in every draft.
+    /// The attached files. Every draft stores them under this name.
     pub(super) attached: Value,
 }
 
@@ -135,11 +135,13 @@ impl Count {
         }
     }
 
+    /// Removes all entries of the latest scan, which may be a whole pallet.
     pub(super) fn undo(&mut self) {
         let latest = self.entries.last().map(|entry| entry.scan);
         self.entries.retain(|entry| Some(entry.scan) != latest);
     }
 
+    /// Without a condition, the entry is removed.
     pub(super) fn set_condition(&mut self, mark: &str, item: Option<&Subject>, condition: Option<PackageCondition>) {
         self.entries.retain_mut(|entry| {
             if entry.mark != mark || entry.item.as_ref() != item {
@@ -161,7 +163,8 @@ impl Count {
         for entry in self.entries.iter_mut().filter(|entry| entry.item.is_none()) {
             match expected.find(&entry.mark).first() {
                 Some(mark) if entry.condition == PackageCondition::Foreign => {
-                    (entry.mark, entry.condition) = ((*mark).clone(), PackageCondition::Good);
+                    entry.mark.clone_from(mark);
+                    entry.condition = PackageCondition::Good;
                 }
                 Some(mark) => entry.mark.clone_from(mark),
                 None if expected.knows_marks() => entry.condition = PackageCondition::Foreign,

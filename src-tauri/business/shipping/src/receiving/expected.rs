@@ -68,7 +68,7 @@ fn seals(
         let id = decoded.stored.record.id();
         match decoded.payload {
             Payload::Departed(record) if !record.seals.is_empty() => {
-                let position = view.movements.iter().position(|one| one.record == id.to_string());
+                let position = view.movements.iter().position(|moved| moved.record == id.to_string());
                 departed = departed.max(position.map(|position| (position, record.seals)));
             }
             Payload::ShipmentPlanned(_) | Payload::ShipmentAmended(_) => {
@@ -81,7 +81,11 @@ fn seals(
             _ => {}
         }
     }
-    let packed: Vec<String> = list.containers.iter().filter_map(|one| one.seal.clone()).collect();
+    let packed: Vec<String> = list
+        .containers
+        .iter()
+        .filter_map(|container| container.seal.clone())
+        .collect();
     let texts = match departed {
         Some((_, seals)) => seals,
         None if packed.is_empty() => imported.into_iter().collect(),
@@ -113,13 +117,16 @@ impl Expected {
             let serialised = package
                 .contents
                 .iter()
-                .filter(|one| one.subject.is_a(SubjectType::Item));
-            items.extend(serialised.map(|one| (one.subject.clone(), package.mark.clone())));
+                .filter(|item| item.subject.is_a(SubjectType::Item));
+            items.extend(serialised.map(|item| (item.subject.clone(), package.mark.clone())));
         }
         let mut parts = super::query::receipts(workspace, shipment)?;
-        parts.retain(|one| one.party == workspace.party().to_string() && one.receipt.awaited.is_some());
+        parts.retain(|part| part.party == workspace.party().to_string() && part.receipt.awaited.is_some());
         let mut expected = Self {
-            counted_before: parts.iter().map(|one| one.receipt.counted).fold(0, u32::saturating_add),
+            counted_before: parts
+                .iter()
+                .map(|part| part.receipt.counted)
+                .fold(0, u32::saturating_add),
             awaited: crate::freight::delivery::containers_behind(&pending, shipment)?,
             shipment: shipment.clone(),
             packages: offered.map_or(list.totals.packages, |offer| offer.packages),
@@ -146,6 +153,8 @@ impl Expected {
         }
     }
 
+    /// Fills `marks` from the pasted list, or else from the labels and repacked pallets. Then makes the code of each
+    /// pallet stand for the packages on it.
     fn add_marks(&mut self, workspace: &Workspace, list: &PackingList) -> Result<()> {
         let issued = labels::sscc::issued(workspace, &self.view)?;
         for mark in self.pasted.clone() {
@@ -187,7 +196,7 @@ impl Expected {
         Ok(())
     }
 
-    /// The marks of cargo that bears our labels without SSCCs, if this mark shows that it does.
+    /// If a scanned mark is from one of our labels without an SSCC, the marks of all the shipment's labels.
     pub(super) fn plain_codes(&self, mark: &str) -> Option<Vec<String>> {
         let is_open = self.pasted.is_empty() && !self.knows_marks() && self.packages as usize <= MAX_ENTRIES;
         if !is_open || !mark.starts_with(&self.view.number) {

@@ -94,12 +94,12 @@ pub(crate) fn sheet(workspace: &Workspace, of: &CountOf) -> Result<CountSheet> {
 /// Adds a scan to a count and stores it.
 pub(crate) fn scan(workspace: &Workspace, of: &CountOf, code: &str) -> Result<ScanAnswer> {
     with_count(workspace, of, true, |count, expected| {
-        let mut listed = None;
+        let mut reloaded = None;
         if let Some(marks) = expected.plain_codes(&scan::read_mark(code)?) {
             count.pasted = marks;
-            count.match_marks(listed.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
+            count.match_marks(reloaded.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
         }
-        let answer = scan::add(workspace, count, listed.as_ref().unwrap_or(expected), code)?;
+        let answer = scan::add(workspace, count, reloaded.as_ref().unwrap_or(expected), code)?;
         count.save(workspace, &expected.view).map(|()| answer)
     })
 }
@@ -107,23 +107,27 @@ pub(crate) fn scan(workspace: &Workspace, of: &CountOf, code: &str) -> Result<Sc
 /// Changes a count and stores it.
 pub(crate) fn change(workspace: &Workspace, of: &CountOf, change: CountChange) -> Result<CountSheet> {
     with_count(workspace, of, true, |count, expected| {
-        let mut listed = None;
+        let mut reloaded = None;
         match change {
             CountChange::Undo {} => count.undo(),
             CountChange::Condition { mark, item, condition } => count.set_condition(&mark, item.as_ref(), condition),
             CountChange::NextPallet {} => count.start_pallet(expected),
-            CountChange::Form { values, attached } => (count.form, count.attached) = (values, attached),
+            CountChange::Form { values, attached } => {
+                count.form = values;
+                count.attached = attached;
+            }
             CountChange::Expect { text } => {
                 count.pasted = scan::read_list(&text)?;
-                count.match_marks(listed.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
+                count.match_marks(reloaded.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
             }
         }
         count.save(workspace, &expected.view)?;
-        sheet_of(workspace, count, listed.as_ref().unwrap_or(expected))
+        sheet_of(workspace, count, reloaded.as_ref().unwrap_or(expected))
     })
 }
 
-/// A count without findings is the goods receipt of the shipment's purchases. `steps` are signed before it.
+/// The goods receipts for the shipment's purchase orders. Only a complete count without findings gives any. `steps` are
+/// the records that are signed before them.
 fn purchase_counts(
     workspace: &Workspace,
     expected: &Expected,

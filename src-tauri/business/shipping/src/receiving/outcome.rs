@@ -1,4 +1,10 @@
-//! Answers how many packages of a shipment arrived, whichever firm counted them and whenever the carrier spoke.
+//! How many packages of a shipment arrived?
+//!
+//! - Only a count answers that: a receipt on this ledger, or a count that a partner on another ledger has reported. A
+//!   carrier's *delivered* merely repeats the number of packages that was sent.
+//! - A receipt from a warehouse on the way is left out, since it proves no delivery.
+//! - A receipt for only some containers is added to the same firm's receipt for the rest.
+//! - The consignee's count goes before any other. Among counts of equal standing, the newest wins.
 
 use super::query::receipts;
 use super::types::{GoodsReceipt, SignedReceipt};
@@ -27,7 +33,7 @@ pub struct CountedPackages {
     pub short: u32,
     pub damaged: u32,
     pub surplus: u32,
-    /// The consignee's count goes before any other.
+    /// Whether the consignee has counted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_consignee: bool,
 }
@@ -49,8 +55,8 @@ impl CountedPackages {
         self.expected.saturating_sub(self.short)
     }
 
-    /// Of several counts, the greatest stands.
-    const fn weight(&self) -> (bool, ledger::Time) {
+    /// Of several counts, the one with the highest precedence stands: the consignee's, and then the newest.
+    const fn precedence(&self) -> (bool, ledger::Time) {
         (self.by_consignee, self.at.time)
     }
 }
@@ -72,7 +78,7 @@ impl ReportedCounts {
 
     /// The count that stands, and the partner that has reported it.
     pub fn into_final(self) -> Option<(String, CountedPackages)> {
-        self.0.into_iter().max_by_key(|(_, count)| count.weight())
+        self.0.into_iter().max_by_key(|(_, count)| count.precedence())
     }
 }
 
@@ -86,12 +92,13 @@ fn add_part(whole: &mut GoodsReceipt, part: GoodsReceipt) {
     whole.remarks.extend(part.remarks);
 }
 
-/// The receipts of the whole shipment, each with its firm's earlier receipts of single containers added to it.
+/// The receipts that cover the whole shipment. A partial receipt, signed while containers were still awaited, is added
+/// to the same firm's concluding receipt: 40 packages and later 60 become one receipt of 100.
 pub(crate) fn complete(all: Vec<SignedReceipt>) -> Vec<SignedReceipt> {
-    let (parts, mut whole): (Vec<_>, Vec<_>) = all.into_iter().partition(|one| one.receipt.awaited.is_some());
+    let (parts, mut whole): (Vec<_>, Vec<_>) = all.into_iter().partition(|signed| signed.receipt.awaited.is_some());
     for part in parts {
-        for one in whole.iter_mut().filter(|one| one.party == part.party) {
-            add_part(&mut one.receipt, part.receipt.clone());
+        for signed in whole.iter_mut().filter(|signed| signed.party == part.party) {
+            add_part(&mut signed.receipt, part.receipt.clone());
         }
     }
     whole
@@ -101,33 +108,29 @@ pub(crate) fn complete(all: Vec<SignedReceipt>) -> Vec<SignedReceipt> {
 pub fn own_receipt(workspace: &Workspace, shipment: &Subject) -> Result<Option<GoodsReceipt>> {
     let us = workspace.party().to_string();
     let mut all = complete(receipts(workspace, shipment)?).into_iter();
-    Ok(all.rfind(|one| one.party == us).map(|one| one.receipt))
+    Ok(all.rfind(|signed| signed.party == us).map(|signed| signed.receipt))
 }
 
-/// The consignee's newest receipt, or else the newest at the end of the way. That of a warehouse on the way proves no
-/// delivery.
+/// The receipt that proves the delivery: the consignee's newest, or else the newest from the end of the journey.
 pub(crate) fn final_receipt(view: &ShipmentView, all: Vec<SignedReceipt>) -> Option<SignedReceipt> {
     let consignee = names::id_of(&view.consignee);
     let delivery = view
         .movements
         .iter()
         .find(|moved| moved.event == MovementKind::Delivered);
-    let ends = || {
-        delivery
-            .map(|moved| &moved.place)
-            .into_iter()
-            .chain(view.legs.last().map(|leg| &leg.to))
+    let destination = view.legs.last().map(|leg| &leg.to);
+    let proves_delivery = |signed: &SignedReceipt| {
+        let receipt = &signed.receipt;
+        let is_at_destination = destination.is_some_and(|place| is_same_place(place, &receipt.place));
+        let is_where_delivered = delivery.is_some_and(|moved| is_same_place(&moved.place, &receipt.place));
+        let is_after_delivery = delivery.is_some_and(|moved| moved.at.time <= receipt.at.time);
+        signed.party == consignee || is_at_destination || is_where_delivered || is_after_delivery
     };
-    let is_final = |one: &SignedReceipt| {
-        one.party == consignee
-            || ends().any(|end| is_same_place(end, &one.receipt.place))
-            || delivery.is_some_and(|moved| moved.at.time <= one.receipt.at.time)
-    };
-    let finals = complete(all).into_iter().filter(is_final);
-    finals.max_by_key(|one| (one.party == consignee, one.receipt.at.time))
+    let proofs = complete(all).into_iter().filter(proves_delivery);
+    proofs.max_by_key(|signed| (signed.party == consignee, signed.receipt.at.time))
 }
 
-/// The count that stands. A carrier's *delivered* is none: it only repeats the number that was sent.
+/// The count that stands, among the receipts on this ledger and the counts that partners have reported.
 pub(crate) fn final_count(
     workspace: &Workspace,
     shipment: &Subject,
@@ -135,8 +138,8 @@ pub(crate) fn final_count(
 ) -> Result<Option<CountedPackages>> {
     let consignee = names::id_of(&view.consignee);
     let signed = final_receipt(view, receipts(workspace, shipment)?);
-    let signed = signed.map(|one| CountedPackages::of(&one.receipt, one.party == consignee));
+    let signed = signed.map(|signed| CountedPackages::of(&signed.receipt, signed.party == consignee));
     let reported = if_here(ReportedCounts::read(workspace, shipment))?.and_then(ReportedCounts::into_final);
     let counts = reported.map(|(_, count)| count).into_iter().chain(signed);
-    Ok(counts.max_by_key(CountedPackages::weight))
+    Ok(counts.max_by_key(CountedPackages::precedence))
 }

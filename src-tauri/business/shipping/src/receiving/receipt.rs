@@ -55,7 +55,7 @@ fn check(input: &ReceiptInput) -> Result<()> {
     }
 }
 
-/// Now at a place. Another firm's clock may be ahead, so it is never before the shipment's latest event.
+/// The present time in the zone of a place, but never before the shipment's latest event: another clock may be ahead.
 fn now_at(workspace: &Workspace, expected: &Expected, place: &Place) -> EventTime {
     let view = &expected.view;
     let events = view.movements.iter().map(|one| one.at.time);
@@ -105,7 +105,8 @@ pub(super) fn build(
         let left = expected.packages.saturating_sub(expected.counted_before);
         (left, tally(count.packages()) + input.unscanned.unwrap_or(0))
     };
-    // Whoever counts all packages knows better than the carrier's reports.
+    // Packages that are missing while containers are still under way are no shortage: the receipt is a partial one. If
+    // all packages are counted, the carrier's reports are outdated.
     let is_part = found < sent && !expected.awaited.is_empty();
     let sent = if is_part { found } else { sent };
     let marks_of = |condition: PackageCondition| {

@@ -21,7 +21,10 @@ use workspace::open_ledger::Workspace;
 /// Contents of one package on the ledger.
 pub(super) const ITEMS_PER_PACKAGE: usize = 30;
 /// Marks in one exception, and code points of each.
-const EXCEPTION_MARKS: (usize, usize) = (200, 40);
+const MAX_EXCEPTION_MARKS: usize = 200;
+const MAX_MARK_CHARS: usize = 40;
+/// The UN/ECE code of a carton.
+const CARTON: &str = "CT";
 
 fn is_same(one: &Place, other: &Place) -> bool {
     match (&one.locode, &other.locode) {
@@ -43,7 +46,8 @@ fn is_due(workspace: &Workspace, view: &ShipmentView) -> bool {
     view.custody.len() <= 1 && eta.is_some_and(|eta| eta <= workspace.clock.now().plus_millis(DAY_MILLIS))
 }
 
-/// Where goods that rest are; for goods in transit, due or sent to us, the end of the route.
+/// The likely place of a count: that of an offered handover; the destination if the goods are under way, due or sent to
+/// us; otherwise where they last were.
 pub(super) fn likely_place(workspace: &Workspace, expected: &Expected) -> Result<Place> {
     let view = &expected.view;
     let origin = view.legs.first().map(|leg| &leg.from);
@@ -81,7 +85,7 @@ fn returned_items(
         .zip(1_u32..)
         .map(|(contents, mark)| Package {
             mark: mark.to_string(),
-            kind: "CT".to_owned(),
+            kind: CARTON.to_owned(),
             contents: contents.to_vec(),
             gross_grams: None,
             count: None,
@@ -206,14 +210,15 @@ pub(super) fn exceptions(
     ];
     let found = findings.into_iter().filter(|(_, _, count, _)| *count > 0);
     let raised = found.map(|(code, name, count, marks)| {
-        // Unscanned marks may be more than the missing packages.
+        // If more marks are unscanned than packages are missing, it is not known which are missing, so none is named.
+        let are_known = marks.len() <= count as usize;
         let marks = marks
             .iter()
-            .filter(|mark| marks.len() <= count as usize && mark.chars().count() <= EXCEPTION_MARKS.1);
+            .filter(|mark| are_known && mark.chars().count() <= MAX_MARK_CHARS);
         ExceptionRaised {
             shipment: expected.shipment.clone(),
             code,
-            packages: marks.take(EXCEPTION_MARKS.0).cloned().collect(),
+            packages: marks.take(MAX_EXCEPTION_MARKS).cloned().collect(),
             place: receipt.place.clone(),
             at: receipt.at.clone(),
             note: note(name, count),
@@ -247,7 +252,7 @@ fn found_again(
     resolutions.collect()
 }
 
-/// Words a finding about some of `all` packages.
+/// A function that words a finding in the firm's language, given its name and how many of `all` packages it concerns.
 pub(super) fn notes(workspace: &Workspace, all: u32) -> Result<impl Fn(&str, u32) -> String> {
     let language = settings::language(&workspace.local_store)?;
     let all = all.to_string();
@@ -288,7 +293,7 @@ pub(super) fn steps(
             packages: whole.counted,
         }));
     }
-    // After a delivery to someone else we may no longer be a party who can raise one.
+    // Exceptions go before the delivery, after which we may no longer be a party that can raise them.
     let before_delivery = steps.len() - usize::from(matches!(steps.last(), Some(Payload::Delivered(_))));
     let mut findings = found_again(workspace, expected, receipt, &note)?;
     findings.extend(exceptions(expected, receipt, note));

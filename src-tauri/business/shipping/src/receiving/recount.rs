@@ -27,7 +27,8 @@ pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: Re
     input
         .unscanned
         .ok_or_else(|| ErrorCode::ReceiptNothingCounted.at("unscanned"))?;
-    (input.place, input.at) = (Some(wrong.place), Some(wrong.at));
+    input.place = Some(wrong.place);
+    input.at = Some(wrong.at);
     input.is_seal_broken = input.is_seal_broken.or(Some(wrong.seal == SealFinding::Broken));
     let expected = Expected::load(correction.after(), shipment, &[])?;
     let mut right = receipt::build(correction.after(), &Count::default(), &expected, &input)?;
@@ -39,7 +40,8 @@ pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: Re
         right.damaged_marks = wrong.damaged_marks;
     }
     right.surplus += super::count::tally(wrong.surplus_marks.iter());
-    (right.surplus_marks, right.serials) = (wrong.surplus_marks, wrong.serials);
+    right.surplus_marks = wrong.surplus_marks;
+    right.serials = wrong.serials;
     right.replaces = Some(wrong.replaces.into_iter().flatten().chain(correction.target).collect());
     let raised =
         records::exceptions(&expected, &right, records::notes(correction.after(), right.expected)?).into_iter();

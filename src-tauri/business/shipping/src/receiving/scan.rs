@@ -132,7 +132,8 @@ fn enter(count: &mut Count, found: &Found) -> Result<ScanResult> {
         match entries.find(|entry| entry.mark == *mark && entry.item == *item) {
             Some(entry) if entry.condition == PackageCondition::Foreign => result = ScanResult::Foreign,
             Some(entry) if item.is_none() && entry.pallet != pallet => {
-                (entry.pallet, result) = (pallet, ScanResult::Moved)
+                entry.pallet = pallet;
+                result = ScanResult::Moved;
             }
             Some(_) => {}
             None => count.entries.push(CountEntry {
@@ -160,6 +161,7 @@ pub(super) fn add(workspace: &Workspace, count: &mut Count, expected: &Expected,
     let mark = read_mark(code)?;
     let found = identify(workspace, expected, code, &mark)?;
     let result = enter(count, &found)?;
+    // The answer names the one package or the item that was found; for a pallet, the scanned code itself.
     let (mark, item) = match found.entries.as_slice() {
         [(read, item)] | [.., (read, item @ Some(_))] => (read.clone(), item.clone()),
         _ => (mark, None),

@@ -1,4 +1,5 @@
-//! Divides the cargo, packed cartons, seals and labels of a shipment. Each pair is what stays and what goes.
+//! Divides the cargo, packed cartons, seals and labels of a shipment that is split. In every pair, the first element
+//! stays with the old shipment and the second goes to the new one.
 
 use super::types::SplitInput;
 use crate::journey::Journey;
@@ -19,7 +20,8 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 use workspace::signing::plan::Plan;
 
-/// Gives each plan its cargo, and returns its private fields. Weight and volume go by packages unless they are given.
+/// Divides the cargo between the two plans, and returns the private fields of each. `cartons` is the number of packed
+/// cartons that move. Weight and volume are shared in proportion to the packages unless the input states them.
 pub(super) fn divide(
     journey: &Journey,
     fields: &PlanFields,
@@ -29,11 +31,12 @@ pub(super) fn divide(
 ) -> Result<[PrivateValues; 2]> {
     let mut pieces = 0;
     if let (Some(kept), Some(moved)) = (&mut rest.cargo, &mut part.cargo) {
-        let given = input
-            .packages
-            .filter(|count| (u32::from(cartons == 0)..kept.packages).contains(count));
+        // Something must move, and some loose cargo must stay.
+        let least = u32::from(cartons == 0);
+        let given = input.packages.filter(|count| (least..kept.packages).contains(count));
         pieces = given.ok_or_else(|| ErrorCode::SplitShare.at("packages"))?;
-        (kept.packages, moved.packages) = (kept.packages - pieces, pieces);
+        kept.packages -= pieces;
+        moved.packages = pieces;
     }
     let share = |all: i64, given: Option<i64>, field: &str| {
         let by_packages = i128::from(all) * i128::from(pieces + cartons) / i128::from(journey.packages.max(1));
@@ -44,7 +47,9 @@ pub(super) fn divide(
             .map(|moved| [all - moved, moved])
             .ok_or_else(|| ErrorCode::SplitShare.at(field))
     };
-    part.cargo.take_if(|_| pieces == 0);
+    if pieces == 0 {
+        part.cargo = None;
+    }
     if let (Some(kept), Some(moved)) = (&mut rest.cargo, &mut part.cargo)
         && let Some(all) = kept.gross_grams
     {
@@ -74,6 +79,7 @@ pub(super) fn divide(
             );
         }
     }
+    // These fields list one value for each container, which goes where its container goes.
     for name in ["seal", "container_type"] {
         let values = fields.list(name);
         if !input.containers.is_empty() && values.len() == journey.units().len() {
@@ -91,10 +97,10 @@ pub(super) fn divide(
         }
     }
     for (side, plan) in sides.iter_mut().zip([rest, part]) {
-        side.extend(
-            (plan.conveyance != journey.plan.conveyance && fields.text("voyage").is_some())
-                .then(|| ("voyage".to_owned(), "".into())),
-        );
+        // The voyage number belongs to the former vessel.
+        if plan.conveyance != journey.plan.conveyance && fields.text("voyage").is_some() {
+            side.insert("voyage".to_owned(), "".into());
+        }
     }
     Ok(sides)
 }
@@ -103,7 +109,7 @@ pub(super) fn divide(
 pub(super) struct Packings {
     former: Vec<(Hash, Packed)>,
     parts: [Part; 2],
-    /// For each label of a package, whether it goes.
+    /// For each SSCC that we issued for a package, whether that package moves.
     labels: Vec<bool>,
 }
 
@@ -135,6 +141,7 @@ impl Packings {
                 .filter(|mark| Sscc::parse(mark).is_err())
                 .map(|mark| moved.contains(&mark)),
         );
+        // Of loose cargo, the last packages move.
         let pieces = journey.plan.cargo.as_ref().map_or(0, |cargo| cargo.packages);
         labels.extend((0..pieces).rev().map(|from_end| Some(from_end) < input.packages));
         Ok(Self {
@@ -152,7 +159,7 @@ impl Packings {
         self.former.iter().map(|(record, _)| *record).collect()
     }
 
-    /// Returns the records that it adds to the old shipment.
+    /// Replaces the packings, and divides the SSCCs and serial numbers. Returns the records added to the old shipment.
     pub fn sign(self, correction: &mut Plan, shipments: [&Subject; 2]) -> Result<Vec<Hash>> {
         self.records()
             .iter()
@@ -201,7 +208,10 @@ impl Packings {
                     .collect();
                 changes.push(details::change(correction.after(), shipment, &ShippedSerials { lots })?);
             }
-            records.extend(correction.add(changes)?.into_iter().filter(|_| !goes));
+            let added = correction.add(changes)?;
+            if !goes {
+                records.extend(added);
+            }
         }
         Ok(records)
     }
@@ -211,7 +221,7 @@ impl Packings {
 fn pick(runs: &[SsccRun], is_wanted: impl Fn(usize) -> bool) -> Vec<SsccRun> {
     let mut picked: Vec<SsccRun> = Vec::new();
     for (_, mut first) in sscc::expand(runs).enumerate().filter(|(index, _)| is_wanted(*index)) {
-        first.pop();
+        first.pop(); // A run is stored without the check digit.
         match picked.last_mut() {
             Some(run) if run.first.parse::<u64>().map(|start| start + u64::from(run.count)) == first.parse() => {
                 run.count += 1

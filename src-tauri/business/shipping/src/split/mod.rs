@@ -66,10 +66,12 @@ fn plan_for(journey: &Journey, containers: &[ContainerProgress]) -> ShipmentPlan
             .collect(),
     );
     if containers.iter().all(|progress| progress.is_apart(journey)) {
-        (plan.conveyance, plan.eta) = (None, None);
-        plan.legs
-            .iter_mut()
-            .for_each(|leg| (leg.departs, leg.arrives) = (None, None));
+        plan.conveyance = None;
+        plan.eta = None;
+        for leg in &mut plan.legs {
+            leg.departs = None;
+            leg.arrives = None;
+        }
     }
     let is_final = journey.eta_section() == Section::Beyond;
     let etas = containers
@@ -81,11 +83,14 @@ fn plan_for(journey: &Journey, containers: &[ContainerProgress]) -> ShipmentPlan
 }
 
 fn copy<T: Details>(correction: &mut Plan, from: &Subject, to: &Subject) -> Result<()> {
-    let change =
-        details::read::<T>(correction.after(), from)?.map(|value| details::change(correction.after(), to, &value));
-    correction.add(Vec::from_iter(change.transpose()?)).map(drop)
+    let mut changes = Vec::new();
+    if let Some(value) = details::read::<T>(correction.after(), from)? {
+        changes.push(details::change(correction.after(), to, &value)?);
+    }
+    correction.add(changes).map(drop)
 }
 
+/// Plans a split: the new shipment, the amendment of the old one, and the packings and statuses of both.
 fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Result<Review> {
     let mut steps = Plan::new(workspace);
     let journey = Journey::load_for_change(workspace, shipment)?;
@@ -102,6 +107,7 @@ fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Resu
             .is_some_and(|number| input.containers.contains(number))
     };
     let (mut moved, kept): (Vec<_>, Vec<_>) = walk::all(&journey).into_iter().partition(goes);
+    // A container must stay. Packages can be split off without a container only if the shipment is a single unit.
     if kept.is_empty() || (moved.is_empty() && (kept.len() > 1 || journey.packages == 0)) {
         return Err(ErrorCode::SplitPart.at("containers"));
     }
@@ -143,7 +149,8 @@ fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Resu
     steps.review()
 }
 
-/// The departures and arrivals that were reported only of other containers on its vessel, as reports of its own.
+/// Copies for a container the departures and arrivals that it shared with its vessel, but that were reported only for
+/// other containers.
 fn inferred_movements(reports: &[Report], cargo: &ContainerProgress) -> Vec<Report> {
     let has_taken = |report: &Report| {
         cargo.legs.iter().any(|leg| match report.kind() {
@@ -164,6 +171,8 @@ fn inferred_movements(reports: &[Report], cargo: &ContainerProgress) -> Vec<Repo
     own.collect()
 }
 
+/// Enters the statuses of the moved containers on the new shipment. Cargo that `stays_behind` has missed the vessel, so
+/// it keeps only the statuses from before the loading.
 fn move_reports(
     correction: &mut Plan,
     (old, new): (&Journey, &Subject),
@@ -197,14 +206,15 @@ fn move_reports(
         let position = reports.iter().position(|report| report.time() >= movement.time());
         reports.insert(position.unwrap_or(reports.len()), movement);
     }
-    // A departure is judged by the rollovers, also by later ones.
+    // Rollovers come first, because even a later rollover decides whether a departure counts.
     reports.order_by_key(|report| report.kind() != StatusKind::Rolled);
     reports.into_iter().try_for_each(|report| intake.take_again(report))?;
     settle(&mut intake.journey);
     intake.close()
 }
 
-/// The log keeps the reports of the containers that have gone, since they say whose the signed movements are.
+/// Undoes the old shipment's newest movements if only the moved containers made them. Its log keeps the reports of
+/// those containers, since they show which container each signed movement came from.
 fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> Result<()> {
     let setting = Setting::of(correction.after())?;
     let before = Journey::load_for_change(correction.after(), shipment)?;
@@ -305,6 +315,7 @@ fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
     correction.review()
 }
 
+/// Enters the statuses of a cancelled part on the shipment from which it was split.
 fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject), split: &SplitOff) -> Result<()> {
     let setting = Setting::of(correction.after())?;
     let before = Journey::load_for_change(correction.after(), whole)?;
@@ -313,7 +324,7 @@ fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject),
     let log = &mut intake.journey.log;
     log.entries
         .retain(|report| !before.is_taken_back(report) && !journey.log.removed_entries.contains(report));
-    // The split may have ended the exception of their holds.
+    // The split may have resolved a hold on the moved containers. Dropping its report lets it be raised again below.
     let has_gone = |report: &Report| {
         report
             .container
@@ -348,10 +359,8 @@ fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject),
 
 /// Takes out of a job sheet's row what was split off its shipment, if the row still lists it.
 pub fn without_split_off(pending: &PendingView<'_>, shipment: &Subject, plan: &mut ShipmentPlanned) -> Result<()> {
-    if if_here(DetailsReader::sharing(pending)?.read::<StatusLog>(shipment))?
-        .flatten()
-        .is_none_or(|log| log.split_into.is_empty())
-    {
+    let log = if_here(DetailsReader::sharing(pending)?.read::<StatusLog>(shipment))?.flatten();
+    if log.is_none_or(|log| log.split_into.is_empty()) {
         return Ok(());
     }
     let Some(journey) = if_here(Journey::load_for_change(pending.workspace, shipment))? else {
@@ -362,13 +371,14 @@ pub fn without_split_off(pending: &PendingView<'_>, shipment: &Subject, plan: &m
     let kept = Vec::from_iter(plan.containers().filter(stays).cloned());
     let lists_more = kept.len() < plan.containers().count();
     set_containers(plan, kept);
-    if let (Some(listed), Some(own)) = (&mut plan.cargo, &journey.plan.cargo)
-        && (lists_more
-            || splits
-                .iter()
-                .any(|split| split.packages_before == Some(listed.packages)))
-    {
-        (listed.packages, listed.gross_grams) = (own.packages, own.gross_grams);
+    if let (Some(listed), Some(own)) = (&mut plan.cargo, &journey.plan.cargo) {
+        let has_count_before_split = splits
+            .iter()
+            .any(|split| split.packages_before == Some(listed.packages));
+        if lists_more || has_count_before_split {
+            listed.packages = own.packages;
+            listed.gross_grams = own.gross_grams;
+        }
     }
     Ok(())
 }

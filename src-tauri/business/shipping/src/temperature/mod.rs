@@ -120,7 +120,11 @@ struct StoredSeries {
 impl StoredSeries {
     fn new(name: String, series: Series) -> Self {
         let mut before = 0;
-        let step = |(time, value): &(i64, i32)| (time - std::mem::replace(&mut before, *time), *value);
+        let step = |&(time, value): &(i64, i32)| {
+            let seconds = time - before;
+            before = time;
+            (seconds, value)
+        };
         Self {
             name,
             steps: series.readings.iter().map(step).collect(),
@@ -138,7 +142,7 @@ impl StoredSeries {
     fn view(&self, author: Option<LocalText>, limits: Option<TemperatureLimits>) -> TemperatureSeries {
         let mut time = 0_i64;
         let reading = |(step, value): &(i64, i32)| {
-            // Another firm's steps may be anything.
+            // Another firm's data is not validated, so the time is kept ascending and in range.
             time = time.saturating_add(*step.max(&0)).min(i64::from(u32::MAX));
             (time, *value)
         };
@@ -155,8 +159,9 @@ impl StoredSeries {
     }
 }
 
-/// The readings by which excursions are judged, and the number of periods that were beyond a limit for an unknown
-/// part of their time. Such a period counts for a moment, and one with both extremes beyond it for its whole length.
+/// Merges periods, of which only the extremes are known, into the readings by which excursions are judged. A period
+/// with both extremes beyond a limit counts for its whole length. A period with only one counts for a moment, and the
+/// number of such periods is returned too.
 fn with_periods(readings: &[(i64, i32)], periods: &[Period], limits: TemperatureLimits) -> (Vec<(i64, i32)>, u32) {
     let lowest = limits.min.unwrap_or(i32::MIN);
     let highest = limits.max.unwrap_or(i32::MAX);
@@ -164,7 +169,7 @@ fn with_periods(readings: &[(i64, i32)], periods: &[Period], limits: Temperature
     let mut ends = BTreeSet::new();
     let mut partial = 0;
     for &Period { from, to, min, max } in periods {
-        // Another firm's times may be anything.
+        // Another firm's data is not validated.
         let [from, to] = [from, to].map(|time| time.clamp(0, i64::from(u32::MAX)));
         ends.extend([(from, min), (to, max)]);
         if min > highest || max < lowest {
@@ -183,19 +188,19 @@ fn with_periods(readings: &[(i64, i32)], periods: &[Period], limits: Temperature
 
 /// The runs of readings beyond one limit that last at least the tolerance. A reading on the limit is within it.
 fn excursions(readings: &[(i64, i32)], limits: TemperatureLimits) -> Vec<TemperatureExcursion> {
-    let side = |value: i32| match (limits.min, limits.max) {
+    let is_too_warm = |value: i32| match (limits.min, limits.max) {
         (_, Some(max)) if value > max => Some(true),
         (Some(min), _) if value < min => Some(false),
         _ => None,
     };
     let mut found = Vec::new();
     let mut end = 0;
-    for run in readings.chunk_by(|one, next| side(one.1) == side(next.1)) {
+    for run in readings.chunk_by(|(_, value), (_, next)| is_too_warm(*value) == is_too_warm(*next)) {
         end += run.len();
         let Some((from, first)) = run.first().copied() else {
             continue;
         };
-        let Some(too_warm) = side(first) else { continue };
+        let Some(too_warm) = is_too_warm(first) else { continue };
         let to = readings.get(end).or(run.last()).map_or(from, |after| after.0);
         let values = run.iter().map(|(_, value)| *value);
         let peak = values.fold(first, if too_warm { i32::max } else { i32::min });
@@ -333,7 +338,7 @@ pub(crate) fn preview(workspace: &Workspace, input: &TemperatureInput) -> Result
     })
 }
 
-/// A preview proposes the zone and unit that a file lacks. Only the caller's word for them is signed.
+/// A preview assumes a zone and unit that the file lacks, but the caller must state them before anything is signed.
 fn require_stated(file: &LoggerFile, report: &LoggerFileReport) -> Result<()> {
     if report.zone_assumed {
         return Err(ErrorCode::TemperatureNoZone.at("zone"));
@@ -362,7 +367,8 @@ pub(crate) fn save(workspace: &Workspace, input: &TemperatureInput) -> Result<Op
     if after.log != before.log {
         changes.push(details::change(workspace, shipment, &after.log)?);
     }
-    (!changes.is_empty())
-        .then(|| review::sign_changes(workspace, changes))
-        .transpose()
+    if changes.is_empty() {
+        return Ok(None);
+    }
+    review::sign_changes(workspace, changes).map(Some)
 }

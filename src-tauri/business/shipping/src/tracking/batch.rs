@@ -24,7 +24,8 @@ use workspace::records::private;
 use workspace::records::submit::submit_with_timeout;
 use workspace::roles::guard::check_with_role;
 
-/// Rules that refuse an event for its own time or place. Any other also refuses the later events of its kind.
+/// The rules that refuse an event for its own time or place. A refusal by any other rule applies to the shipment's
+/// later records of the same kind too.
 const OWN_FAULTS: [&str; 3] = ["logistics.time-order", "logistics.elsewhere", "logistics.destination"];
 const MAX_SOURCE_CHARS: usize = 100;
 
@@ -32,9 +33,9 @@ const MAX_SOURCE_CHARS: usize = 100;
 struct Drafted {
     record: Record,
     salted: SaltedFields,
-    /// None if it only follows from them.
+    /// Empty if the record is only inferred from the lines.
     lines: Vec<usize>,
-    /// The same in each round, unlike its id.
+    /// Identifies the record across rounds, in which its id changes.
     key: String,
 }
 
@@ -143,7 +144,7 @@ struct Drafts<'a, 'r> {
     round: &'a mut Round<'r>,
     declined: &'a BTreeSet<String>,
     drafted: Vec<Drafted>,
-    /// The lines for which the next record is.
+    /// The indexes of the lines that the next record stands for.
     lines: Vec<usize>,
 }
 
@@ -208,6 +209,49 @@ fn actual_time(line: &StatusLine) -> Option<Time> {
     status.map(|status| status.at.time)
 }
 
+/// The groups in which the lines of a shipment are taken in. Of two lines in an impossible order, the later one becomes
+/// the conflict, so the lines that would end a charge come after the other events.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Turn {
+    Event,
+    DeliveryOrEarlyGateOut,
+    EmptyReturn,
+    ForecastBesideEvent,
+    ForecastAlone,
+}
+
+/// Sorts by [`Turn`], then by time. The last forecast counts, so forecasts go by the time of the event in their row,
+/// or else stay in the order of the source.
+fn order_for_intake(lines: &mut Lines) {
+    let event_times = BTreeMap::from_iter(
+        lines
+            .iter()
+            .filter_map(|(_, line)| Some((line.event.row, actual_time(line)?))),
+    );
+    let discharges = lines
+        .iter()
+        .filter(|(_, line)| line.event.kind == StatusKind::Discharged);
+    let discharged = discharges.filter_map(|(_, line)| actual_time(line)).max();
+    lines.order_by_key(|(_, line)| {
+        let kind = line.event.kind;
+        if kind.is_forecast() {
+            return match event_times.get(&line.event.row) {
+                Some(time) => (Turn::ForecastBesideEvent, Some(*time), false),
+                None => (Turn::ForecastAlone, None, false),
+            };
+        }
+        let time = line.reported.as_ref().map(|status| status.at.time);
+        let turn = match kind {
+            StatusKind::EmptyReturned => Turn::EmptyReturn,
+            StatusKind::Delivered => Turn::DeliveryOrEarlyGateOut,
+            StatusKind::GateOut if time < discharged => Turn::DeliveryOrEarlyGateOut,
+            _ => Turn::Event,
+        };
+        let is_last_of_its_moment = matches!(kind, StatusKind::Released | StatusKind::Departed);
+        (turn, time, is_last_of_its_moment)
+    });
+}
+
 impl Work {
     fn new(
         Matched {
@@ -217,33 +261,7 @@ impl Work {
         }: Matched,
     ) -> Self {
         super::truck_departures::read_as_gate_outs(&journey, &mut lines);
-        // Forecasts come last, and the last one counts: that of the row with the newest event, else the lowest in the source.
-        let rows = BTreeMap::from_iter(
-            lines
-                .iter()
-                .filter_map(|(_, line)| Some((line.event.row, actual_time(line)?))),
-        );
-        let discharges = lines
-            .iter()
-            .filter(|(_, line)| line.event.kind == StatusKind::Discharged);
-        let discharged = discharges.filter_map(|(_, line)| actual_time(line)).max();
-        lines.order_by_key(
-            |(_, line)| match (line.event.kind, line.reported.as_ref().map(|status| status.at.time)) {
-                (kind, _) if kind.is_forecast() => rows
-                    .get(&line.event.row)
-                    .map_or((4, None, false), |time| (3, Some(*time), false)),
-                (kind, time) => (
-                    // Of two lines in an impossible order, the one that would end a charge is the conflict.
-                    match kind {
-                        StatusKind::EmptyReturned => 2,
-                        StatusKind::GateOut => u8::from(time < discharged),
-                        _ => u8::from(kind == StatusKind::Delivered),
-                    },
-                    time,
-                    matches!(kind, StatusKind::Released | StatusKind::Departed),
-                ),
-            },
-        );
+        order_for_intake(&mut lines);
         Self {
             journey,
             is_consolidated,
@@ -273,7 +291,8 @@ impl Work {
         self.lines.iter().enumerate().any(replaces)
     }
 
-    /// Whether the source of an ETA is older than that of the one in force, or newer than all that is known.
+    /// How old an ETA's source is, judged by its newest event: `Less` if a later event was known when the current ETA
+    /// was noted, `Greater` if no known event is as recent, and otherwise `Equal`.
     fn age(&self, eta: &Report) -> Ordering {
         if eta.kind() != StatusKind::Eta {
             return Ordering::Equal;
@@ -295,17 +314,22 @@ impl Work {
             .chain(self.journey.eta_changes.iter().map(|(_, noted)| *noted))
             .max();
         known.retain(|report| report.is_actual() && report.kind() != StatusKind::Other && report.time() >= newest);
-        match known
+        let was_known_before_eta = |report: &Report| in_force.is_some() && report.noted <= in_force;
+        if known
             .iter()
-            .any(|report| report.time() > newest && in_force.is_some() && report.noted <= in_force)
+            .any(|report| report.time() > newest && was_known_before_eta(report))
         {
-            true => Ordering::Less,
-            false if known.is_empty() => Ordering::Greater,
-            false => Ordering::Equal,
+            Ordering::Less
+        } else if known.is_empty() {
+            Ordering::Greater
+        } else {
+            Ordering::Equal
         }
     }
 
-    /// Adds the containers that the plan lacks. They come first, since one's delivery must wait for the others.
+    /// Turns a line into a report, with its outcome if that is already decided, and adds its container if the plan
+    /// lacks it. All lines are admitted before any is taken in, since the shipment's delivery must wait for every
+    /// container.
     fn admit(
         &self,
         intake: &mut Intake<'_, Drafts<'_, '_>>,
@@ -350,7 +374,7 @@ impl Work {
             lines: Vec::new(),
         };
         let mut intake = Intake::new(setting, sink, &self.journey, overwrite);
-        // After a refusal, which may be of one of these, they go on waiting.
+        // Movements that waited for cargo go on waiting after an inferred record was refused, as it may be one of them.
         if self.declined.is_empty() {
             intake.catch_up()?;
         }
@@ -362,15 +386,18 @@ impl Work {
         for (index, admitted) in admitted.into_iter().enumerate() {
             let event = &self.lines[index].1.event;
             let records = intake.sink.drafted.len();
-            (intake.sink.lines, intake.is_day) = (vec![index], times::is_day(&event.time));
+            intake.sink.lines = vec![index];
+            intake.is_day = times::is_day(&event.time);
             let taken = admitted.and_then(|(report, refusal)| match refusal {
                 Some(refusal) => Ok(refusal),
                 None if self.is_replaced(index) => Ok(Taken::Repeat(None)),
                 None if event.withdrawn => intake.withdraw(report),
                 None => intake.take(report.clone(), self.age(&report)),
             });
-            logged
-                .extend((matches!(taken, Ok(Taken::New(_))) && records == intake.sink.drafted.len()).then_some(index));
+            let is_only_logged = matches!(taken, Ok(Taken::New(_))) && records == intake.sink.drafted.len();
+            if is_only_logged {
+                logged.push(index);
+            }
             outcomes.push(taken);
         }
         intake.finish()?;
@@ -388,16 +415,15 @@ impl Work {
                 sink.push(change, logged.clone()).map(drop)
             };
             if let Err(reason) = signed {
-                logged
-                    .into_iter()
-                    .for_each(|index| outcomes[index] = Err(reason.clone()));
+                for index in logged {
+                    outcomes[index] = Err(reason.clone());
+                }
             }
         }
         self.drafted = sink.drafted;
-        self.lines
-            .iter_mut()
-            .zip(outcomes)
-            .for_each(|((_, line), taken)| settle(line, taken));
+        for ((_, line), taken) in self.lines.iter_mut().zip(outcomes) {
+            settle(line, taken);
+        }
         inferred.into_iter().for_each(|status| self.show_inferred(status));
         self.show_eta_slips(setting.now);
         Ok(())
@@ -411,7 +437,7 @@ impl Work {
         }
     }
 
-    /// Puts it beside the line that stands for it, or else beside the last one that counts.
+    /// Shows an inferred status beside a new line with the same time, or else beside the last line that is no problem.
     fn show_inferred(&mut self, status: ShipmentStatus) {
         let lines = self
             .lines
@@ -429,6 +455,7 @@ impl Work {
         }
     }
 
+    /// Notes that the rules refuse the drafted record at this index, so that the next round leaves it out.
     fn refuse(&mut self, record: usize, reason: &UserError) {
         let failed = &self.drafted[record];
         let is_own_fault = OWN_FAULTS.contains(&reason.code.as_str());
@@ -446,6 +473,7 @@ impl Work {
     }
 }
 
+/// Writes what became of a report into its line.
 fn settle(line: &mut StatusLine, taken: Result<Taken>) {
     (line.signed, line.can_overwrite, line.inferred) = (None, false, None);
     match taken {

@@ -102,13 +102,8 @@ pub(super) fn add_steps(
 /// Signs again what was taken along with a wrong report and is still true, also for other containers.
 fn sign_again(intake: &mut Intake<'_, Steps<'_>>, first: &Journey, wrong: &Report) -> Result<()> {
     let steps = |journey: &Journey| {
-        Vec::from_iter(
-            journey
-                .movements
-                .iter()
-                .chain(journey.holds.iter().map(|(hold, _)| hold))
-                .cloned(),
-        )
+        let holds = journey.holds.iter().map(|(hold, _)| hold);
+        Vec::from_iter(journey.movements.iter().chain(holds).cloned())
     };
     let standing = steps(intake.before);
     let mut lost = steps(first);
@@ -133,6 +128,7 @@ fn sign_again(intake: &mut Intake<'_, Steps<'_>>, first: &Journey, wrong: &Repor
     intake.release_if_free()
 }
 
+/// The port at which a status is assumed to have happened if the user names no place.
 const fn usual_role(kind: StatusKind) -> Option<PlaceRole> {
     use StatusKind::{Arrived, Available, Departed, Discharged, EmptyPickedUp, EmptyReturned, GateIn, GateOut, Loaded};
     match kind {
@@ -142,6 +138,7 @@ const fn usual_role(kind: StatusKind) -> Option<PlaceRole> {
     }
 }
 
+/// Takes in the status and ETA of a form for each chosen container. A vessel without a status counts as a booking.
 fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> {
     use StatusKind::{Booked, Departed, Eta, Loaded};
     require_containers(&intake.journey, &entry.containers)?;
@@ -154,7 +151,7 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
     let conveyance = given(&entry.conveyance);
     let now = intake.setting.now;
     let kind = entry.kind.or(conveyance.as_ref().map(|_| Booked));
-    // A container is loaded and departs where it is.
+    // Without a place, a loading, departure or pick-up happens where the container is waiting.
     let first = entry.containers.first().or(intake.journey.plan.container.as_ref());
     let progress = walk::follow(&intake.journey, &intake.journey.reports(), first);
     let waits = matches!(
@@ -226,7 +223,7 @@ fn resolutions(workspace: &Workspace, journey: &Journey, release: &Report) -> Re
     Ok(history.iter().map(|one| one.stored.record.id()).collect())
 }
 
-/// Takes back the records that rest on a report. Returns it, and the journey with the log that is left.
+/// Takes back the records that rest on the report with this id. Returns the report, and the journey without it.
 fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Report, Journey)> {
     let wrong = journey
         .reports()
@@ -265,6 +262,7 @@ fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Repo
             known.stands_in &= !step.rests_on(known);
         }
     }
+    // A movement that was inferred from another entry goes too, if the wrong report was part of its proof.
     for index in (0..journey.log.entries.len()).rev() {
         let known = &journey.log.entries[index];
         let is_unproved = match known.kind() {
@@ -273,13 +271,8 @@ fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Repo
             _ => known.stands_in && journey.proved_by(known).is_none(),
         };
         if is_unproved {
-            records.extend(
-                journey
-                    .movements
-                    .iter()
-                    .filter(|step| step.rests_on(known))
-                    .map(|step| step.record),
-            );
+            let resting = journey.movements.iter().filter(|step| step.rests_on(known));
+            records.extend(resting.map(|step| step.record));
             journey.log.entries[index].stands_in = false;
         }
     }

@@ -7,6 +7,7 @@ use base::error::{ErrorCode, Result};
 use formats::status_words::{StatusKind, cancelled_kind};
 
 impl<S: Sink> Intake<'_, S> {
+    /// The container's latest event, if the report's text cancels an event of that kind at that place.
     pub(super) fn cancelled_by(&self, report: &Report) -> Option<Report> {
         if report.kind() != StatusKind::Other || report.by_hand {
             return None;
@@ -22,9 +23,10 @@ impl<S: Sink> Intake<'_, S> {
         (last.kind() == kind && is_there).then_some(last)
     }
 
+    /// Removes the cancelled event from the log if the source may overwrite, and otherwise reports a conflict.
     pub(super) fn cancel(&mut self, cancelled: &Report, report: Report) -> Result<Taken> {
         use StatusKind::{Arrived, Delivered, Departed, Held, Released, Rolled};
-        // These have records of their own, which are corrected on the shipment's page.
+        // An event with a ledger record of its own can be corrected only on the shipment's page.
         let has_record = cancelled.stands_in
             || matches!(
                 cancelled.kind(),

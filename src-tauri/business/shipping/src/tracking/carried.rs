@@ -28,7 +28,7 @@ pub struct CarriedShipment {
     pub number: String,
     #[serde(skip)]
     pub subject: String,
-    /// Those that are not back yet.
+    /// The containers that have not been returned empty yet.
     pub containers: Vec<String>,
     /// The master bill, or else the only one.
     pub bill_of_lading: Option<String>,
@@ -75,12 +75,14 @@ impl CarriedShipment {
         self.compare_documents(event, is_same_document)
     }
 
-    /// Whether it names another number of the same series. One of another series may be the master of our house bill.
+    /// Whether the event names a different number of the same series as ours. A number of another series contradicts
+    /// nothing, since it may be the master of our house bill.
     pub fn is_contradicted_by(&self, event: &StatusEvent) -> bool {
         self.is_named_by(event) == Some(false) && self.compare_documents(event, is_same_series) == Some(true)
     }
 }
 
+/// Indexes a shipment under its carrier while news is expected: until the delivery, or the return of its empties.
 pub(crate) fn derive(
     derivation: &Derivation<'_>,
     view: &ShipmentView,
@@ -134,7 +136,8 @@ pub(crate) fn derive(
     );
 }
 
-/// Of several spellings one must begin a word, since they include short codes: `MSK` is not in `Omsk`.
+/// Whether the carrier's name contains `text`, or has a word that begins with one of its `|`-separated spellings.
+/// Spellings include short codes, which must not match inside a word: `MSK` does not name `Omsk`.
 fn is_named(carrier: &str, text: &str) -> bool {
     let begins_word = |name: &str| {
         let mut found = carrier.match_indices(name);

@@ -26,41 +26,35 @@ fn series_and_serial(number: &str) -> (String, String) {
     (series, serial)
 }
 
-/// Sources add or leave out the carrier's code, and number the parts of a split: `-2`.
+/// Whether two numbers name one document. Sources add or omit the carrier's code, and append `-2` to a split's part.
 pub(super) fn is_same_document(left: &str, right: &str) -> bool {
     let extends = |long: &str, short: &str| {
-        let whole = long.rsplit_once(['-', '/']).filter(|(_, part)| part.len() <= 2);
         let (series, serial) = series_and_serial(short);
-        let mut forms = whole
-            .map(|(whole, _)| whole)
-            .into_iter()
-            .chain([long])
-            .map(series_and_serial);
-        forms.any(|form| {
-            form.1 == serial
-                && form
-                    .0
-                    .strip_suffix(&series)
-                    .is_some_and(|code| code.len() <= CARRIER_CODE_CHARS)
-        })
+        let is_short_with_code = |number: &str| {
+            let (long_series, long_serial) = series_and_serial(number);
+            let code = long_series.strip_suffix(&series);
+            long_serial == serial && code.is_some_and(|code| code.len() <= CARRIER_CODE_CHARS)
+        };
+        let split = long.rsplit_once(['-', '/']);
+        is_short_with_code(long) || split.is_some_and(|(whole, part)| part.len() <= 2 && is_short_with_code(whole))
     };
     extends(left, right) || extends(right, left)
 }
 
+/// Whether two numbers begin with the same four letters, or their letters differ only by a carrier's code.
 pub(super) fn is_same_series(left: &str, right: &str) -> bool {
-    let [left, right] = [left, right].map(series_and_serial);
+    let (left_series, left_serial) = series_and_serial(left);
+    let (right_series, right_serial) = series_and_serial(right);
     let has_code = |long: &str, short: &str| {
-        long.get(CARRIER_CODE_CHARS..) == Some(short) && (!short.is_empty() || left.1.len() == right.1.len())
+        long.get(CARRIER_CODE_CHARS..) == Some(short) && (!short.is_empty() || left_serial.len() == right_serial.len())
     };
-    left.0
-        .chars()
-        .take(CARRIER_CODE_CHARS)
-        .eq(right.0.chars().take(CARRIER_CODE_CHARS))
-        || has_code(&left.0, &right.0)
-        || has_code(&right.0, &left.0)
+    let code = |series: &str| String::from_iter(series.chars().take(CARRIER_CODE_CHARS));
+    code(&left_series) == code(&right_series)
+        || has_code(&left_series, &right_series)
+        || has_code(&right_series, &left_series)
 }
 
-/// The numbers in a cell. `TBA` is none.
+/// The document numbers in a cell. An entry without a digit, such as `TBA`, is left out.
 pub(super) fn listed(text: Option<&String>) -> Vec<String> {
     let parts = text
         .into_iter()
@@ -85,7 +79,8 @@ impl Documents {
         }
     }
 
-    /// The event's number and ours that it contradicts. A B/L of another series may be the house or master that we lack.
+    /// The event's number and our own numbers, if they contradict each other. A B/L of another series contradicts only
+    /// if we know both the house and the master bill, since it may otherwise be the one that we lack.
     pub(super) fn contradiction(&self, event: &StatusEvent) -> Option<(String, String)> {
         let bills = [listed(event.bill_of_lading.as_ref()), listed(event.house_bill.as_ref())].concat();
         let bookings = listed(event.booking.as_ref());

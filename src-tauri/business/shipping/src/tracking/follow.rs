@@ -21,7 +21,7 @@ pub(crate) fn set_containers(plan: &mut ShipmentPlanned, containers: Vec<String>
     plan.more_containers = Some(Vec::from_iter(containers)).filter(|more| !more.is_empty());
 }
 
-/// The vessel that all of them are on.
+/// The vessel or train, if all these containers are on the same one.
 pub(crate) fn common_conveyance(containers: &[ContainerProgress]) -> Option<String> {
     let first = containers.first()?.conveyance.clone()?;
     let is_on = |other: &ContainerProgress| {
@@ -118,7 +118,8 @@ impl Journey {
 }
 
 impl<S: Sink> Intake<'_, S> {
-    /// Adds a container that the plan lacks, if it is sure to be a further one. Otherwise it may replace one, or be a typo.
+    /// Adds a report's container to a plan that lacks it, if `is_further` says that it is surely an additional one.
+    /// Otherwise it may replace a container or be a typing error, so a conflict is returned.
     pub(super) fn admit(&mut self, report: &mut Report, is_further: bool) -> Result<Option<Taken>> {
         let known = Vec::from_iter(self.journey.plan.containers().cloned());
         let Some(container) = report.container.clone().filter(|container| !known.contains(container)) else {
@@ -157,8 +158,8 @@ impl<S: Sink> Intake<'_, S> {
         Ok(is_undone)
     }
 
-    /// Gives a movement that was signed for a loading, discharge or delivery the time of a better report. Returns whether
-    /// there was one.
+    /// A loading, discharge or delivery *stands in* for a movement that was signed with its time. This gives such a
+    /// movement the time of a better report, and returns whether there was one.
     pub(super) fn replace_stand_in(&mut self, better: &Report) -> Result<bool> {
         let Some(step) = self.journey.movements.iter().find(|step| better.is_like(&step.status)) else {
             return Ok(false);
@@ -203,7 +204,7 @@ impl<S: Sink> Intake<'_, S> {
     /// time, and only if a delivery or another container stood in for it.
     fn sign_for(&mut self, index: usize, kind: StatusKind, place: Option<Place>) -> Result<()> {
         let known = &self.journey.log.entries[index];
-        // Also one whose movement a person took back in the shipment's history.
+        // An entry stands in only once, even if a person has taken its movement back in the shipment's history.
         if known.stands_in {
             return Ok(());
         }
@@ -241,28 +242,25 @@ impl<S: Sink> Intake<'_, S> {
         })
     }
 
-    /// The rules take a delivery only at the end of the route and after an arrival there.
+    /// Signs the delivery once every container is delivered. The rules accept it only after an arrival at the end of
+    /// the route, so a missing arrival is signed first.
     pub(crate) fn deliver_if_complete(&mut self) -> Result<()> {
-        let times: Option<Vec<_>> = walk::all(&self.journey)
-            .into_iter()
-            .map(|progress| Some(progress.delivered?.time))
-            .collect();
-        let last = times
-            .and_then(|times| times.into_iter().max())
-            .filter(|_| self.journey.delivery().is_none() && !self.lacks_cargo());
-        let found = self
-            .journey
-            .log
-            .entries
-            .iter()
-            .position(|known| known.kind() == StatusKind::Delivered && Some(known.time()) == last);
+        let progress = walk::all(&self.journey);
+        let times: Option<Vec<_>> = progress.into_iter().map(|cargo| Some(cargo.delivered?.time)).collect();
+        let Some(times) = times else { return Ok(()) };
+        if self.journey.delivery().is_some() || self.lacks_cargo() {
+            return Ok(());
+        }
+        let last = times.into_iter().max();
+        let is_last_delivery = |known: &Report| known.kind() == StatusKind::Delivered && Some(known.time()) == last;
+        let found = self.journey.log.entries.iter().position(is_last_delivery);
         let (Some(index), Some(end)) = (found, self.journey.stops().last().copied().cloned()) else {
             return Ok(());
         };
         self.fill_gaps()?;
         let mut delivery = self.journey.log.entries[index].clone();
         delivery.status.place = Some(end.clone());
-        // A day is its last moment, which a delivery on that day cannot follow.
+        // A date without a time counts as the day's last moment, so a delivery on that day takes the movement's time.
         if let Some(step) = self
             .journey
             .movements
@@ -306,17 +304,17 @@ impl<S: Sink> Intake<'_, S> {
     /// Takes in a report that was accepted before. It stays in the log if the ledger has no place for it.
     pub(crate) fn take_again(&mut self, mut report: Report) -> Result<()> {
         report.stands_in = false;
-        let is_signed = report.is_movement() || matches!(report.kind(), StatusKind::Held | StatusKind::Released);
-        let is_known = self.journey.log.entries.iter().any(|known| known.covers(&report));
-        if !is_known
-            && (!is_signed
-                || matches!(
-                    self.take(report.clone(), std::cmp::Ordering::Equal)?,
-                    Taken::Conflict { .. }
-                ))
-        {
-            self.log(report)?;
+        if self.journey.log.entries.iter().any(|known| known.covers(&report)) {
+            return Ok(());
         }
+        let has_record = report.is_movement() || matches!(report.kind(), StatusKind::Held | StatusKind::Released);
+        if has_record {
+            let taken = self.take(report.clone(), std::cmp::Ordering::Equal)?;
+            if !matches!(taken, Taken::Conflict { .. }) {
+                return Ok(());
+            }
+        }
+        self.log(report)?;
         Ok(())
     }
 
@@ -350,7 +348,10 @@ impl<S: Sink> Intake<'_, S> {
         };
         if let Some(name) = common_conveyance(&containers).filter(is_new) {
             let had_voyage = plan.conveyance.replace(name).is_some() && journey.main_mode() == Mode::Vessel;
-            private.extend(had_voyage.then(|| ("voyage".to_owned(), "".into())));
+            // The voyage number belongs to the former vessel.
+            if had_voyage {
+                private.insert("voyage".to_owned(), "".into());
+            }
         }
         containers.retain(|progress| progress.status < CargoStatus::AtDestination);
         let own = |progress: &ContainerProgress| {
@@ -362,7 +363,8 @@ impl<S: Sink> Intake<'_, S> {
                 .filter_map(own)
                 .filter(|eta| journey.log.entries.contains(eta)),
         );
-        // Containers without an ETA take the shipment's. A carrier's is that of the vessel; a person has chosen containers.
+        // Containers without an ETA inherit the shipment's, so it changes only if the reported ETAs hold for all of
+        // them. A carrier's ETA holds for the whole vessel; one typed by a person only for the chosen containers.
         let is_together = containers
             .windows(2)
             .all(|pair| pair[0].conveyance == pair[1].conveyance);

@@ -48,12 +48,15 @@ impl Taken {
     }
 }
 
+/// Takes in one shipment's reports in turn. The other files of this folder add the rules for single kinds of status.
 pub(crate) struct Intake<'a, S> {
     pub setting: &'a Setting,
     pub sink: S,
-    /// As it was before the first report.
+    /// The journey before the first report.
     pub before: &'a Journey,
+    /// With the reports and records so far.
     pub journey: Journey,
+    /// The source wins every conflict that the rules allow.
     pub overwrite: bool,
     /// The source gives only the day of the current report.
     pub is_day: bool,
@@ -141,6 +144,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         )
     }
 
+    /// Whether a report tells a known event again. The place of a rollover, hold or delivery is not compared.
     fn repeats(&self, known: &Report, report: &Report) -> bool {
         if known.kind() != report.kind()
             || !(known.is_then(&report.status) || times::agree(&known.status.at, &report.status.at, self.is_day))
@@ -158,7 +162,8 @@ impl<'a, S: Sink> Intake<'a, S> {
         known.covers(&same)
     }
 
-    /// Whether the ledger's one journey cannot hold a report, since it is of one container among several.
+    /// Whether a report is about one of several containers. The ledger has one journey for all, so the log must keep
+    /// it.
     pub(super) fn is_partial(&self, report: &Report) -> bool {
         report.container.is_some() && self.journey.units().len() > 1
     }
@@ -170,17 +175,13 @@ impl<'a, S: Sink> Intake<'a, S> {
         self.journey.log.remove(|known| taken_back.contains(known));
     }
 
-    /// `age` compares the source with what is known: only an ETA has no time that would tell.
+    /// Takes in one report. `age` says whether its source is older (`Less`) or newer than what is known. It matters
+    /// only for an ETA, whose own time does not show when it was stated.
     pub fn take(&mut self, mut report: Report, age: Ordering) -> Result<Taken> {
         let kind = report.kind();
-        if !report.by_hand
-            && self
-                .journey
-                .log
-                .removed_entries
-                .iter()
-                .any(|known| self.repeats(known, &report))
-        {
+        // A source must not bring back what a person has removed.
+        let removed = &self.journey.log.removed_entries;
+        if !report.by_hand && removed.iter().any(|known| self.repeats(known, &report)) {
             return Ok(Taken::Repeat(Some(ErrorCode::StatusDismissed)));
         }
         if report.is_actual() && report.time() > self.setting.now.plus_millis(CLOCK_SLACK_MILLIS) {
@@ -198,10 +199,13 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_known = |known: &Report| {
             self.repeats(known, &report) || (kind == StatusKind::Other && known.kind() != kind && is_same_row(known))
         };
+        // A forecast may change back to a value that it had before.
         let may_return = kind == StatusKind::Eta || (kind.is_forecast() && report.by_hand);
         if !may_return && self.journey.log.entries.iter().any(is_known) {
             return Ok(Taken::Repeat(None));
         }
+        // The same row may have been logged as mere text before its words were understood. This report replaces that
+        // entry.
         let is_misread =
             |known: &&Report| known.kind() == StatusKind::Other && kind != StatusKind::Other && is_same_row(known);
         let misread = self.journey.log.entries.iter().find(is_misread).cloned();
@@ -247,19 +251,12 @@ impl<'a, S: Sink> Intake<'a, S> {
         }
     }
 
+    /// Takes in a source's retraction: removes the event from the log, and undoes the movement that was signed for it.
     pub(super) fn withdraw(&mut self, report: Report) -> Result<Taken> {
-        let logged = self
-            .journey
-            .log
-            .entries
-            .iter()
-            .position(|known| self.repeats(known, &report));
-        let stand_in = logged.and_then(|index| {
-            self.journey
-                .movements
-                .iter()
-                .find(|step| step.rests_on(&self.journey.log.entries[index]))
-        });
+        let entries = &self.journey.log.entries;
+        let logged = entries.iter().position(|known| self.repeats(known, &report));
+        let movements = &self.journey.movements;
+        let stand_in = logged.and_then(|index| movements.iter().find(|step| step.rests_on(&entries[index])));
         let signed = stand_in.map_or(report, Step::report);
         let taken = self.carry_out(self.case(&signed).withdrawal(), signed)?;
         Ok(match (logged, taken) {
@@ -271,7 +268,8 @@ impl<'a, S: Sink> Intake<'a, S> {
         })
     }
 
-    /// Whether a departure or arrival is one of the goods on their route, not one of a truck at a gate or of the vessel alone.
+    /// Whether a departure or arrival moves the goods along their route. A truck at a gate or the vessel alone does
+    /// not.
     fn is_on_route(&self, report: &Report) -> bool {
         let journey = &self.journey;
         let departs = report.kind() == StatusKind::Departed;
@@ -300,7 +298,8 @@ impl<'a, S: Sink> Intake<'a, S> {
         self.journey.packages == 0 && self.journey.movements.is_empty()
     }
 
-    /// A container's movement that is logged with another time: a conflict, unless the source wins.
+    /// Handles a movement that the log has with another time: a conflict, unless the source wins. `None` if it has
+    /// none.
     fn replace_logged(&mut self, report: &Report) -> Result<Option<Taken>> {
         let is_former = |known: &&Report| {
             known.container == report.container
@@ -328,6 +327,8 @@ impl<'a, S: Sink> Intake<'a, S> {
         self.log(report.clone()).map(Some)
     }
 
+    /// Signs a departure or arrival if it moves the shipment, and logs it if the record cannot say all that was
+    /// reported.
     pub(super) fn movement(&mut self, report: Report) -> Result<Taken> {
         if !self.is_on_route(&report) || self.is_of_missed_vessel(&report) {
             let is_signed = self.journey.movements.iter().any(|step| step.is_told_by(&report));
@@ -354,10 +355,11 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_later_vessel = |later: &Report| {
             later.is_actual() && later.time() > report.time() && later.is_on(journey.plan.conveyance.as_ref())
         };
-        // Lists show the vessel of the newest departure.
-        signed
-            .conveyance
-            .take_if(|_| is_other_vessel && !journey.is_overland() && journey.logged().any(is_later_vessel));
+        // Lists show the vessel of the newest departure, so a feeder must not displace the planned vessel that follows
+        // it.
+        if is_other_vessel && !journey.is_overland() && journey.logged().any(is_later_vessel) {
+            signed.conveyance = None;
+        }
         let loses_vessel = is_other_vessel && (signed.conveyance.is_none() || report.kind() == StatusKind::Arrived);
         let loses_role = report.role.is_some() && journey.stops().into_iter().all(|stop| !report.is_at(Some(stop)));
         let is_lossy = !journey.is_overland() && (loses_vessel || loses_role);
@@ -365,6 +367,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_untold = |step: &Step| step.is_told_by(&report) && !journey.logged().any(|known| step.is_told_by(known));
         let is_of_log = |step: &Step| report.is_like(&step.status) && journey.is_logged(step);
         match self.case(&signed).movement() {
+            // The arrival of several containers at the destination is signed with the last of them, by `fill_gaps`.
             Verdict::Sign(_) if is_shared_end => {}
             Verdict::Conflict(ErrorCode::StatusUndone, ..) if is_shared_end && self.overwrite => {
                 self.journey.undone.clear()
@@ -385,7 +388,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         self.log(report)
     }
 
-    /// Railways seldom report a release. Goods that leave a later station have had one.
+    /// Railways seldom report a customs release, so one is inferred when held goods leave a later station.
     fn departure(&mut self, report: Report) -> Result<Taken> {
         let taken = self.movement(report.clone())?;
         let journey = &self.journey;
@@ -408,23 +411,21 @@ impl<'a, S: Sink> Intake<'a, S> {
         Ok(taken)
     }
 
+    /// Signs a delivery at the destination. That of a single container is logged until all containers are delivered.
     pub(super) fn delivery(&mut self, report: Report) -> Result<Taken> {
         let journey = &self.journey;
         let is_end = journey.is_destination(report.place());
         let section = journey.section_of(&report);
         let is_abroad = report.place().is_some_and(|place| place.country.is_some())
             && !is_same_country(report.place(), journey.stops().last().copied());
-        if !is_end
-            && section.map_or_else(
-                || is_abroad && self.progress_until(&report).status < CargoStatus::Arrived,
-                |section| section < Section::Discharge,
-            )
-        {
-            return Ok(Taken::conflict(
-                UserError::relayed("logistics.destination"),
-                None,
-                false,
-            ));
+        let is_short_of_destination = match section {
+            _ if is_end => false,
+            Some(section) => section < Section::Discharge,
+            None => is_abroad && self.progress_until(&report).status < CargoStatus::Arrived,
+        };
+        if is_short_of_destination {
+            let reason = UserError::relayed("logistics.destination");
+            return Ok(Taken::conflict(reason, None, false));
         }
         let is_later = |later: &&Report| {
             later.is_movement()
@@ -467,6 +468,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         self.deliver_if_complete().map(|()| taken)
     }
 
+    /// The hold of one container among several is also logged, since the exception does not name the container.
     fn hold(&mut self, report: Report) -> Result<Taken> {
         let verdict = self.case(&report).hold();
         let is_signed = |(hold, _): &(Step, bool)| {
@@ -483,7 +485,7 @@ impl<'a, S: Sink> Intake<'a, S> {
 
     fn release(&mut self, report: Report) -> Result<Taken> {
         let verdict = self.case(&report).release();
-        // The record that ends a hold has no time.
+        // A release is always logged, because the record that ends a hold has no time.
         let taken = self.log(report)?;
         if let Verdict::Sign(record) = verdict
             && !self.is_held()
@@ -500,6 +502,8 @@ impl<'a, S: Sink> Intake<'a, S> {
             .any(|hold| hold.kind == StatusKind::Held)
     }
 
+    /// An ETA of the whole shipment at its destination amends our own plan directly. Any other is logged, and
+    /// [`Self::finish`] derives the plan's ETA from the log.
     fn eta(&mut self, report: Report, age: Ordering) -> Result<Taken> {
         let journey = &self.journey;
         let is_partial = self.is_partial(&report);

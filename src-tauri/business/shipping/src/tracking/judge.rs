@@ -108,6 +108,7 @@ impl Case<'_> {
         })
     }
 
+    /// The source retracts an event. Undoing its signed movement or open hold needs a person's consent.
     pub(super) fn withdrawal(&self) -> Verdict {
         let mut open_holds = self.journey.holds.iter().filter(|(_, is_open)| *is_open);
         if let Some(step) = self.journey.movements.iter().find(|step| self.repeats(&step.status)) {
@@ -125,6 +126,8 @@ impl Case<'_> {
         }
     }
 
+    /// Judges a departure, arrival or delivery. It conflicts with the same movement at another time or place, with a
+    /// movement that was undone, and with a movement whose time contradicts the order of the route.
     pub(super) fn movement(&self) -> Verdict {
         let journey = self.journey;
         let status = self.status;
@@ -148,7 +151,8 @@ impl Case<'_> {
         let mode = self.report.mode.unwrap_or_else(|| journey.mode_at(status));
         let order = |step: &Step| journey.order(status, mode, step).filter(|_| !is_delivery);
         let mut at = status.at.clone();
-        // Days make ties, in which the rules would take the later record for the later event.
+        // Dates without a time of day produce equal times, and the rules would then order the events as they were
+        // signed.
         if journey
             .movements
             .iter()
@@ -202,6 +206,8 @@ impl Case<'_> {
         }
     }
 
+    /// Judges an ETA. `age` is `Less` if its source is older than that of the current ETA, and `Greater` if it is newer
+    /// than all that is known. An old source must not bring back an outdated ETA.
     pub(super) fn eta(&self, age: Ordering) -> Verdict {
         let journey = self.journey;
         let status = self.status;
@@ -237,9 +243,11 @@ impl Case<'_> {
         }
     }
 
+    /// Judges a hold. It raises an exception, unless one is open already or a later event has ended the hold.
     pub(super) fn hold(&self) -> Verdict {
         let journey = self.journey;
         let at = self.status.at.time;
+        // A signed hold that also has an entry in the log was reported for a single container.
         let is_others = |hold: &Step| journey.logged().any(|known| hold.is_told_by(known));
         if journey.holds.iter().any(|(hold, _)| {
             !is_others(hold) && self.is_then(&hold.status) && self.status.has_authority_of(&hold.status)
@@ -287,6 +295,7 @@ impl Case<'_> {
         }))
     }
 
+    /// A release resolves the open hold that began before it.
     pub(super) fn release(&self) -> Verdict {
         let ends = |hold: &Step| hold.status.at.time <= self.status.at.time || self.is_then(&hold.status);
         match self.journey.holds.iter().find(|(hold, is_open)| *is_open && ends(hold)) {

@@ -53,12 +53,9 @@ pub(super) fn match_events(workspace: &Workspace, events: &[StatusEvent]) -> Res
         let mut line = StatusLine::unmatched(event);
         match index.shipments_of(event) {
             Ok(journeys) => {
-                consolidated.extend(
-                    journeys
-                        .iter()
-                        .filter(|_| journeys.len() > 1)
-                        .map(|journey| journey.subject.clone()),
-                );
+                if journeys.len() > 1 {
+                    consolidated.extend(journeys.iter().map(|journey| journey.subject.clone()));
+                }
                 for journey in journeys {
                     let mut line = line.clone();
                     line.shipment = Some((journey.subject.clone(), journey.plan.number.clone()));
@@ -86,6 +83,7 @@ pub(super) fn match_events(workspace: &Workspace, events: &[StatusEvent]) -> Res
     Ok((matched.collect(), unmatched))
 }
 
+/// Every number by which an event may name a shipment.
 fn numbers(event: &StatusEvent) -> impl Iterator<Item = &String> {
     [
         &event.container,
@@ -171,7 +169,10 @@ impl Index {
             );
             false
         });
-        reason.filter(|_| journeys.is_empty()).map_or(Ok(()), Err)
+        match reason {
+            Some(reason) if journeys.is_empty() => Err(reason),
+            _ => Ok(()),
+        }
     }
 
     /// Sources head their columns loosely, so a number counts as any kind if no shipment has it as the stated one.
@@ -204,21 +205,21 @@ impl Index {
         let at = times::resolve(&event.time, &Vec::from_iter(&event.place));
         let at = at.ok_or_else(|| ErrorCode::StatusTime.with("value", &event.time))?;
         let bills = [NumberKind::BillOfLading, NumberKind::MasterBill];
-        let mut sets = [
-            self.with_number(event.container.as_ref(), &[NumberKind::Container]),
-            self.with_number(event.bill_of_lading.as_ref(), &bills),
-            self.with_number(event.house_bill.as_ref(), &bills),
-            self.with_number(event.booking.as_ref(), &[NumberKind::Booking]),
-            self.with_number(event.number.as_ref(), &[NumberKind::Number]),
-            self.with_number(event.reference.as_ref(), &[NumberKind::Reference]),
-        ];
+        let mut by_container = self.with_number(event.container.as_ref(), &[NumberKind::Container]);
+        let mut by_bill = self.with_number(event.bill_of_lading.as_ref(), &bills);
+        let mut by_house = self.with_number(event.house_bill.as_ref(), &bills);
+        let mut by_booking = self.with_number(event.booking.as_ref(), &[NumberKind::Booking]);
+        let by_number = self.with_number(event.number.as_ref(), &[NumberKind::Number]);
+        let by_reference = self.with_number(event.reference.as_ref(), &[NumberKind::Reference]);
         let journeys_of =
             |set: &BTreeSet<&Subject>| Vec::from_iter(set.iter().filter_map(|subject| self.journeys.get(*subject)));
-        let has_document = sets[1..5].iter().any(|set| !set.is_empty());
+        let has_document = [&by_bill, &by_house, &by_booking, &by_number]
+            .iter()
+            .any(|set| !set.is_empty());
         // A container that was split off may still be reported under the numbers of the whole.
-        for part in journeys_of(&sets[0]) {
+        for part in journeys_of(&by_container) {
             let whole = part.log.split_from.as_ref().and_then(|number| part.sibling(number));
-            for set in &mut sets[1..4] {
+            for set in [&mut by_bill, &mut by_house, &mut by_booking] {
                 if set.iter().any(|subject| Some(*subject) == whole.as_ref()) {
                     set.insert(&part.subject);
                 }
@@ -227,44 +228,55 @@ impl Index {
         // A container of a finished job may come again under a booking that does not list it yet.
         let is_free = |journey: &&Journey| journey.end().is_some_and(|end| end.at.time < at.time);
         if has_document
-            && sets[1..5].iter().all(|set| set.is_disjoint(&sets[0]))
-            && journeys_of(&sets[0]).iter().all(is_free)
+            && [&by_bill, &by_house, &by_booking, &by_number]
+                .iter()
+                .all(|set| set.is_disjoint(&by_container))
+            && journeys_of(&by_container).iter().all(is_free)
         {
-            sets[0].clear();
+            by_container.clear();
         }
-        let known = || sets.iter().filter(|set| !set.is_empty());
+        let sets = [
+            &by_container,
+            &by_bill,
+            &by_house,
+            &by_booking,
+            &by_number,
+            &by_reference,
+        ];
+        let known = || sets.into_iter().filter(|set| !set.is_empty());
         let mut journeys = journeys_of(known().next().ok_or(ErrorCode::StatusUnknown)?);
         journeys.retain(|journey| known().all(|set| set.contains(&journey.subject)));
         let mut journeys = without_other_parts(journeys, event, at.time);
-        if event.container_number().is_some() && sets[0].is_empty() && (journeys.len() > 1 || !has_document) {
+        if event.container_number().is_some() && by_container.is_empty() && (journeys.len() > 1 || !has_document) {
             // Another container under the same master may be elsewhere.
             journeys.retain(|journey| journey.plan.container.is_none());
         }
         if journeys.is_empty() {
             return Err(UserError::new(ErrorCode::StatusDisagree));
         }
-        // An unknown house of a known consolidation is none of the others.
+        // An unknown house bill under a known master is a shipment that we lack, not one of the master's other
+        // shipments.
         let mut masters = event
             .bill_of_lading
             .iter()
             .filter_map(|text| self.found.get(text))
             .flatten();
         let has_houses = journeys.len() > 1 || masters.any(|(kind, _)| *kind == NumberKind::MasterBill);
-        if event.house_bill.is_some() && sets[2].is_empty() && sets[4].is_empty() && has_houses {
+        if event.house_bill.is_some() && by_house.is_empty() && by_number.is_empty() && has_houses {
             return Err(ErrorCode::StatusUnknown.into());
         }
         if !has_document {
             self.drop_contradicted(&mut journeys, event)?;
         }
-        if has_document || (journeys.len() == 1 && !sets[5].is_empty()) {
+        if has_document || (journeys.len() == 1 && !by_reference.is_empty()) {
             return Ok(journeys);
         }
         of_that_time(journeys, event, at.time)
     }
 }
 
-/// The parts of a split shipment share their numbers. An event is of those on its vessel, or else of the original until
-/// that is delivered.
+/// The parts of a split shipment share their numbers. An event belongs to the part on its vessel; otherwise to the
+/// original shipment, until that is delivered.
 fn without_other_parts<'a>(journeys: Vec<&'a Journey>, event: &StatusEvent, at: Time) -> Vec<&'a Journey> {
     let is_aboard = |journey: &Journey| {
         let names = journey
@@ -310,7 +322,8 @@ fn is_missing_start(journey: &Journey, event: &StatusEvent, at: Time) -> bool {
         })
 }
 
-/// Containers are used again and shared: an event belongs to the shipments that travelled together at its time.
+/// Keeps the shipments that were under way at the event's time, since containers are used again. Several may remain
+/// only if they travel together, as in groupage.
 fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Time) -> Result<Vec<&'a Journey>> {
     use StatusKind::{Booked, Departed, EmptyPickedUp, EmptyReturned, Etd, GateIn, Loaded, Packed, Rolled};
     let begins = matches!(
@@ -328,6 +341,7 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
             || (begins && is_missing_start(journey, event, at))
     });
     journeys.retain(|journey| !is_on_next_trip(journey, event, at, begins));
+    // An event from the end of a trip belongs to the trip that has ended, not to one that is only planned.
     let has_begun = |journey: &&Journey| journey.start().is_none_or(|start| start <= at);
     if !begins
         && journeys
@@ -343,14 +357,10 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
                     .any(|(here, origin)| is_same_place(here, origin))
         });
     }
-    let is_running = |journey: &&Journey| {
-        journey.end().is_none_or(|end| {
-            at <= end.at.time.plus_millis(if end.kind == StatusKind::Delivered {
-                0
-            } else {
-                MARGIN_MILLIS
-            })
-        })
+    let is_running = |journey: &&Journey| match journey.end() {
+        None => true,
+        Some(end) if end.kind == StatusKind::Delivered => at <= end.at.time,
+        Some(arrival) => at <= arrival.at.time.plus_millis(MARGIN_MILLIS),
     };
     if event.kind != EmptyReturned && journeys.iter().any(is_running) {
         journeys.retain(is_running);

@@ -41,7 +41,7 @@ pub fn with_meaning(event: &StatusEvent, meaning: &str) -> Option<StatusEvent> {
             (StatusKind::Held | StatusKind::CarrierHeld, Qualifier::Pending) => kind,
             _ => qualifier.apply(kind),
         });
-    // As in a sheet, a movement without a place is not taken for one at an end of the route.
+    // As in a sheet, a departure or arrival without a place is only text; no end of the route is assumed for it.
     let is_nowhere =
         matches!(kind, StatusKind::Departed | StatusKind::Arrived) && event.place.is_none() && event.role.is_none();
     Some(StatusEvent {
@@ -104,6 +104,7 @@ pub fn waiting_events(workspace: &Workspace) -> Result<Vec<WaitingEvent>> {
     Ok(found)
 }
 
+/// The reports whose words have been given another meaning.
 fn wrong_reports(journey: &Journey, changed: &ChangedReadings) -> Vec<(Report, Origin)> {
     let mut reports = journey.reports_with_origin();
     reports.retain(|(_, origin)| changed.contains_key(&origin.reading.key()));
@@ -197,7 +198,7 @@ pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedRea
         signed_from_receipts(receipts).map(drop)
     };
     if let Err(error) = submit() {
-        // Each step counts only after the one before it. If the first may count, the events must go on waiting.
+        // A record is accepted only after the one before it. If the first may have been, the events must go on waiting.
         if error.code != ErrorCode::SigningUncertain && workspace.node.known_record(&records[0].id())?.is_none() {
             let added = waiting
                 .into_iter()

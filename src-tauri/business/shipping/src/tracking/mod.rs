@@ -68,7 +68,7 @@ pub fn apply(workspace: &Workspace, source: &str, events: &[StatusEvent], overwr
     Ok(report)
 }
 
-/// Without a source it is a preview.
+/// Decides the outcome of every event. The records are submitted only if a `source` is given.
 fn run(workspace: &Workspace, events: &[StatusEvent], overwrite: bool, source: Option<&str>) -> Result<StatusReport> {
     if events.len() > MAX_EVENTS {
         return Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS));

@@ -9,7 +9,7 @@ use formats::status_words::StatusKind;
 use ledger::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The time and packages of a delivery that counts them. One of a container is judged by that container.
+/// The time and number of packages of a delivery that states a count. A container's delivery is not judged by count.
 fn counted(line: &StatusLine) -> Option<(Time, u64)> {
     let event = &line.event;
     let is_delivery = event.kind == StatusKind::Delivered && event.container.is_none() && !event.withdrawn;
@@ -17,7 +17,8 @@ fn counted(line: &StatusLine) -> Option<(Time, u64)> {
     Some((line.reported.as_ref()?.at.time, packages.into()))
 }
 
-/// By the row of such a delivery, the packages of all its shipments: a master waybill has several.
+/// For each source row with a counted delivery, the packages of all shipments that it matches. A master waybill
+/// matches several.
 pub(super) struct PackagesSent(BTreeMap<u32, u64>);
 
 impl PackagesSent {
@@ -31,7 +32,8 @@ impl PackagesSent {
         Self(sent)
     }
 
-    /// What becomes of a line that leaves packages undelivered; `None` for any other.
+    /// The outcome of a delivery that leaves packages outstanding: a repeat if another delivery completes the shipment,
+    /// and otherwise a conflict. `None` for any other line.
     pub(super) fn hold_back(&self, journey: &Journey, lines: &Lines, line: &StatusLine) -> Option<Taken> {
         let (time, _) = counted(line)?;
         let sent = *self.0.get(&line.event.row)?;

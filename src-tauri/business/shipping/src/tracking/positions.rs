@@ -36,7 +36,7 @@ impl<'a> Positions<'a> {
         Ok(Self { pending, details })
     }
 
-    /// A log that is still on its way from another device gives none.
+    /// `None` also while the status log has not arrived from another device.
     pub fn of(&self, shipment: &Subject) -> Result<Option<Position>> {
         Lookups::run(|lookups| self.find(shipment, lookups))
     }

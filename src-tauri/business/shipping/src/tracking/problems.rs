@@ -39,7 +39,7 @@ pub(super) fn pass_over_dismissed(workspace: &Workspace, lines: &mut [StatusLine
     Ok(())
 }
 
-/// Stores the problems among these lines, once for each event, and forgets the events that have none any more.
+/// Stores one problem for each conflicting or unmatched event, and deletes those of events that have gone through.
 pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -> Result<()> {
     let received = workspace.clock.now().to_string();
     let mut problems = BTreeMap::new();
@@ -65,8 +65,8 @@ pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -
     Ok(())
 }
 
-/// Forgets the problems of rows that are now read in another way, as after a changed answer. `lines` are those of a
-/// whole sheet. A row is known by its numbers, words and written time, with its place or its position in the source.
+/// Deletes the stored problems of rows that have since been interpreted differently, as after a changed answer.
+/// `lines` cover a whole sheet. A row is recognised by its numbers, text and time, with its place or its position.
 pub fn forget_reread(workspace: &Workspace, source: &str, lines: &[StatusLine]) -> Result<()> {
     let mut found = workspace.local_store.list_as::<StatusProblem>(PROBLEMS)?;
     let ids: BTreeSet<&String> = lines.iter().map(|line| &line.id).collect();
@@ -127,39 +127,34 @@ pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &Status
         StatusResolution::Retry {} | StatusResolution::Assign { .. } => reread_problems(workspace, &problems)?,
         StatusResolution::Overwrite {} | StatusResolution::Dismiss {} => BTreeMap::new(),
     };
+    let overwrite = matches!(resolution, StatusResolution::Overwrite {});
+    let is_dismissed = matches!(resolution, StatusResolution::Dismiss {});
+    let to_apply = if is_dismissed { &[] } else { problems.as_slice() };
     let mut by_source: BTreeMap<&str, Vec<StatusEvent>> = BTreeMap::new();
-    for problem in problems
-        .iter()
-        .filter(|_| !matches!(resolution, StatusResolution::Dismiss {}))
-    {
+    for problem in to_apply {
         let mut event = reread.get(&problem.line.id).unwrap_or(&problem.line.event).clone();
         if let Some(view) = &assigned {
-            // Among several containers it must say which it is of.
-            event
-                .container
-                .take_if(|_| view.plan.as_ref().is_none_or(|plan| plan.more_containers.is_none()));
+            // The container's number is kept only where it tells the shipment's containers apart.
+            if view.plan.as_ref().is_none_or(|plan| plan.more_containers.is_none()) {
+                event.container = None;
+            }
             (event.bill_of_lading, event.house_bill, event.booking, event.reference) = (None, None, None, None);
             event.number = Some(view.number.clone());
             event.error.take_if(|error| error.code == ErrorCode::StatusWhichVoyage);
         }
         by_source.entry(&problem.source).or_default().push(event);
     }
-    if matches!(resolution, StatusResolution::Overwrite {}) {
+    if overwrite {
         for problem in &problems {
             super::unknown_ports::remember(workspace, problem)?;
         }
     }
     let mut applied = BTreeSet::new();
     for (source, events) in by_source {
-        let report = super::apply(
-            workspace,
-            source,
-            &events,
-            matches!(resolution, StatusResolution::Overwrite {}),
-        )?;
+        let report = super::apply(workspace, source, &events, overwrite)?;
         applied.extend(report.lines.into_iter().map(|line| line.id));
     }
-    // What was not applied as it came is done with, and must not come back with the next file.
+    // A problem that was dismissed, or applied in a changed form, is closed and must not return with the next file.
     let done = || {
         problems
             .iter()

@@ -9,6 +9,7 @@ use workspace::query::days::day_of_event;
 use workspace::records::compose::PrivateValues;
 
 impl<S: Sink> Intake<'_, S> {
+    /// Logs the report. If it gives a known event another day, that is a conflict unless the source may overwrite.
     pub(super) fn log_or_redate(&mut self, mut report: Report) -> Result<Taken> {
         for former in self.redated_by(&report) {
             if !self.overwrite {
@@ -26,7 +27,7 @@ impl<S: Sink> Intake<'_, S> {
         self.log(report)
     }
 
-    /// The same event at the port, as earlier sources dated it.
+    /// The log entries in which earlier sources gave the same event at the port of discharge another day.
     fn redated_by(&self, report: &Report) -> Vec<Report> {
         let journey = &self.journey;
         let is_discharge = report.kind() == StatusKind::Discharged;
@@ -46,8 +47,9 @@ impl<S: Sink> Intake<'_, S> {
         journey.log.entries.iter().filter(is_former).cloned().collect()
     }
 
-    /// A source that lists both may tell of a second gate, or of the unloading at a warehouse. An earlier day counts
-    /// without replacing anything.
+    /// Whether the report corrects the former entry. A discharge in the same words always does. Otherwise a source that
+    /// lists both may mean a second gate or the unloading at a warehouse, and an earlier day counts without a
+    /// correction.
     fn contradicts(&self, former: &Report, report: &Report) -> bool {
         let texts = former.status.text.as_ref().zip(report.status.text.as_ref());
         if report.kind() == StatusKind::Discharged && texts.is_none_or(|(old, new)| old.eq_ignore_ascii_case(new)) {

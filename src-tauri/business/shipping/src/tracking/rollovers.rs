@@ -35,7 +35,8 @@ impl<S: Sink> Intake<'_, S> {
             && units.all(|unit| self.rollovers().any(|roll| roll.concerns(unit) && undoes(roll)))
     }
 
-    /// Only a container's own reports count. That others left without it is a guess, which its own departure refutes.
+    /// Whether a report is about a vessel that its containers have missed. Only a container's own reports count: that
+    /// other containers left without it is a guess, which its own departure refutes.
     pub(super) fn is_of_missed_vessel(&self, report: &Report) -> bool {
         let misses = |unit: Option<&String>| {
             let mut own = self.journey.reports();
@@ -46,6 +47,7 @@ impl<S: Sink> Intake<'_, S> {
         self.rollovers().next().is_some() && (self.is_rolled_since(report) || units.all(misses))
     }
 
+    /// Logs a rollover with its place and the missed vessel, and undoes the newest movement if the rollover refutes it.
     pub(super) fn rollover(&mut self, mut report: Report) -> Result<Taken> {
         let until = self.progress_until(&report);
         let is_known = |known: &Report| {
@@ -78,8 +80,8 @@ impl<S: Sink> Intake<'_, S> {
         Ok(taken)
     }
 
-    /// A job may name the mother vessel and the line its feeder, so another name alone is no rollover: the container
-    /// must also be late, or others must have gone without it.
+    /// Infers a rollover from a loading on another vessel than the booked one. A job may name the mother vessel and the
+    /// carrier its feeder, so the container must also be late, or other containers must have left without it.
     pub(super) fn notice_other_vessel(&mut self, report: &Report) -> Result<()> {
         let journey = &self.journey;
         let boards = |report: &Report| {

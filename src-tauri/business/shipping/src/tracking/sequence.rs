@@ -12,7 +12,7 @@ use base::error::ErrorCode;
 use formats::status_words::StatusKind;
 use workspace::query::days::day_of_event;
 
-/// How far a report proves a container to have come, and how far it can have come at most.
+/// The status that a report proves at least, and the furthest status that the container can have had at that time.
 fn bounds(journey: &Journey, report: &Report) -> Option<(CargoStatus, CargoStatus)> {
     use CargoStatus::{
         Arrived, Booked, Delivered, Discharged, EmptyPickedUp, EmptyReturned, InTransit, OnBoard, PickedUp,
@@ -53,10 +53,14 @@ impl<S: Sink> Intake<'_, S> {
         Some(Taken::conflict(ErrorCode::StatusOrder, Some(&rolled.status), true))
     }
 
-    /// The conflict of a report with a known one. Two movements are compared when they are signed.
+    /// The conflict of a report whose day is impossible beside a known report, such as a gate-out before the discharge.
+    /// The order of two movements is checked when they are signed.
     pub(super) fn out_of_sequence(&self, report: &Report) -> Option<Taken> {
         let journey = &self.journey;
-        bounds(journey, report).filter(|_| report.by_hand || !self.overwrite)?;
+        bounds(journey, report)?;
+        if self.overwrite && !report.by_hand {
+            return None;
+        }
         let mut known = journey.reports();
         let is_together = journey.units().len() == 1 || known.iter().all(|other| other.kind() != StatusKind::Rolled);
         known.retain(|other| {

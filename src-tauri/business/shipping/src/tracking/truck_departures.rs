@@ -7,7 +7,7 @@ use crate::journey::route::Section;
 use formats::status_words::StatusKind;
 use systems::shared::goods::Mode;
 
-/// On a route that goes on from the port, the departure begins a planned leg and stays one.
+/// Applies only to sea routes that end at the port. On a route that goes on, the departure begins a planned leg.
 pub(super) fn read_as_gate_outs(journey: &Journey, lines: &mut [(usize, StatusLine)]) {
     if journey.main_mode() != Mode::Vessel || journey.has_on_carriage() {
         return;
@@ -35,9 +35,9 @@ fn is_truck_departure(report: &Report) -> bool {
     report.kind() == StatusKind::Departed && report.mode == Some(Mode::Truck)
 }
 
-/// Once the container is out, a truck leaves some other place in the port's town.
+/// Only a container's first truck departure counts: once it is out, a truck leaves some other place in the same town.
 fn is_gate_out(journey: &Journey, listed: &[Report], report: &Report) -> bool {
-    // A source without words has a code for the gate.
+    // A source that sends codes instead of text has a code of its own for the gate-out.
     if !is_truck_departure(report)
         || report.status.text.is_none()
         || journey.section_of(report) != Some(Section::Discharge)

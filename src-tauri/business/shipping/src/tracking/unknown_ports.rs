@@ -27,7 +27,7 @@ pub const SAME: &str = "same";
 pub const CHOICES: [&str; 2] = [SAME, "elsewhere"];
 
 pub struct UnknownPort {
-    /// Of the event in its list.
+    /// The index of the event in its list.
     pub position: usize,
     pub name: String,
     /// The planned port of discharge.
@@ -36,7 +36,7 @@ pub struct UnknownPort {
     pub is_decisive: bool,
 }
 
-/// It names the port too, since an operator has terminals of the same name in several.
+/// What the user is asked about. It includes the port, since an operator has terminals of one name in several ports.
 pub fn question_value(place: &str, port: &str) -> String {
     format!("{place} → {port}")
 }
@@ -54,7 +54,7 @@ pub(super) fn remembered(workspace: &Workspace) -> Result<BTreeMap<String, bool>
     Ok(answers)
 }
 
-/// A person who signs a discharge that waited for its place says that this lies in the port.
+/// Stores the answer that a place lies in the port, which a person gives by signing a discharge at that place.
 pub(super) fn remember(workspace: &Workspace, signed: &StatusProblem) -> Result<()> {
     if let Some(reason) = &signed.line.reason
         && reason.code == ErrorCode::StatusUnknownPort
@@ -88,8 +88,8 @@ fn possible_port<'a>(journey: &'a Journey, place: &Place) -> Option<&'a Place> {
 }
 
 impl<S: Sink> Intake<'_, S> {
-    /// A sheet has asked about its places by now. The discharge of any other source waits for a person, and counts as
-    /// one at the planned port if that person signs it or has said so before.
+    /// Makes a discharge at an unknown place a conflict, unless a person overwrites it or has answered for that place
+    /// before. Reports from a sheet pass, because its import has already asked about its places.
     pub(super) fn check_port(&self, report: &mut Report) -> Option<Taken> {
         let is_settled = report.by_hand || report.origin.is_some() || report.role.is_some();
         if is_settled || report.kind() != StatusKind::Discharged || self.journey.is_haulage(report) {
@@ -113,6 +113,7 @@ impl<S: Sink> Intake<'_, S> {
     }
 }
 
+/// The events whose unknown place may lie in their shipment's port of discharge.
 pub fn find(workspace: &Workspace, events: &[StatusEvent]) -> Result<Vec<UnknownPort>> {
     let is_candidate = |event: &StatusEvent| event.role.is_none() && event.place.as_ref().is_some_and(is_unlisted);
     let positions = Vec::from_iter((0..events.len()).filter(|position| is_candidate(&events[*position])));

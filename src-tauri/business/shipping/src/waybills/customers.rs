@@ -40,6 +40,7 @@ pub(crate) fn derive_partner(derivation: &Derivation<'_>) {
     }
 }
 
+/// Indexes a shipment under its customers, or under the empty name if it cannot be read.
 pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     let related = relate_to_customers(derivation);
     if related.is_err() && (derivation.is_open() || derivation.is_ours()) {
@@ -85,7 +86,8 @@ pub(super) fn firm_names(workspace: &Workspace) -> Result<Vec<LocalText>> {
         .collect()
 }
 
-/// The shipments that name a customer in any way. An unreadable one may, so that no report silently lacks it.
+/// The shipments that name a customer in any way. Unreadable shipments are included, so that no report silently
+/// lacks one.
 pub(super) fn shipments_naming(workspace: &Workspace, key: &str) -> Result<Vec<Subject>> {
     let mut shipments = BTreeSet::new();
     for name in firm_names(workspace)?.iter().filter(|name| is_named(name, key)) {

@@ -24,7 +24,7 @@ use workspace::signing::review::sign_changes;
 
 const KIND: PageKind = PageKind::Shipment;
 
-/// Details about a shipment; none once its link is ended.
+/// The sealed details that hold a shipment's link; `None` once the link is ended.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Linked {
     link: Option<Link>,
@@ -112,6 +112,7 @@ fn uploaded_path(workspace: &Workspace, shipment: &Subject) -> Result<Option<Str
         .and_then(|upload| upload.erasable_path))
 }
 
+/// Queues the page for deletion if its link has ended or changed, and for upload if it is out of date.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     let Some(website) = website::connected(workspace)? else {
@@ -127,7 +128,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     KIND.enqueue(derivation, Queue::of(state, || Ok(false))?)
 }
 
-/// The page of a shipment as of now. That of an ended link is deleted before another is written.
+/// The current page of a shipment. The page of an ended link is deleted before that of a new link is written.
 pub fn page(pending: &PendingView<'_>, shipment: &Subject) -> Result<Page> {
     let workspace = pending.workspace;
     let uploaded = uploaded_path(workspace, shipment)?;

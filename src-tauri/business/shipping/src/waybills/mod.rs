@@ -91,6 +91,7 @@ fn on_board(workspace: &Workspace, conveyance: &str, run: Option<String>) -> Res
     Ok(rows.into_iter().map(|row| row.subject).collect())
 }
 
+/// The waybills of the named shipments and of those on the named train or vessel. Fails if one lacks the document.
 fn requested(workspace: &Workspace, request: &TransportPaperRequest) -> Result<Vec<Waybill>> {
     let carried = match &request.conveyance {
         Some(conveyance) => on_board(workspace, conveyance, request.run.clone())?,
@@ -135,19 +136,21 @@ fn obstacle(workspace: &Workspace, waybill: &Waybill, paper: TransportPaper) -> 
     })
 }
 
-/// The documents of a shipment. A manifest is for several.
+/// The documents that can be printed for a shipment. The manifest is left out, since it covers several shipments.
 pub(crate) fn options(workspace: &Workspace, shipment: &Subject) -> Result<TransportOptions> {
     use types::TransportPaper::{CimSmgs, Cmr, Labels, PalletLabels, PalletList, ProofOfDelivery};
     let waybill = query::read(&workspace.pending(), shipment)?;
     let mut papers = Vec::new();
     for paper in [Cmr, CimSmgs, Labels, PalletLabels, PalletList, ProofOfDelivery] {
-        papers.extend(obstacle(workspace, &waybill, paper)?.is_none().then_some(paper));
+        if obstacle(workspace, &waybill, paper)?.is_none() {
+            papers.push(paper);
+        }
     }
     let customers = status::customers_of(workspace, &waybill)?;
     Ok(TransportOptions { papers, customers })
 }
 
-/// With its files.
+/// The goods receipt that counts for a shipment, with its attached files.
 fn final_receipt(workspace: &Workspace, waybill: &Waybill) -> Result<Option<Box<SignedReceipt>>> {
     let receipts = receiving::receipts(workspace, &waybill.view.subject)?;
     Ok(receiving::outcome::final_receipt(&waybill.view, receipts).map(Box::new))

@@ -23,6 +23,8 @@ use workspace::query::view_types::View;
 use workspace::query::{names, views};
 use workspace::reads::if_here;
 
+/// What the orders and packing list say of a shipment. A job that we only forward is described by its cargo alone,
+/// unless it has been packed.
 fn trade_of(
     pending: &PendingView<'_>,
     shipment: &Subject,
@@ -109,7 +111,8 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
     })
 }
 
-/// The cargo of a shipment that a goods receipt has made is described only by the number of its order.
+/// Names the goods after a receipt's lines where the cargo is described only by an order number, as it is in a shipment
+/// that a goods receipt has created.
 fn name_by_receipt(goods: &mut [WaybillGoods], found: &FoundGoods) {
     let names = Vec::from_iter(found.lines.iter().map(|line| any_language(&line.name)));
     for one in goods.iter_mut().filter(|_| !names.is_empty()) {
@@ -119,7 +122,7 @@ fn name_by_receipt(goods: &mut [WaybillGoods], found: &FoundGoods) {
     }
 }
 
-/// From the job sheet, or else from the packing list.
+/// The packages in each container, from the job sheet or else the packing list. Empty unless they add up to `total`.
 fn container_packages(containers: &[PackedContainer], fields: &PlanFields, total: u32) -> Vec<(String, u32)> {
     let listed = fields.list("container_packages");
     let counts = Vec::from_iter(containers.iter().filter_map(|container| {
@@ -150,6 +153,7 @@ fn of_cargo(view: &ShipmentView) -> Consignment {
     }
 }
 
+/// The lines of goods and their totals. A line has a kind of package only if all its packages are of that kind.
 fn goods(trade: &Consignment, fields: &PlanFields) -> (Vec<WaybillGoods>, Measures) {
     let list = &trade.packing;
     let mut kinds: BTreeMap<usize, Option<&String>> = BTreeMap::new();
@@ -175,7 +179,7 @@ fn goods(trade: &Consignment, fields: &PlanFields) -> (Vec<WaybillGoods>, Measur
         gross_grams: list.cargo.as_ref().and_then(|cargo| cargo.gross_grams),
         ..Measures::default()
     };
-    // Of a sheet with a line for each container, earlier releases kept only the first line's figures.
+    // With several containers, the stored weight and volume may be those of the job sheet's first line alone.
     if goods.is_empty() && list.containers.len() <= 1 {
         cargo.gross_grams = cargo.gross_grams.or(fields.scaled("weight", 3));
         cargo.volume_mm3 = fields.scaled("volume", 9);

@@ -82,7 +82,8 @@ impl Series {
         if next > end {
             return Err(ErrorCode::LabelsUsedUp.at("next").with("most", end - 1));
         }
-        (self.counter.next, self.counter.key) = (next, self.key.take());
+        self.counter.next = next;
+        self.counter.key = self.key.take();
         let counter = details::change(workspace, &self.subject, &self.counter)?;
         sign_changes(workspace, std::iter::once(counter).chain(others).collect())?;
         Ok(workspace
@@ -131,7 +132,8 @@ pub(crate) fn save(workspace: &Workspace, mut new: SsccSettings, takes_over: boo
     settings(workspace)
 }
 
-/// Adds so many SSCCs to those that each shipment has, for its packages or for its pallets. [`Issuing`] must be held.
+/// Issues SSCCs for packages or pallets. Each need is a shipment, the SSCCs that it has, and how many more it gets.
+/// The caller must hold [`Issuing`].
 pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32)>, on_pallets: bool) -> Result<()> {
     let settings = settings(workspace)?;
     if settings.prefix.is_empty() {

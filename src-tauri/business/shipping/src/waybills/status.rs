@@ -87,7 +87,7 @@ fn shipments_of(workspace: &Workspace, key: &str) -> Result<Vec<Waybill>> {
     Ok(waybills)
 }
 
-/// The status report for one customer.
+/// The status report for one customer. Fails if several firms have that name and the request does not tell them apart.
 pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Result<GeneratedFile> {
     let issuer = issuer(workspace, &request.language)?;
     let key = name_key(&request.customer);
@@ -110,7 +110,7 @@ pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Re
         };
         return Err(code.at("customer").with("value", &request.customer));
     }
-    // A report must not leave out a shipment whose log is still on its way.
+    // Reading fails while a status log has not arrived from another device, so that the report lacks no shipment.
     for waybill in waybills.iter().filter(|waybill| waybill.freight.facts.lines.is_empty()) {
         Freight::read(&workspace.pending(), &waybill.view.subject)?;
     }

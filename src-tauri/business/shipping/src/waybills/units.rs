@@ -21,7 +21,7 @@ const MAX_LABELS: usize = 10_000;
 struct Packages<'a> {
     waybill: &'a Waybill,
     all: Vec<LabelledPackage>,
-    /// By position; none for cargo.
+    /// For each package, its range in the packing list; `None` for loose cargo.
     ranges: Vec<Option<&'a PackedRange>>,
     /// Positions by every code that a label may show.
     positions: BTreeMap<String, usize>,
@@ -102,6 +102,7 @@ pub(super) fn pallets(workspace: &Workspace, waybill: &Waybill) -> Result<Vec<Ha
     let issued = labels::sscc::issued(workspace, &waybill.view)?;
     let packages = Packages::new(waybill, &issued);
     let mut pallet_of: Vec<Option<u32>> = packages.ranges.iter().map(|range| (*range)?.pallet).collect();
+    // For each pallet, the positions of its known packages and the marks of its unknown ones.
     let mut loads: BTreeMap<u32, (Vec<usize>, Vec<String>)> = BTreeMap::new();
     for pallet in receiving::query::pallets(workspace, &waybill.view.subject)? {
         for mark in pallet.marks {

@@ -1,4 +1,9 @@
-//! Decides which of a shipment's unresolved exceptions events have overtaken, for its page, the board, Home and reports.
+//! Answers which unresolved exceptions of a shipment are overtaken, that is, ended by later events.
+//!
+//! - The delivery overtakes every exception, except those whose code outlasts a delivery.
+//! - The next movement overtakes a delay.
+//! - Any other exception, such as a hold, may be announced for a place ahead or keep only a part of the goods. It is
+//!   overtaken only when all the goods have left its place.
 
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -23,29 +28,27 @@ pub(crate) fn exception_place<'a>(found: &'a PendingSubject, record: &str) -> Op
     })
 }
 
-/// Whether events have ended an exception that nobody has resolved. A delay ends with the next movement. A hold may be
-/// announced for a place ahead, or keep a part of the goods, so it ends only when all of them have left its place.
+/// Applies the rules above to an exception that was raised at `place`.
 pub(crate) fn is_overtaken(view: &ShipmentView, exception: &ExceptionView, place: Option<&Place>) -> bool {
-    let mut later = view.movements.iter().filter(|one| one.at.time > exception.at.time);
-    let is_whole = exception.packages.is_empty()
-        && view
-            .plan
-            .iter()
-            .all(|plan| plan.more_containers.as_ref().is_none_or(Vec::is_empty));
-    match exception.code {
-        code if code.outlasts_delivery() => false,
-        _ if view.stage == Stage::Delivered => true,
-        ExceptionCode::Delay => later.any(|one| one.event != MovementKind::Packed),
-        _ => {
-            is_whole
-                && later.any(|one| {
-                    one.event == MovementKind::Departed && place.is_some_and(|at| is_same_place(at, &one.place))
-                })
-        }
+    if exception.code.outlasts_delivery() {
+        return false;
     }
+    if view.stage == Stage::Delivered {
+        return true;
+    }
+    let mut later = view.movements.iter().filter(|moved| moved.at.time > exception.at.time);
+    if exception.code == ExceptionCode::Delay {
+        return later.any(|moved| moved.event != MovementKind::Packed);
+    }
+    // A departure proves that all the goods have left only if they travel as one unit.
+    let further_containers = view.plan.as_ref().and_then(|plan| plan.more_containers.as_ref());
+    let is_one_unit = exception.packages.is_empty() && further_containers.is_none_or(Vec::is_empty);
+    let Some(place) = place else { return false };
+    is_one_unit && later.any(|moved| moved.event == MovementKind::Departed && is_same_place(place, &moved.place))
 }
 
-/// None while no exception is overtaken, so that the row's own count holds.
+/// The overtaken exceptions, and the number of open exceptions and held customs filings. `None` if no exception is
+/// overtaken, since the count in the shipment's row is then right.
 pub(crate) fn read(
     pending: &PendingView<'_>,
     shipment: &Subject,
@@ -66,7 +69,10 @@ pub(crate) fn read(
         if is_over {
             overtaken.push(exception.record.clone());
         }
-        open += u32::from(!is_over || (is_under_way && exception.code == ExceptionCode::Held));
+        // An overtaken hold still counts as open until the delivery.
+        if !is_over || (is_under_way && exception.code == ExceptionCode::Held) {
+            open += 1;
+        }
     }
     Ok((!overtaken.is_empty()).then_some(WorkingExceptions { open, overtaken }))
 }

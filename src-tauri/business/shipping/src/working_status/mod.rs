@@ -1,4 +1,9 @@
-//! Derives the one status that every list, page, report and action shows of a shipment.
+//! Answers what status a shipment shows, in every list, page, report and action.
+//!
+//! - The container that is furthest behind gives the status, with a count such as "2 of 3".
+//! - The ledger's stage names the status where it says at least as much as the container's status.
+//! - Customs holds and lateness are shown beside the status until the shipment is delivered.
+//! - A shipment is late once its agreed date (or else its earliest ETA) has passed, or if an ETA is after that date.
 
 pub(crate) mod exceptions;
 
@@ -22,7 +27,7 @@ pub(crate) const AT_PLACE: &str = "at-place";
 /// What holds for all containers of a shipment.
 pub(crate) struct Consignment {
     pub stage: Stage,
-    /// That of the main carriage.
+    /// The mode of the main carriage.
     pub mode: Mode,
     /// The agreed date of delivery.
     pub due: Option<Time>,
@@ -33,19 +38,21 @@ pub(crate) struct Consignment {
     pub now: Time,
 }
 
-/// An agreed date holds until the delivery, and an ETA until the cargo is where it was expected.
+/// Whether a container can still be late. An agreed date or an ETA at the final destination applies until the
+/// delivery; an ETA at the port applies only until the arrival there.
 pub(crate) fn is_awaited(cargo: &ContainerProgress, has_agreed_date: bool) -> bool {
     cargo.status < CargoStatus::Arrived
         || (cargo.status < CargoStatus::Delivered && (has_agreed_date || cargo.final_eta.is_some()))
 }
 
-/// Sorts the container that is furthest behind first, and one that went back before those that stayed.
+/// A sort key that puts the container that is furthest behind first. Of two with the same status, one that has gone
+/// back (to the terminal, or empty after its delivery) comes first.
 pub(crate) fn rank(cargo: &ContainerProgress) -> (CargoStatus, bool) {
     let has_gone_back = cargo.back_in_terminal.is_some() || cargo.status > CargoStatus::Delivered;
     (cargo.status.min(CargoStatus::Delivered), !has_gone_back)
 }
 
-/// The status of one unit, named by a message of this group.
+/// The status of a single container, labelled with the translation key `group.code`.
 fn named(group: &str, code: &str) -> WorkingStatus {
     WorkingStatus {
         code: code.to_owned(),
@@ -57,7 +64,7 @@ fn named(group: &str, code: &str) -> WorkingStatus {
 }
 
 impl Consignment {
-    /// The status of all its containers, or of some. Only a cancelled shipment has none.
+    /// The status that these containers show together. Only a cancelled shipment has no containers.
     pub(crate) fn status_of(&self, containers: &[ContainerProgress]) -> WorkingStatus {
         let Some(last) = containers.iter().min_by_key(|cargo| rank(cargo)) else {
             return named("states", "cancelled");
@@ -100,14 +107,15 @@ impl Consignment {
         if cargo.back_in_terminal.is_some() {
             return named("states", BACK_IN_TERMINAL);
         }
-        match self.is_told_by_stage(cargo.status).then_some(self.stage) {
-            Some(Stage::Planned) => named("states", "planned"),
-            Some(Stage::Packed) => named("states", "packed"),
-            Some(Stage::UnderWay) => WorkingStatus {
+        let is_told_by_stage = self.is_told_by_stage(cargo.status);
+        match self.stage {
+            Stage::Planned if is_told_by_stage => named("states", "planned"),
+            Stage::Packed if is_told_by_stage => named("states", "packed"),
+            Stage::UnderWay if is_told_by_stage => WorkingStatus {
                 code: "in-transit".to_owned(),
                 ..named("states", "under-way")
             },
-            Some(Stage::AtPlace) => named("states", AT_PLACE),
+            Stage::AtPlace if is_told_by_stage => named("states", AT_PLACE),
             _ => named(
                 "containers.status",
                 serde_json::json!(cargo.status).as_str().unwrap_or_default(),
@@ -117,9 +125,12 @@ impl Consignment {
 
     fn lateness(&self, containers: &[ContainerProgress]) -> Option<Lateness> {
         let awaited = Vec::from_iter(containers.iter().filter(|cargo| is_awaited(cargo, self.due.is_some())));
+        if awaited.is_empty() {
+            return None;
+        }
         let etas = awaited.iter().filter_map(|cargo| cargo.last_eta()).map(|eta| eta.time);
         let latest = etas.clone().max();
-        let deadline = self.due.or(etas.min()).filter(|_| !awaited.is_empty())?;
+        let deadline = self.due.or(etas.min())?;
         let is_past = deadline < self.now;
         let will_be_late = self.due.is_some() && latest > self.due;
         (is_past || will_be_late).then(|| Lateness {

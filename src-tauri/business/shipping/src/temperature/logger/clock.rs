@@ -22,8 +22,8 @@ fn stated_offset(text: &str) -> Option<TimeDelta> {
     dates::parse_cell(&Cell::from_text(&format!("2000-01-01 00:00 UTC{shift}")))?.offset
 }
 
-/// The times as written. A log is continuous, so where day and month are ambiguous the shortest reading is right; of
-/// equally short ones, the nearest to today.
+/// The times as written. A log is continuous, so of the possible orders of day and month the best reads the most
+/// dates, then spans the shortest time, then ends nearest to today.
 fn local_times(dates: &[Option<ParsedDate>], now: i64) -> Vec<Option<NaiveDateTime>> {
     let readings = [DateOrder::Dmy, DateOrder::Mdy, DateOrder::Ymd].map(|order| {
         let local = |date: &ParsedDate| Some(date.day(&[order])?.and_time(date.time.unwrap_or_default()));
@@ -75,7 +75,7 @@ pub(super) fn times(
         let offset = stated_offset(&format!("UTC{zone}")).filter(|_| zone.starts_with(['+', '-']));
         offset.ok_or_else(|| ErrorCode::TemperatureZone.at("zone").with("value", zone))
     });
-    // The titles of the time and of the day before it; a further column of times may be in another zone.
+    // Only the titles up to the time column in use count, since a further column of times may be in another zone.
     let used = columns.iter().flatten().min().copied().unwrap_or_default();
     let titles = table.columns(Role::Time).filter(|column| *column <= used);
     let mut texts = titles.map(|column| table.titles[column].as_str()).chain([zone_line]);

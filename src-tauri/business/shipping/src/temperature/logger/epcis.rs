@@ -32,6 +32,7 @@ impl Inherited {
     }
 }
 
+/// Adds the values of one `sensorReport`, if it is about temperature. Values that cover a time span become a period.
 fn add_report(data: &mut LoggerData, report: Fields<'_>, inherited: &Inherited) {
     // `Temperature`, `gs1:Temperature`, the full URL, or `gs1:MT-Temperature` of the drafts.
     let kind = report("type").unwrap_or_default();

@@ -4,6 +4,7 @@ use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, UNIT, Words};
 use formats::dates::{self, ParsedDate};
 use formats::table::Cell;
 
+// Keywords of column titles in English, German and Chinese, separated by `|`.
 const TIME: &str = "time|date|zeit|datum|utc|gmt|时间|時間|日期|时刻";
 pub(super) const ZONE: &str = "timezone|zeitzone|时区|時區|tz|offset";
 pub(super) const DEVICE: &str = "logger|device|sensor|serial|sn|probe|channel|ch|gerät|serien|fühler|kanal|messstelle|设备|记录仪|仪器|传感器|探头|通道|序列号|测点";
@@ -57,6 +58,7 @@ fn is_dated(row: &[Cell]) -> bool {
     cells.any(|cell| dates::parse_cell(cell).is_some_and(|date| date.has_year))
 }
 
+/// Guesses what a column holds from its title and its first cells. The first rule in `roles` that applies wins.
 fn role(title: &str, cells: &[&str]) -> Role {
     let words = Words::of(
         &title
@@ -117,6 +119,7 @@ impl<'a> Table<'a> {
         }
         let mut titles = Vec::from_iter(header.iter().map(|cell| cell.text.clone()));
         let (below, rest) = rows.split_first()?;
+        // A second header row may hold the units.
         if !is_dated(below) && below.iter().any(|cell| Words::of(&cell.text).as_unit().is_some()) {
             let units = titles.iter_mut().zip(below).filter(|(_, cell)| !cell.text.is_empty());
             units.for_each(|(title, cell)| *title = format!("{title} ({})", cell.text));

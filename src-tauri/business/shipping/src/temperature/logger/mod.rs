@@ -36,7 +36,7 @@ pub struct LoggerSetting<'a> {
     pub now: i64,
 }
 
-/// A time of which only the extremes are known. They are among the readings too, at its two ends.
+/// A span of time of which only the extremes are known. The series also has them as readings at its two ends.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Period {
     pub(super) from: i64,
@@ -131,7 +131,7 @@ pub fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerData> {
         Some(data) => (data, true),
         None => (sheet::read(bytes, setting)?, false),
     };
-    // A sensor without any reading has no series in which to say so.
+    // A sensor without any readable value gets no series, so its unclear values are counted in every other series.
     let silent = data.series.values().filter(|series| series.readings.is_empty());
     let lost: u32 = silent.map(|series| series.unclear).sum();
     data.series.retain(|_, series| !series.readings.is_empty());
@@ -141,9 +141,13 @@ pub fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerData> {
     for series in data.series.values_mut() {
         series.periods.sort_unstable();
         series.periods.dedup();
-        let pairs = series.readings.windows(2).filter(|_| !is_epcis);
-        let mixed = pairs.filter(|pair| pair[0].0 == pair[1].0 && pair[1].1 - pair[0].1 > SAME_SENSOR);
-        series.unclear += lost + saturating_u32(mixed.count() as u64);
+        series.unclear += lost;
+        if !is_epcis {
+            let neighbours = series.readings.iter().zip(series.readings.iter().skip(1));
+            let of_two_sensors =
+                neighbours.filter(|((time, value), (next_time, next))| time == next_time && next - value > SAME_SENSOR);
+            series.unclear += saturating_u32(of_two_sensors.count() as u64);
+        }
     }
     Ok(data)
 }

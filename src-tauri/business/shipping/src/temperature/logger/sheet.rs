@@ -54,6 +54,7 @@ impl Preamble {
             let (units, lines): (Vec<_>, Vec<_>) = lines.filter(|(units, _)| !units.is_empty()).unzip();
             Stated::agreed(&units.concat(), &lines.join("; "))
         };
+        // A line about the unit goes first, then a unit anywhere, then that of a temperature or an alarm limit.
         let unit = in_lines(Some(UNIT), &format!("{UNIT}|(|["))
             .or_else(|| in_lines(None, ""))
             .or_else(|| {
@@ -83,6 +84,7 @@ struct Channel {
     unit_column: Option<usize>,
     /// By its title, or else by the lines above.
     unit: Option<Stated>,
+    /// What the values are divided by: 10 if they are tenths of a degree.
     steps: f64,
 }
 
@@ -175,19 +177,19 @@ fn devices(table: &Table<'_>, times: &[Option<i64>]) -> Vec<String> {
             let mut previous = BTreeMap::new();
             let mut turns = 0;
             for at in &order {
-                turns += usize::from(
-                    previous
-                        .insert(&names[*at], &longer[*at])
-                        .is_some_and(|before| *before != longer[*at]),
-                );
+                let before = previous.insert(&names[*at], &longer[*at]);
+                if before.is_some_and(|before| *before != longer[*at]) {
+                    turns += 1;
+                }
             }
             let found = distinct(&longer);
             let needed = if has_ties { order.len() / 4 } else { order.len() * 2 / 3 };
             let takes_turns = found * 2 <= order.len() && turns > needed.max(found);
-            if found > count
-                && (takes_turns || (role == Role::Device && (found < order.len() || last.parse::<u16>().is_err())))
-            {
-                (names, count) = (longer, found);
+            // Under a device's title, a column with another small number in each row only counts the rows.
+            let names_devices = role == Role::Device && (found < order.len() || last.parse::<u16>().is_err());
+            if found > count && (takes_turns || names_devices) {
+                names = longer;
+                count = found;
             }
         }
     }
@@ -206,6 +208,7 @@ fn remarks(table: &Table<'_>, row: &[Cell]) -> Words {
     Words(affirmed.flat_map(|words| words.0).collect())
 }
 
+/// Adds each row of each channel as a reading, or notes it as skipped.
 fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>, data: &mut LoggerData) -> Result<()> {
     let times = clock::times(table, &preamble.zone, setting, &mut data.report)?;
     let channels = channels(table, preamble, data);
@@ -214,11 +217,9 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
     let mut added = 0_usize;
     for channel in &channels {
         let title = &table.titles[channel.column];
-        let title = match channels
-            .iter()
-            .filter(|other| table.titles[other.column] == *title)
-            .count()
-        {
+        // The title tells channels apart, with the column's number if several have the same.
+        let namesakes = channels.iter().filter(|other| table.titles[other.column] == *title);
+        let title = match namesakes.count() {
             _ if channels.len() == 1 => String::new(),
             1 => title.clone(),
             _ => format!("{title} {}", channel.column + 1),
@@ -297,12 +298,9 @@ pub(super) fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerDat
         for (name, part) in series {
             let mut name = if has_devices { format!("{name} {device}") } else { name };
             // A table that goes on where another ends is its next page; one of the same hours is another logger.
-            let spans = data
-                .series
-                .get(&series_name(&name))
-                .and_then(|known| known.span())
-                .zip(part.span());
-            if spans.is_some_and(|(known, new)| known.0 < new.1 && new.0 < known.1) {
+            let known = data.series.get(&series_name(&name));
+            let spans = known.and_then(|known| known.span()).zip(part.span());
+            if spans.is_some_and(|((known_from, known_to), (from, to))| known_from < to && from < known_to) {
                 name = format!("#{number} {name}");
             }
             let whole = data.series.entry(series_name(&name)).or_default();

@@ -24,6 +24,7 @@ impl Words {
             .replace('℉', "°f");
         // The last is a degree sign in the wrong encoding.
         let text = text.replace(['º', '˚', '⁰'], "°").replace("â°", "°");
+        // Letters after U+02FF are not Latin.
         let class = |c: &char| c.is_alphanumeric().then_some((c.is_numeric(), *c > '\u{2ff}'));
         let characters: Vec<char> = text.chars().collect();
         let runs = characters.chunk_by(|a, b| class(a).is_some() && class(a) == class(b));
@@ -34,7 +35,7 @@ impl Words {
         Self(runs.map(String::from_iter).collect())
     }
 
-    /// Whether it has one of the listed words. All but the shortest count within a compound too.
+    /// Whether the text has a word of the `|`-separated list. Words of over three bytes also match inside a compound.
     pub(super) fn has(&self, list: &str) -> bool {
         self.0.iter().any(|word| mentions(word, list))
     }
@@ -73,11 +74,12 @@ impl Words {
         if !certain.is_empty() {
             return certain;
         }
+        // `0` in the list stands for any number, as in `8 C`.
         let takes_numbers = is_listed("0", after);
         with(&|before| mentions(before, after) || (takes_numbers && before.parse::<u32>().is_ok()))
     }
 
-    /// Whether it names degrees that are not ours, or a sensor's raw signal.
+    /// Whether it names an unsupported scale, such as Rankine, or a sensor's raw signal.
     pub(super) fn has_foreign_unit(&self) -> bool {
         let is_foreign = |pair: &[String]| pair[0] == "°" && pair[1].starts_with(char::is_alphabetic);
         self.0.windows(2).any(is_foreign) || self.has("rankine|aumur|mv|ma|ohm|adc|raw|rohwert")

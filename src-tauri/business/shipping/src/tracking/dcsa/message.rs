@@ -127,6 +127,7 @@ impl Message {
     }
 }
 
+/// A hash of the event's originator and id, or of its whole content if it has no id.
 fn identity(source: &Value) -> String {
     let originator = code(source, "/eventRouting/originatingParty/partyCode");
     let identity = match code(source, "/eventID") {
@@ -146,9 +147,10 @@ fn documents(event: &StatusEvent) -> impl Iterator<Item = &str> {
     event.bill_of_lading.iter().chain(&event.booking).map(String::as_str)
 }
 
-/// Transport and shipment events of 2.2 name no container. They are about those of their document, or of a message
-/// with only one document, but not about one that travels on other vessels.
+/// Assigns containers to the transport and shipment events of version 2.2, which name none. Such an event concerns the
+/// containers of its B/L or booking, or all in a message with one document, except those on other vessels.
 fn with_containers(versions: &[Version], is_answer: bool) -> Result<Vec<Version>> {
+    // The empty key lists all containers.
     let mut by_document = BTreeMap::<&str, BTreeSet<&str>>::new();
     let mut vessels = BTreeMap::<&str, BTreeSet<&str>>::new();
     let mut bills = BTreeSet::new();
@@ -200,7 +202,7 @@ fn with_containers(versions: &[Version], is_answer: bool) -> Result<Vec<Version>
     Ok(assigned)
 }
 
-/// Whose event it is, and where.
+/// The container, document and place of an event, which identify one stop of one cargo.
 fn stop(event: &StatusEvent) -> [Option<String>; 3] {
     let document = documents(event)
         .next()
@@ -270,11 +272,8 @@ pub fn read_document(bytes: &[u8]) -> Option<Result<Vec<StatusEvent>>> {
     let read = || -> Result<Vec<StatusEvent>> {
         let mut message = Message::default();
         message.add(&serde_json::from_slice(bytes).map_err(|_| ErrorCode::FeedsNotDcsa)?)?;
-        Ok(message
-            .into_events(false)?
-            .into_iter()
-            .map(|(_, event)| event)
-            .collect())
+        let events = message.into_events(false)?;
+        Ok(events.into_iter().map(|(_, event)| event).collect())
     };
     Some(read())
 }

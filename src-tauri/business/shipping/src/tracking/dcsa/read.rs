@@ -74,6 +74,8 @@ fn subtype(source: &Value) -> &str {
     found.unwrap_or_else(|| code(source, "/iotDetails/iotEventCode"))
 }
 
+/// The place's role on the route: port of loading (`POL`), port of discharge (`POD`), place of delivery (`PDE`), or
+/// transshipment.
 fn role(source: &Value) -> Option<PlaceRole> {
     match (
         code(source, "/shipmentDetails/shipmentLocationType"),
@@ -103,7 +105,8 @@ fn kind(source: &Value, has_place: bool) -> Option<StatusKind> {
     }
 }
 
-/// What the event is once it has happened.
+/// What the event is once it has happened. `CLOC` is a customer's location and `POTE` a port terminal. `CUSS`, `CUSI`
+/// and `CUSR` are the selection, inspection and release by customs.
 fn actual_kind(source: &Value, has_place: bool) -> StatusKind {
     let subtype = subtype(source);
     let facility = code(source, "/eventLocation/facilityTypeCode");
@@ -152,12 +155,13 @@ fn deciding_codes(source: &Value) -> String {
     codes.join(" ").chars().filter(|c| !c.is_control()).take(80).collect()
 }
 
-/// Our own export names the B/L with every hold.
+/// Whether Sealroad wrote the event. Its export names the B/L with every hold, which does not mean a carrier's hold.
 fn is_ours(source: &Value) -> bool {
     code(source, "/eventRouting/originatingParty/codeListName") == "DID"
 }
 
-/// The type of the document tells who holds or releases. A booking on hold stops no goods.
+/// The type of the document tells who holds or releases: an authority for customs papers and certificates, the carrier
+/// for the B/L (`TRD`), release message (`SRM`) or delivery order (`DEO`). A booking on hold stops no goods.
 fn document_kind(source: &Value) -> StatusKind {
     let document = code(source, "/shipmentDetails/documentReference/typeCode");
     let by_authority = is_ours(source) || matches!(document, "" | "CUS" | "CUC" | "AMF" | "HCE" | "PCE" | "VCE");

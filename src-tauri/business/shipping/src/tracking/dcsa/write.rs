@@ -103,6 +103,7 @@ fn with_call(mut event: Value, mode: Option<Mode>, conveyance: Option<&str>) -> 
     event
 }
 
+/// The planned departure and arrival of each leg. Like the functions below, it pairs each event with its id.
 fn planned(view: &ShipmentView) -> Vec<(String, Value)> {
     let mut events = Vec::new();
     for (at, leg) in view.legs.iter().enumerate() {
@@ -135,7 +136,7 @@ fn estimates(view: &ShipmentView, container: &ContainerProgress, port: Option<&P
         .collect()
 }
 
-/// The type and code of a move, and its signed movement if it can have one.
+/// The DCSA event type and code of a status, and the ledger's movement that corresponds to it, if any.
 fn codes(kind: StatusKind) -> Option<((&'static str, &'static str), Option<MovementKind>)> {
     let equipment = |code| Some((("EQUIPMENT", code), None));
     match kind {
@@ -233,6 +234,7 @@ fn holds_and_retractions(records: &[DecodedRecord], log: &[ContainerEvent]) -> V
     events
 }
 
+/// Adds the B/L (`TRD`), our number as shipper (`SI`) or forwarder (`FF`), and the customer's reference (`CR`).
 fn add_references(details: &mut Value, view: &ShipmentView, sender: Party) {
     let reference = |r#type: &str, text: &String| json!({ "typeCode": r#type, "reference": text });
     let plan = view.plan.as_deref();

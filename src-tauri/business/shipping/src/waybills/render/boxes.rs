@@ -79,7 +79,8 @@ impl Issuer {
         joined(lines.chain(self.stationery.contact.lines()), " · ")
     }
 
-    /// A box with the form's number, if any, its label and its value, and at least this many lines to write on.
+    /// A box of a form: its number, if any, the label with the translation key `code`, and the value. The box is at
+    /// least `lines` high, to leave room for writing.
     pub(super) fn field(&self, number: &str, code: &str, value: Cell, lines: usize) -> Cell {
         let filled: usize = value.lines.iter().map(|(_, line)| line.lines().count()).sum();
         let label = joined([number, self.words.label(code).as_str()], "  ");
@@ -155,14 +156,12 @@ impl Issuer {
         let or_blank = |cell: Cell| {
             if cell.is_empty() { text(" ") } else { cell }
         };
-        let mut table = Table::new(
-            words,
-            if waybill.goods.is_empty() {
-                &unknown[..]
-            } else {
-                &waybill.goods[..]
-            },
-        );
+        let goods = if waybill.goods.is_empty() {
+            &unknown[..]
+        } else {
+            &waybill.goods[..]
+        };
+        let mut table = Table::new(words, goods);
         table.add_plain(WIDE, name, |goods| or_blank(text(words.local(&goods.name))));
         table.add_plain(TEXT, "hs", |goods| optional(&goods.tariff));
         let kind_of = |goods: &WaybillGoods| match &goods.kind {

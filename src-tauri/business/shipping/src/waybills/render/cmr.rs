@@ -33,9 +33,16 @@ fn road_stretch(waybill: &Waybill) -> Option<[&Leg; 2]> {
     })
 }
 
-/// Where and when the carrier takes the goods over, where it delivers them, and who it is. Without a stretch by road
-/// the note is for the on-carriage from the end of the route.
-fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
+/// The texts of boxes 3, 4 and 6.
+struct Carriage {
+    /// Where and when the carrier takes the goods over.
+    taken_over: String,
+    delivery: String,
+    carrier: String,
+}
+
+/// Without a stretch by road, the note is for the on-carriage from the end of the route.
+fn carriage(issuer: &Issuer, waybill: &Waybill) -> Carriage {
     let address = waybill.delivery_address.clone();
     let Some([first, last]) = road_stretch(waybill) else {
         let country = issuer.words.country(&waybill.consignee.country);
@@ -44,8 +51,11 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
             .address
             .as_ref()
             .map(|own| joined([own, &country], "\n"));
-        let delivery = address.or(registered).unwrap_or_default();
-        return [issuer.place(waybill.destination()), delivery, String::new()];
+        return Carriage {
+            taken_over: issuer.place(waybill.destination()),
+            delivery: address.or(registered).unwrap_or_default(),
+            carrier: String::new(),
+        };
     };
     let starts = waybill.origin() == Some(&first.from);
     let ends = waybill.destination() == Some(&last.to);
@@ -65,17 +75,17 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
     let vehicle = departed.filter(|moved| moved.mode == Some(Mode::Truck));
     let vehicle = vehicle.and_then(|moved| moved.conveyance.clone());
     let vehicle = vehicle.or_else(|| waybill.conveyance.clone().filter(|_| is_all_road));
-    [
-        joined(taken_over.into_iter().flatten(), "\n"),
-        joined(delivery.into_iter().flatten(), "\n"),
-        joined([carrier, vehicle].into_iter().flatten(), "\n"),
-    ]
+    Carriage {
+        taken_over: joined(taken_over.into_iter().flatten(), "\n"),
+        delivery: joined(delivery.into_iter().flatten(), "\n"),
+        carrier: joined([carrier, vehicle].into_iter().flatten(), "\n"),
+    }
 }
 
 impl Issuer {
     /// The boxes of a note that lack an address, the place of delivery or the carrier.
     pub(crate) fn incomplete_cmr_boxes(&self, waybill: &Waybill) -> Vec<u8> {
-        let [_, delivery, carrier] = carriage(self, waybill);
+        let Carriage { delivery, carrier, .. } = carriage(self, waybill);
         let boxes = [
             waybill.consignor.address.is_none().then_some(1),
             waybill.consignee.address.is_none().then_some(2),
@@ -107,28 +117,24 @@ fn note(issuer: &Issuer, waybill: &Waybill, copy: Option<&str>) -> Sheet {
     sheet.add_text(heading.with_lines_of(copy).aligned(Align::Centre));
     let filled = |number, code, value: String, lines| issuer.field(number, code, text(value), lines);
     let blank = |number, code, lines| issuer.field(number, code, Cell::default(), lines);
-    let [taken_over, delivery, carrier] = carriage(issuer, waybill);
+    let carriage = carriage(issuer, waybill);
+    let invoices = issuer.line("invoice-number", &waybill.invoices.join(", "));
     let rows = [
         [
             issuer.field("1", "cmr.sender", issuer.party(&waybill.consignor), 4),
-            filled("6", "cmr.carrier", carrier, 4),
+            filled("6", "cmr.carrier", carriage.carrier, 4),
         ],
         [
             issuer.field("2", "cmr.consignee", issuer.party(&waybill.consignee), 4),
             blank("7", "cmr.successive", 4),
         ],
         [
-            filled("3", "cmr.taking-over", taken_over, 3),
+            filled("3", "cmr.taking-over", carriage.taken_over, 3),
             blank("8", "cmr.reservations", 3),
         ],
         [
-            filled("4", "cmr.delivery", delivery, 3),
-            filled(
-                "9",
-                "cmr.documents",
-                issuer.line("invoice-number", &waybill.invoices.join(", ")),
-                3,
-            ),
+            filled("4", "cmr.delivery", carriage.delivery, 3),
+            filled("9", "cmr.documents", invoices, 3),
         ],
         [
             blank("5", "cmr.instructions", 2),

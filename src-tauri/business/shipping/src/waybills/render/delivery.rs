@@ -62,7 +62,7 @@ pub(super) fn proof(
         .zip(outcome.unwrap_or_default());
     let outcome = outcome.map(|(code, value)| issuer.field("", code, text(value), 2));
     sheet.add_boxes(&[1.0; 3], outcome.collect());
-    // A partner on another ledger reports only its figures.
+    // Details are shown only of the receipt behind the final count. A partner on another ledger sends only figures.
     let receipt = receipt.filter(|one| waybill.count.as_ref().is_some_and(|count| count.at == one.receipt.at));
     if let Some(receipt) = receipt {
         add_findings(&mut sheet, issuer, receipt);

@@ -11,7 +11,7 @@ use print::layout::{MM, Page, TextLine};
 use print::page::{Cell, Paper, Sheet, Style};
 use print::writer::{self, Paginated, PdfMetadata};
 
-/// What a label needs, in millimetres. It fits a quarter of A4 and a roll of 100 × 150.
+/// The width and height of a label in millimetres. It fits a quarter of A4 and a roll of 100 × 150.
 const LABEL: [f32; 2] = [100.0, 148.0];
 const MARGIN: f32 = 5.0;
 const WIDTH: f32 = LABEL[0] - 2.0 * MARGIN;
@@ -77,7 +77,7 @@ impl Canvas<'_> {
         y
     }
 
-    /// Writes a caption and a value below it; nothing without a value.
+    /// Writes a caption with a value below it, and returns where they end. Without a value it writes nothing.
     fn fact(&mut self, at: [f32; 2], room: (f32, usize), caption: &str, (style, value): (Style, &str)) -> f32 {
         if value.is_empty() {
             return at[1];
@@ -137,17 +137,13 @@ impl Issuer {
                     0 => sheet.add_form_title(Cell::from(sheet.title.clone())),
                     _ => sheet.add_text(label.unit.number.to_string()),
                 }
-                let page = &mut page;
-                let corner = *corner;
-                self.draw_label(
-                    &mut Canvas {
-                        page,
-                        fonts,
-                        corner,
-                        section,
-                    },
-                    label,
-                );
+                let mut canvas = Canvas {
+                    page: &mut page,
+                    fonts,
+                    corner: *corner,
+                    section,
+                };
+                self.draw_label(&mut canvas, label);
             }
             pages.push(page);
         }
@@ -157,17 +153,13 @@ impl Issuer {
             code: None,
             evidence: None,
         };
-        let sheet = &sheet;
-        let size = size.map(|side| side * MM);
-        writer::write_all(
-            &[Paginated {
-                sheet,
-                pages,
-                scale: 1.0,
-                size,
-            }],
-            &meta,
-        )
+        let paginated = Paginated {
+            sheet: &sheet,
+            pages,
+            scale: 1.0,
+            size: size.map(|side| side * MM),
+        };
+        writer::write_all(&[paginated], &meta)
     }
 
     fn draw_label(&self, canvas: &mut Canvas<'_>, label: &ShippingLabel<'_>) {
@@ -178,10 +170,11 @@ impl Issuer {
         let half = WIDTH / 2.0 - 3.0;
         let right = LABEL[0] / 2.0;
         let fonts = canvas.fonts;
+        // A caption is in both languages only if it fits its column.
         let caption = |code: &str| {
-            let both = Some(self.words.label(code));
-            let both = both.filter(|both| fonts.unshaped_width(both, Style::Compact.size()) <= half * MM);
-            both.unwrap_or_else(|| first.message(code))
+            let both = self.words.label(code);
+            let fits = fonts.unshaped_width(&both, Style::Compact.size()) <= half * MM;
+            if fits { both } else { first.message(code) }
         };
         let consignor = &waybill.consignor;
         let consignee = &waybill.consignee;

@@ -13,6 +13,7 @@ fn common(waybills: &[Waybill], value: impl Fn(&Waybill) -> String) -> Option<St
     values.pop_first().filter(|_| values.is_empty())
 }
 
+/// A conveyance or route that all shipments share is stated once above the table; otherwise it gets a column.
 pub(super) fn manifest(issuer: &Issuer, waybills: &[Waybill]) -> Sheet {
     let words = issuer.words;
     let conveyance = common(waybills, |one| one.conveyance.clone().unwrap_or_default());

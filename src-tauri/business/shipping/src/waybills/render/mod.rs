@@ -36,14 +36,14 @@ pub(crate) enum TransportDocument<'a> {
     RailDataSheet(&'a Waybill),
     Manifest(&'a [Waybill]),
     PalletList(&'a Waybill, Vec<HandlingUnit>),
-    /// With the receipt that was signed at the delivery, if any.
+    /// With the receipt that was signed at the delivery, if any, and the ids of the records in the outbox.
     ProofOfDelivery(&'a Waybill, Option<Box<SignedReceipt>>, &'a BTreeSet<String>),
     /// For the customer of this name.
     StatusReport(&'a LocalText, &'a [Waybill]),
 }
 
 impl Issuer {
-    /// Copies and sheets to stick on are only for printing.
+    /// The CMR's three originals and the page for each pallet are made only if `is_printed`.
     fn sheets(&self, documents: &[TransportDocument<'_>], is_printed: bool) -> Vec<Sheet> {
         let sheets = documents.iter().flat_map(|document| match document {
             TransportDocument::Cmr(waybill) => cmr::copies(self, waybill, is_printed),

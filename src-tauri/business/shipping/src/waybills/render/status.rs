@@ -23,7 +23,7 @@ fn day_at_destination(waybill: &Waybill, time: Option<&String>) -> Option<NaiveD
     Some(day_at(time?.parse().ok()?, waybill.destination()?))
 }
 
-/// A shipment, or those of its containers that are alike, as the board has them.
+/// A line of the report, as on the board: a whole shipment, or a group of its containers with the same progress.
 pub(super) struct Entry<'a> {
     pub(super) waybill: &'a Waybill,
     pub(super) line: &'a CargoLine,
@@ -34,12 +34,9 @@ pub(super) fn entries(waybills: &[Waybill]) -> Vec<Entry<'_>> {
     let mut entries = Vec::new();
     for waybill in waybills {
         for line in &waybill.freight.facts.lines {
-            entries.extend(
-                waybill
-                    .freight
-                    .cargo_of(line)
-                    .map(|cargo| Entry { waybill, line, cargo }),
-            );
+            if let Some(cargo) = waybill.freight.cargo_of(line) {
+                entries.push(Entry { waybill, line, cargo });
+            }
         }
     }
     entries
@@ -79,7 +76,7 @@ pub(super) fn references(waybill: &Waybill) -> impl Iterator<Item = &String> {
     waybill.references.iter().chain(orders)
 }
 
-/// The earliest of the containers that are still to be picked up; `~` marks an estimate.
+/// The earliest last free day among the containers that are still to be picked up; `~` marks an estimate.
 pub(super) fn last_free_day(entry: &Entry<'_>) -> String {
     let times = entry.waybill.freight.facts.free_time.iter();
     let own = times.filter(|time| {
