@@ -56,6 +56,7 @@ impl RuleInfo {
     }
 }
 
+/// Defines a type of rule: a struct with these fields and a [`RuleInfo`].
 macro_rules! rule {
     ($(#[$about:meta])* $name:ident { $($(#[$doc:meta])* $field:ident: $type:ty,)* }) => {
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -427,8 +428,8 @@ impl Packs {
         &BUNDLED_PACKS
     }
 
-    /// How many digits of a tariff code tell the items of an import apart: all under H1, and otherwise those that H7
-    /// demands with this procedure code.
+    /// How many leading digits of the tariff code distinguish the items of an import: all ten under H1, and otherwise
+    /// as many as H7 requires with this procedure code.
     #[must_use]
     pub fn item_digits(&self, regime: Option<Regime>, procedure: &str, day: Day) -> usize {
         if regime == Some(Regime::EuH1) {

@@ -26,20 +26,20 @@ pub(crate) fn open_appeals(view: &FilingView) -> Vec<&FilingAppealView> {
     appeals.filter(|appeal| appeal.upheld.is_none()).collect()
 }
 
-/// The actions available to us on a filing, as declarant or as authority.
+/// The actions on a filing for us as declarant or as authority, each with the rule that forbids it at present, if any.
 pub(crate) fn filing_actions(view: &FilingView, us: &Party) -> Vec<AvailableAction> {
     let unless = |allowed: bool, rule: &'static str| if allowed { None } else { Some(rule) };
     if view.owner == us.to_string() {
-        let undecided = view.status.is_undecided();
-        let amends = undecided || view.status == FilingStatus::Held;
+        let is_undecided = view.status.is_undecided();
+        let can_amend = is_undecided || view.status == FilingStatus::Held;
         let has_request = view.requests.iter().any(|request| request.open);
         let mut decisions = view.decisions.iter();
-        let appeals = decisions.any(|decision| decision.decision.holds_goods() && decision.appeal.is_none());
+        let can_appeal = decisions.any(|decision| decision.decision.holds_goods() && decision.appeal.is_none());
         return vec![
             (KindId::DocumentSupplied, unless(has_request, "customs.request-gone")),
-            (KindId::FilingAmended, unless(amends, "customs.stage")),
-            (KindId::FilingWithdrawn, unless(undecided, "customs.stage")),
-            (KindId::DecisionAppealed, unless(appeals, "customs.appeal-unknown")),
+            (KindId::FilingAmended, unless(can_amend, "customs.stage")),
+            (KindId::FilingWithdrawn, unless(is_undecided, "customs.stage")),
+            (KindId::DecisionAppealed, unless(can_appeal, "customs.appeal-unknown")),
         ];
     }
     if view.declaration.authority != Some(*us) {

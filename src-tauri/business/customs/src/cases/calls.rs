@@ -1,4 +1,4 @@
-//! The calls of `cases`.
+//! The calls that draft and check declarations, settle their differences and concerns, and exchange customs files.
 
 use super::types::{
     AssumedGoods, CebExport, CertificateFiles, CustomsCase, CustomsReceiptFile, CustomsReceiptsRead, CustomsRules,

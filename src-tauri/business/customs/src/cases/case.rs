@@ -18,7 +18,7 @@ use base::sort::IndirectSort;
 use formats::day::Day;
 use ledger::{Subject, Time};
 use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
@@ -127,6 +127,7 @@ pub(super) fn contradiction_warning(
     (count > 0).then(|| effect_message("consequence.contradicted", []).with_value("count", count))
 }
 
+/// The case of a signed filing. `with_file` adds the documents, certificates and origins, which a list does not need.
 pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: bool) -> Result<CustomsCase> {
     let (cargo, documents) = filed_documents(workspace, view)?;
     let findings = if view.owner == workspace.party().to_string() {
@@ -158,6 +159,7 @@ pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: b
     })
 }
 
+/// Runs the checks on the documents and gives each finding its risk points.
 pub(crate) fn weighted_findings(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<CaseFinding>> {
     // The masses of a packing list are sealed from customs, so having none to compare says nothing about the goods.
     let is_mass_sealed = !documents.packed.is_empty()
@@ -187,8 +189,8 @@ pub(crate) fn weighted_findings(workspace: &Workspace, documents: &TradeDocument
     Ok(findings.into_iter().map(weighed).collect())
 }
 
-/// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
-/// goods.
+/// The findings plus the problems that would stop the export of the customs messages. Those problems have no points,
+/// since they do not concern the goods.
 pub(crate) fn declarant_findings(
     workspace: &Workspace,
     cargo: &Cargo,
@@ -235,7 +237,7 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
     })
 }
 
-/// The certificates that a declaration or an answer names.
+/// The certificates that the declaration cites, or an answer to a request for documents.
 pub(super) fn cited_certificates(view: &FilingView) -> BTreeSet<Subject> {
     let lines = view.declaration.lines.iter();
     let mut cited = BTreeSet::from_iter(lines.flat_map(|line| &line.certificates).cloned());
@@ -288,7 +290,8 @@ fn landed_cost(
     day: Day,
 ) -> Result<Option<LandedCost>> {
     let packs = rule_files::packs(workspace)?;
-    let Some(mut consignment) = consignment_in_euros(documents, options).filter(|one| one.enters_eu(&packs)) else {
+    let consignment = consignment_in_euros(documents, options);
+    let Some(mut consignment) = consignment.filter(|consignment| consignment.enters_eu(&packs)) else {
         return Ok(None);
     };
     rule_files::fill_rates(workspace, &mut consignment.goods, day)?;
@@ -299,6 +302,7 @@ fn landed_cost(
     Ok(Some(landed))
 }
 
+/// The input of the landed cost: the declared amounts, in euros if the rate is known, with the user's overrides.
 fn consignment_in_euros(documents: &TradeDocuments, options: &LandedCostOptions) -> Option<Consignment> {
     let mut documents = documents.clone();
     let declaration = documents.declaration.as_mut()?;
@@ -339,10 +343,10 @@ fn certificate_validity(workspace: &Workspace, subject: &Subject, filed: Time) -
         return Ok(None);
     };
     let history = timeline::history(workspace, subject)?;
-    let mut revoked = history
+    let revoked = history
         .iter()
-        .filter(|decoded| matches!(decoded.payload, Payload::CertificateRevoked(_)));
-    let revoked = revoked.next().map(|decoded| decoded.stored.time);
+        .find(|decoded| matches!(decoded.payload, Payload::CertificateRevoked(_)))
+        .map(|decoded| decoded.stored.time);
     let at = |time: Time| match revoked {
         Some(revoked) if revoked <= time => Validity::Revoked,
         _ if time < facts.valid_from => Validity::Early,
@@ -360,19 +364,15 @@ fn certificate_validity(workspace: &Workspace, subject: &Subject, filed: Time) -
 
 /// The packed lots and their origins, each with its production record.
 pub(crate) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
-    let mut found: BTreeMap<Subject, usize> = BTreeMap::new();
+    let mut lots = Vec::new();
     for lot in cargo.goods.iter().flat_map(|line| &line.lots) {
-        let next = found.len();
-        found.entry(lot.clone()).or_insert(next);
-        for origin in trace::origins(workspace, lot)? {
-            let next = found.len();
-            found.entry(origin).or_insert(next);
-        }
+        lots.push(lot.clone());
+        lots.extend(trace::origins(workspace, lot)?);
     }
-    let mut lots: Vec<(usize, Subject)> = found.into_iter().map(|(lot, place)| (place, lot)).collect();
-    lots.sort_unstable();
+    let mut seen = BTreeSet::new();
+    lots.retain(|lot| seen.insert(lot.clone()));
     let mut origins = Vec::new();
-    for (_, lot) in lots {
+    for lot in lots {
         origins.extend(lot_origin(workspace, &lot)?);
     }
     Ok(origins)

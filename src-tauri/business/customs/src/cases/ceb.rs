@@ -1,5 +1,5 @@
-//! Exports a filing as CEB messages for China's customs client. Particulars that are the same for all of a firm's
-//! consignments are saved in the local store.
+//! Exports a filing as the CEB (cross-border e-commerce) messages that China's customs client reads. The particulars
+//! that are the same for all of a firm's consignments, such as platform and carrier, are saved in the local store.
 
 use super::filings::find_filing;
 use super::form_details::apply_details;
@@ -58,8 +58,8 @@ pub(crate) fn export(workspace: &Workspace, filing: &Subject, entered: Option<Pa
     })
 }
 
-/// Finds the problems that would block exporting a declaration to China, by building the messages. An incomplete FOB
-/// value is already a finding.
+/// Finds the problems that would block the export of a declaration's messages, by building them. An incomplete FOB
+/// value is left out, since the checks report it.
 pub(super) fn export_obstacles(
     workspace: &Workspace,
     cargo: &Cargo,
@@ -69,14 +69,12 @@ pub(super) fn export_obstacles(
         .declaration
         .as_ref()
         .and_then(|declared| declared.regime);
-    if regime.is_none_or(|regime| !regime.is_chinese() || regime == Regime::Cn0110) {
+    let is_ecommerce_export = regime.is_some_and(|regime| regime.is_chinese() && regime != Regime::Cn0110);
+    if !is_ecommerce_export {
         return Ok(Vec::new());
     }
-    let built = build_messages(
-        cargo,
-        trade_documents.clone(),
-        &default_particulars(workspace, cargo, trade_documents)?,
-    )?;
+    let particulars = default_particulars(workspace, cargo, trade_documents)?;
+    let built = build_messages(cargo, trade_documents.clone(), &particulars)?;
     let finding = |problem: UserError| Finding {
         check: "form",
         level: FindingLevel::Missing,
@@ -117,17 +115,21 @@ fn build_messages(
     if cargo.details.is_some() {
         use_units_of_form(&mut trade_documents);
     }
-    let unmeasured = !found.is_empty();
+    let lacks_units = !found.is_empty();
     let trade_documents = adapt_for_ceb(cargo, trade_documents)?;
     let mut documents = Vec::new();
     for message in [Message::Order, Message::Waybill, Message::Declaration] {
         match write(message, &trade_documents, particulars) {
-            Ok(document) => documents.extend(fob_errors.is_empty().then_some(document)),
+            Ok(document) => {
+                if fob_errors.is_empty() {
+                    documents.push(document);
+                }
+            }
             Err(errors) => {
                 // Missing statutory units are reported where they are entered.
                 let errors = errors
                     .into_iter()
-                    .filter(|error| !(unmeasured && error.field.contains(".measures.")));
+                    .filter(|error| !(lacks_units && error.field.contains(".measures.")));
                 found.extend(errors.map(UserError::from));
             }
         }
@@ -258,13 +260,13 @@ fn brand_and_materials(goods: &Goods) -> String {
 /// Adapts the trade documents for these messages: article numbers instead of subjects, unit prices, and the waybill's
 /// goods description.
 fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<TradeDocuments> {
-    let own = |item: &mut Option<String>| -> Result<()> {
+    let use_article_number = |item: &mut Option<String>| -> Result<()> {
         let product = item.as_deref().map(parse_subject).transpose()?;
         *item = product.as_ref().map(number_of);
         Ok(())
     };
     for line in trade_documents.orders.iter_mut().flat_map(|order| &mut order.lines) {
-        own(&mut line.item)?;
+        use_article_number(&mut line.item)?;
         line.price = unit_price(line.total, line.quantity);
     }
     let Some(declared) = &mut trade_documents.declaration else {
@@ -282,7 +284,7 @@ fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<T
     // The stated freight includes insurance.
     declared.insurance = declared.insurance.or(declared.freight.map(|_| Decimal::ZERO));
     for line in &mut declared.lines {
-        own(&mut line.item)?;
+        use_article_number(&mut line.item)?;
         line.price = unit_price(line.total, line.quantity);
     }
     if let Some(waybill) = &mut trade_documents.waybill {
@@ -300,7 +302,8 @@ fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<T
         waybill.number = waybill.number.take().or_else(|| declared.transport_document.clone());
         waybill.gross = waybill.gross.or(declared.gross);
         waybill.packages = waybill.packages.or(declared.packages);
-        (waybill.freight, waybill.insurance) = (declared.freight, declared.insurance);
+        waybill.freight = declared.freight;
+        waybill.insurance = declared.insurance;
         waybill.currency.clone_from(&declared.currency);
     }
     Ok(trade_documents)

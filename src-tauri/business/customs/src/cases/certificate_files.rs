@@ -27,8 +27,8 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::details::other_parties;
 use workspace::{attachments, notes};
 
-/// Our notes with files by their text. The scan of a paper certificate is a note on only one of its goods, and is
-/// titled with standard and number.
+/// Our notes that have files, by the note's text. The scan of a paper certificate is attached to only one of the goods
+/// that it covers, so it is found by its title: the standard and the number.
 const SCANS: Role = Role::new("titled-scan", &[SubjectType::Product, SubjectType::Lot]);
 /// The private field that marks a note as passing on certificates.
 const MARK_FIELD: &str = "certificates";
@@ -105,7 +105,8 @@ struct Originals {
     scans: Vec<String>,
 }
 
-/// The files of a shipment's valid certificates that we have at first hand. Internal notes on a certificate stay so.
+/// The files of a shipment's valid certificates: those in shared notes on a ledger certificate, and our own scans of
+/// paper ones. Internal notes on a ledger certificate are left out.
 fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Originals> {
     let cargo = Cargo::find(workspace, shipment, BorderSide::Europe, &EnclosedFields::default())?;
     let today = Day::local(workspace.clock.now());
@@ -146,7 +147,8 @@ fn received(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLin
     files_of(workspace, found.iter().map(Record::id))
 }
 
-/// Each copy is encrypted anew, so it is recognised by name and size. Files that agree in both are counted.
+/// Marks the offered files that were sent already. Each copy is encrypted anew, so it is recognised by name and size;
+/// if several files agree in both, they count as sent once as many copies were sent.
 fn compare(offered: &[DocumentLine], sent: &[DocumentLine], scans: &[String]) -> Vec<CertificateFile> {
     let describe = |document: &DocumentLine| {
         let is_same = |other: &&DocumentLine| other.name == document.name && other.size == document.size;

@@ -19,11 +19,11 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model::{Derivation, Role, data_of};
 
-/// All of them under the empty target, the last decided first, each with its texts and tariff codes.
+/// All closed filings under the empty target, the last decided first, each with its searchable texts and tariff codes.
 pub(crate) const CLOSED: Role = Role::new("closed-case", TYPES);
 /// By MRN, each with its importer's name.
 const BY_MRN: Role = Role::new("closed-mrn", TYPES);
-/// Those without an offence by kind of goods, each with its prices.
+/// Closed filings without an offence by kind of goods, each with its prices.
 const BY_GOODS: Role = Role::new("accepted-price", TYPES);
 /// The sample for a median: the last filings of the same goods, since prices change.
 const COMPARED_FILINGS: u32 = 1_000;
@@ -69,7 +69,7 @@ pub(crate) fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> D
     }
 }
 
-/// Whether it was found to be wrong; none while it is open, or if it was withdrawn.
+/// Whether customs refused the filing or found the declarant at fault; `None` while it is open or if it was withdrawn.
 pub(crate) fn filing_offence(view: &FilingView) -> Option<bool> {
     let last = view
         .decisions

@@ -8,10 +8,14 @@ use systems::shared::goods::{Mode, Unit};
 use systems::shared::order_terms::Incoterm;
 use systems::shared::places;
 
+/// The unit code of 千克.
+const KILOGRAM: &str = "035";
+/// The unit codes that are preferred where several mean the same.
+const USUAL_UNITS: &[&str] = &["007", "025", "006"];
 /// One mode for each code of 运输方式.
 const MODES: [Mode; 4] = [Mode::Vessel, Mode::Rail, Mode::Truck, Mode::Air];
 
-/// 运输方式.
+/// The mode of transport (运输方式).
 pub(crate) const fn transport(mode: Mode) -> &'static str {
     match mode {
         Mode::Vessel | Mode::Barge => "水路运输(2)",
@@ -36,7 +40,8 @@ pub(crate) fn named_transport(text: &str) -> Option<&'static str> {
     names.find(|name| *name == text || name.ends_with(&code))
 }
 
-/// 成交方式. The table has fewer terms than the Incoterms, so each goes by the costs that its price includes.
+/// The terms of delivery (成交方式). The table has fewer terms than the Incoterms, so each Incoterm is mapped by the costs
+/// that its price includes.
 pub(crate) const fn terms(incoterm: Incoterm) -> &'static str {
     use Incoterm::{CFR, CIF, CIP, CPT, DAP, DDP, DPU, EXW, FAS, FCA, FOB};
     match incoterm {
@@ -47,7 +52,8 @@ pub(crate) const fn terms(incoterm: Incoterm) -> &'static str {
     }
 }
 
-/// 包装种类 for a code of UN/ECE Recommendation 21. The table goes by material, which only some of these tell.
+/// The kind of package (包装种类) for a code of UN/ECE Recommendation 21. China's table distinguishes by material, which
+/// only some of the UN codes imply.
 pub(super) fn package_kind(kind: &str) -> Option<&'static str> {
     match kind {
         "CT" => Some("纸制或纤维板制盒/箱(22)"),
@@ -65,7 +71,7 @@ pub(crate) fn country(code: &str) -> String {
 /// The code of a unit that is given by its Chinese name or by three digits.
 pub(crate) fn unit_code(text: &str) -> Option<String> {
     if text.eq_ignore_ascii_case("kg") || text == "公斤" {
-        return Some("035".to_owned());
+        return Some(KILOGRAM.to_owned());
     }
     let named = known_units().iter().find(|unit| unit.name.zh.as_deref() == Some(text));
     let code = named.map(|unit| unit.code.as_str());
@@ -81,17 +87,18 @@ pub(crate) fn unit_name(code: &str) -> String {
         .unwrap_or_else(|| code.to_owned())
 }
 
-/// The code of a line's 成交计量单位: the statutory unit that equals its own, if one does, so that lamps are not 台 and 个
-/// at once.
+/// The code of a line's sales unit (成交计量单位). Several codes mean "piece", so a statutory unit that equals the line's
+/// unit is preferred: lamps are not counted in 台 and 个 at once.
 pub(crate) fn sales_unit(line: &DeclaredLine, measures: &[Measure]) -> Option<String> {
     let unit: Unit = base::json::from_value(line.unit.as_deref()?.into()).ok()?;
     // A unit with a factor counts something else than what was sold, even if both are pieces.
     let same = measures.iter().filter(|measure| measure.quantity == line.quantity);
     let statutory: Vec<&str> = same.filter_map(|measure| measure.unit.as_deref()).collect();
-    let usual: &[&str] = &["007", "025", "006"];
     let equal = || known_units().iter().filter(|known| known.equals == Some(unit));
     let among = |codes: &[&str]| equal().find(|known| codes.contains(&known.code.as_str()));
-    let found = among(&statutory).or_else(|| among(usual)).or_else(|| equal().next());
+    let found = among(&statutory)
+        .or_else(|| among(USUAL_UNITS))
+        .or_else(|| equal().next());
     found.map(|known| known.code.clone())
 }
 

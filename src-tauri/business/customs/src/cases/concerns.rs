@@ -1,4 +1,5 @@
-//! Brings what stands against declared goods to the officer's desk, and to the Home of authority and declarant.
+//! Shows concerns about declared goods, such as a recall or a revoked certificate, on the officer's worklist (the
+//! "desk") and on Home for authority and declarant.
 
 use super::actions::{has_ended, is_open_case};
 use super::filings::{TYPES, find_filing};
@@ -69,7 +70,8 @@ fn key(concern: &Concern) -> String {
     digest(&json!([concern.kind, concern.subject, concern.since, concern.what]))
 }
 
-/// Our part in a filing whose goods we watch. A trader learns of the rest from its shipment and lots.
+/// Our part in the filing; `None` if we do not watch its goods through it. A trader also learns of concerns from its
+/// shipment and lots.
 fn watching_part(derivation: &Derivation<'_>, view: &FilingView) -> Result<Option<Part>> {
     let us = derivation.workspace.party();
     if view.declaration.authority == Some(us) {
@@ -93,7 +95,7 @@ fn watching_part(derivation: &Derivation<'_>, view: &FilingView) -> Result<Optio
     Ok((has_authority && !is_done).then_some(Part::Trader))
 }
 
-/// Whether a concern is news to us.
+/// Whether a concern still matters to us, given our part in the filing and its status.
 fn is_news(concern: &Concern, view: &FilingView, part: Part) -> bool {
     match concern.kind {
         ConcernKind::Recall
@@ -133,7 +135,7 @@ fn add_tasks(derivation: &Derivation<'_>, found: &[Concern]) -> Result<bool> {
     Ok(!keys.is_empty())
 }
 
-/// Returns whether a closed case is back on our desk.
+/// Records a filing's concerns for Home and the worklist. Returns whether they reopen a case that we had closed.
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<bool> {
     let Some(part) = watching_part(derivation, view)? else {
         return Ok(false);
@@ -181,7 +183,8 @@ pub(super) fn count_alike(workspace: &Workspace, filing: &Subject) -> Result<u32
     Ok(SAME_CONCERNS.page(workspace, &digest(&json!(keys)), 0, 0)?.total)
 }
 
-/// Takes the present concerns of a filing off Home, or of all that have the same. A new one brings it back.
+/// Takes a filing's present concerns off Home; `with_alike` does so for all filings with the same concerns. A new
+/// concern brings the filing back.
 pub(super) fn settle(workspace: &Workspace, filing: &Subject, with_alike: bool) -> Result<Done> {
     let keys = unsettled_keys(workspace, filing)?;
     let mut filings = SAME_CONCERNS.subjects(workspace, &digest(&json!(keys)))?;

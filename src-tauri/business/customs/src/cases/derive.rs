@@ -1,7 +1,7 @@
 //! Puts filings into the read model.
 //!
-//! Time alone changes only the points of a hold and what has expired: a request stays open past its deadline, and
-//! waiting times are not stored.
+//! Only two derived facts change as time passes: the risk points of a hold, and whether goods or certificates have
+//! expired. A request stays open past its deadline, and waiting times are not stored.
 
 use super::filings::{AWAITING_US, DECLARED_MRN};
 use super::trade_documents::declaration_document;

@@ -18,7 +18,7 @@ pub(super) fn committed_files(record: &Record) -> usize {
         .count()
 }
 
-/// Nothing for a firm that only reads the filing.
+/// The files and answers of a case. Empty unless we are its declarant or its authority.
 pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<FilingDocuments> {
     let filing = &view.subject;
     let sides = Vec::from_iter(filing.owner().into_iter().chain(view.declaration.authority));
@@ -31,6 +31,7 @@ pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<Fili
     for decoded in pending.history(filing)? {
         let record = decoded.stored.record;
         match &decoded.payload {
+            // The files of a version that was addressed to no authority are listed only for its author.
             Payload::FilingMade(body) if body.declaration.authority.is_some() => {}
             Payload::FilingAmended(body) if body.declaration.authority.is_some() => {}
             Payload::FilingMade(_) | Payload::FilingAmended(_) if *record.party() == workspace.party() => {}

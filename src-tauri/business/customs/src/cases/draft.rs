@@ -1,7 +1,7 @@
 //! Prefills a customs declaration from the order, shipment and trace. Each cell cites its source record, and missing
 //! values are listed.
 
-use super::enclosed::{self, EnclosedFields};
+use super::enclosed::EnclosedFields;
 use super::goods::creating_record_id;
 use super::trade_documents::{BorderSide, Cargo, party_details};
 use super::types::{AssumedGoods, ExportModes, FilingDraft, PrefilledCell};
@@ -31,11 +31,14 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{names, numbering};
 use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
 use workspace::records::private::read_private_field;
 
-/// Maximum characters of a reference (LRN), and of a description.
+/// Maximum characters of a local reference number (LRN).
 const MAX_REFERENCE_CHARS: usize = 22;
 const MAX_DESCRIPTION_CHARS: usize = 512;
+/// The additional procedure code of an import whose VAT is paid through the Import One-Stop Shop.
+const IOSS_PROCEDURE: &str = "F48";
 /// Maximum certificates per line.
 const MAX_CERTIFICATES: usize = 8;
 
@@ -85,7 +88,9 @@ pub(crate) fn prefill(
     let mut sent: Vec<(String, Quantity)> = sent
         .map(|(product, quantity)| (names::number_of(&product), quantity))
         .collect();
-    if side == BorderSide::China || !cargo.follow_receipt(workspace, None)? {
+    // An import declares what has arrived. The quantities that were sent are shown only if the receipt replaces them.
+    let follows_receipt = side == BorderSide::Europe && cargo.follow_receipt(workspace, None)?;
+    if !follows_receipt {
         sent.clear();
     }
     let packs = rule_files::packs(workspace)?;
@@ -115,22 +120,22 @@ pub(crate) fn prefill(
     let values = builder.line_prices();
     let authorities = border_authorities(workspace, &us, side)?;
     let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities, &packs)?;
-    let entries = (side == BorderSide::Europe)
-        .then(|| import_form::propose(workspace, &builder.cargo, regime, &persons, &own_filings));
-    let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
-    let private = [
-        (import_form::FIELD, entries.transpose()?.map(|entries| json!(entries))),
-        ("persons", Some(json!(persons))),
-        ("valuation", incoterm.map(|incoterm| json!({ "incoterm": incoterm }))),
-        ("values", values.map(|values| json!(values))),
-    ];
-    let private = private
-        .into_iter()
-        .filter_map(|(name, value)| Some((name.to_owned(), value?)));
+    let mut private = PrivateValues::new();
+    if side == BorderSide::Europe {
+        let form = import_form::propose(workspace, &builder.cargo, regime, &persons, &own_filings)?;
+        private.insert(import_form::FIELD.to_owned(), json!(form));
+    }
+    private.insert("persons".to_owned(), json!(persons));
+    if let Some(incoterm) = Basis::for_regime(regime).and(builder.cargo.incoterm()) {
+        private.insert("valuation".to_owned(), json!({ "incoterm": incoterm }));
+    }
+    if let Some(values) = values {
+        private.insert("values".to_owned(), json!(values));
+    }
     let draft = FilingDraft {
         regime,
         body,
-        private: private.collect(),
+        private,
         ways: export_modes(&builder.cargo, Day::local(workspace.clock.now()), &packs),
         sent,
         assumed: builder.cargo.assumed.clone(),
@@ -149,8 +154,9 @@ fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
     })
 }
 
-/// No record marks a consumer. A buyer is taken for one only if it has no business identifier and no other role, and its order grants
-/// a right of withdrawal. In doubt H1 is proposed, which fits any import.
+/// Whether all buyers are consumers. No record says so: a buyer is taken for a consumer only if it has no business
+/// identifier and no other role, and its order grants a right of withdrawal. In doubt H1 is proposed, which fits any
+/// import.
 fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     for order in &cargo.shipment_orders {
         let buyer = workspace.pending().view(&names::subject_of(&order.buyer))?;
@@ -163,6 +169,8 @@ fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     Ok(!cargo.shipment_orders.is_empty())
 }
 
+/// Sales to consumers go under China's retail mode 9610 and, up to the low-value limit, under the EU's reduced data set
+/// H7. All else is general trade (0110) or a full declaration (H1).
 fn default_regime(packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
     let orders = &cargo.documents.orders;
     let euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
@@ -240,12 +248,10 @@ impl DraftBuilder<'_> {
             .filter(|filing| BorderSide::from_regime(filing.declaration.regime) == self.side);
         let mut found = Vec::new();
         for filing in same {
-            let record = filing
-                .versions
-                .last()
-                .and_then(|version| enclosed::parse_record_id(&version.record));
-            let persons = record.map(|record| read_private_field::<Persons>(self.workspace, &record, "persons"));
-            if let Some(persons) = persons.transpose()?.flatten() {
+            let Some(record) = import_form::newest_record(filing) else {
+                continue;
+            };
+            if let Some(persons) = read_private_field::<Persons>(self.workspace, &record, "persons")? {
                 found.push(import_form::without_other_firms(
                     self.workspace,
                     filing,
@@ -257,6 +263,8 @@ impl DraftBuilder<'_> {
         Ok(found)
     }
 
+    /// Exporter and consignee from their profiles, with gaps filled from our earlier filings for a firm of the same
+    /// name.
     fn draft_persons(&mut self, previous: &[Persons]) -> Result<Persons> {
         let consignor = self.cargo.shipment.consignor.clone();
         let consignee = self.cargo.shipment.consignee.clone();
@@ -384,7 +392,7 @@ impl DraftBuilder<'_> {
             "quantity": line.quantity,
             "net_grams": line.net,
             "gross_grams": gross,
-            "procedures": if ioss { vec!["F48"] } else { Vec::new() },
+            "procedures": if ioss { vec![IOSS_PROCEDURE] } else { Vec::new() },
             "identifiers": identifiers,
             "certificates": certificates,
         });
@@ -394,7 +402,8 @@ impl DraftBuilder<'_> {
         Ok(body)
     }
 
-    /// The number under which a partner sells us our article, if there is just one: the merchant of C127 is the seller.
+    /// The supplier's article number for our product, if we buy from a partner and it has exactly one. The merchant's
+    /// product identifier (C127) is that of the seller.
     fn supplier_article(&self, ours: &str) -> Result<Option<String>> {
         let shipment = &self.cargo.shipment;
         let PartyRef::Partner(partner) = &shipment.consignor else {
@@ -408,9 +417,12 @@ impl DraftBuilder<'_> {
         if !is_purchase || shipment.consignee != PartyRef::Party(self.workspace.party()) {
             return Ok(None);
         }
-        let mut tied = if_here(Articles::read(self.workspace, partner))?.unwrap_or_default().0;
-        tied.retain(|pair| pair.1 == ours);
-        Ok(tied.pop().filter(|_| tied.is_empty()).map(|pair| pair.0))
+        let mut articles = if_here(Articles::read(self.workspace, partner))?.unwrap_or_default().0;
+        articles.retain(|(_, our_number)| our_number == ours);
+        Ok(match articles.as_slice() {
+            [(their_number, _)] => Some(their_number.clone()),
+            _ => None,
+        })
     }
 
     /// The only line of an import weighs what the shipment weighs.

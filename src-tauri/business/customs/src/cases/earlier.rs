@@ -22,6 +22,7 @@ fn is_export(declared: &DeclarationDocument) -> bool {
     declared.regime.is_some_and(Regime::is_chinese)
 }
 
+/// The key in [`BY_DOCUMENT`]. It includes the border, since one transport document serves both export and import.
 fn document_target(declared: &DeclarationDocument) -> Option<String> {
     let number = declared
         .transport_document
@@ -35,11 +36,9 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView, declared: &
     if matches!(view.status, FilingStatus::Withdrawn | FilingStatus::Refused) {
         return Ok(());
     }
-    let [made, amended] = [view.versions.first(), view.versions.last()].map(|version| {
-        version
-            .and_then(|version| version.at.parse().ok())
-            .map_or(0, Time::millis)
-    });
+    let signed_at = |at: &str| at.parse().map_or(0, Time::millis);
+    let made = view.versions.first().map_or(0, |version| signed_at(&version.at));
+    let amended = view.versions.last().map_or(0, |version| signed_at(&version.at));
     let earlier = EarlierDeclaration {
         euros: declared.goods.and_then(|goods| declared.in_euros(goods)),
         order: order_numbers(derivation.pending, view)?.into_iter().next(),
@@ -74,8 +73,8 @@ fn last_use(model: ReadModel<'_>, current: &DeclarationDocument, until: i64) -> 
     Ok(None)
 }
 
-/// Of the declarations made up to a time, or of all: the last one with the same transport document, and the
-/// declarant's for the same buyer on the days that the rule on low values adds up.
+/// The declarations to compare with `current`: the last one with the same transport document, and the declarant's
+/// imports for the same buyer within the days that the low-value rule adds up. Those made after `until` are left out.
 pub(crate) fn earlier_declarations(
     workspace: &Workspace,
     current: &DeclarationDocument,

@@ -37,7 +37,7 @@ struct Enclosure {
 }
 
 impl Enclosure {
-    /// Adds all of these or none, since a part would give wrong values.
+    /// Adds all openings of the document with this number, or none if they do not fit: a part would give wrong values.
     fn add(&mut self, openings: Vec<Value>, number: &str) {
         // A large field is stored as JSON text, and so escaped once more.
         let bytes: usize = openings
@@ -82,7 +82,7 @@ impl Enclosure {
         let invoices = if_here(invoices_of(&workspace.pending(), shipment))?.unwrap_or_default();
         let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
         let departs = billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced));
-        // Customs learn from an order whether its invoice stands, so one without an order has to be attached.
+        // Customs learn from the order whether an invoice is void, so an invoice without an order must be attached.
         if !departs && invoices.iter().all(|invoice| invoice.order.is_some()) {
             return Ok(());
         }
@@ -147,9 +147,10 @@ pub(super) fn omission_warning(workspace: &Workspace, payload: &Payload) -> Resu
 /// Derives the private field of a declaration.
 pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
     let openings = enclosure(workspace, payload)?.openings;
-    Ok(PrivateValues::from_iter(
-        (!openings.is_empty()).then(|| (ENCLOSED_FIELD.to_owned(), json!(openings))),
-    ))
+    if openings.is_empty() {
+        return Ok(PrivateValues::new());
+    }
+    Ok(PrivateValues::from([(ENCLOSED_FIELD.to_owned(), json!(openings))]))
 }
 
 /// Private fields of other records that came with a declaration.
@@ -167,16 +168,14 @@ impl EnclosedFields {
         {
             // An invoice that an amendment leaves out was credited, which customs cannot read.
             all.0.retain(|_, fields| !fields.contains_key(BILLED_FIELD));
-            all.0.extend(
-                read_private_field::<Self>(workspace, &record, ENCLOSED_FIELD)?
-                    .unwrap_or_default()
-                    .0,
-            );
+            let enclosed: Option<Self> = read_private_field(workspace, &record, ENCLOSED_FIELD)?;
+            all.0.extend(enclosed.unwrap_or_default().0);
         }
         Ok(all)
     }
 
-    /// What the standing invoices of these orders bill, as far as we know that only from the declaration.
+    /// The billed goods of the enclosed invoices of these orders, except invoices that are void or that we can read
+    /// directly.
     pub(super) fn invoices(&self, workspace: &Workspace, orders: &[OrderView]) -> Result<Vec<Billed>> {
         let mut found = Vec::new();
         for (record, fields) in self.0.iter().filter(|(_, fields)| fields.contains_key(BILLED_FIELD)) {

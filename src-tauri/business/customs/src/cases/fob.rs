@@ -1,13 +1,13 @@
 //! Converts an order and declaration to FOB values, as China's customs messages require.
 
 use crate::trade_documents::costs::Cost;
-use crate::trade_documents::{DeclarationDocument, DeclaredLine, Order, TradeDocuments};
+use crate::trade_documents::{DeclarationDocument, Order, TradeDocuments};
 use crate::valuation::Valuation;
 use base::error::{ErrorCode, UserError};
 use formats::decimal::Decimal;
 use systems::shared::money::minor_digits;
 
-/// Replaces the invoice prices; returns what is missing for that.
+/// Replaces the invoice prices with FOB values. Returns an error for each entry that the conversion lacks.
 pub(super) fn convert_to_fob(documents: &mut TradeDocuments) -> Vec<UserError> {
     // Absent prices are reported by the writer of the messages.
     let Some(declared) = documents
@@ -19,8 +19,10 @@ pub(super) fn convert_to_fob(documents: &mut TradeDocuments) -> Vec<UserError> {
     };
     let incomplete = |field: &str| ErrorCode::FobIncomplete.at(field);
     let Some(valuation) = Valuation::from_declared(declared) else {
-        let unknown = declared.incoterm.is_none();
-        return Vec::from_iter(unknown.then(|| incomplete("declaration.incoterm")));
+        if declared.incoterm.is_none() {
+            return vec![incomplete("declaration.incoterm")];
+        }
+        return Vec::new();
     };
     declared.freight = valuation
         .sum_of(&[Cost::Freight, Cost::OnCarriage])
@@ -48,9 +50,14 @@ pub(super) fn convert_to_fob(documents: &mut TradeDocuments) -> Vec<UserError> {
 fn convert_order(order: &mut Order, declared: &DeclarationDocument) {
     let digits = u32::from(minor_digits(order.currency.as_deref().unwrap_or_default()));
     for line in &mut order.lines {
-        let same = |other: &&DeclaredLine| other.item == line.item;
-        let absent = !declared.lines.iter().any(|other| same(&other));
-        let lines = || declared.lines.iter().filter(|other| absent || same(other));
+        // An item that is not declared takes the ratio of the whole declaration.
+        let is_declared = declared.lines.iter().any(|other| other.item == line.item);
+        let lines = || {
+            declared
+                .lines
+                .iter()
+                .filter(|other| !is_declared || other.item == line.item)
+        };
         let fob: Decimal = lines().filter_map(|other| other.customs_value).sum();
         let invoiced: Decimal = lines().filter_map(|other| other.total).sum();
         line.total = line.total.map(|total| total.pro_rata(fob, invoiced).rounded(digits));

@@ -26,16 +26,21 @@ impl DeclarationDetails {
     }
 }
 
-/// The statutory units that a product's cells name for one of its lines; none while one is unknown.
+/// The statutory units that a product's cells name for one of its lines; `None` if a named unit is unknown.
 pub(crate) fn statutory_units(cells: &Cells, line: &DeclaredLine) -> Option<StatutoryUnits> {
-    let [first, second] = UNITS.map(|(unit, factor)| {
+    let stated = |unit: C, factor: C| {
         Some(StatutoryUnit {
             code: unit_code(cells.get(&unit)?)?,
             factor: Decimal::parse(text_of(cells, factor)).ok(),
         })
-    });
-    (second.is_some() || !cells.contains_key(&C::SecondUnit)).then_some(StatutoryUnits {
-        first: first?,
+    };
+    let first = stated(C::FirstUnit, C::FirstFactor)?;
+    let second = stated(C::SecondUnit, C::SecondFactor);
+    if second.is_none() && cells.contains_key(&C::SecondUnit) {
+        return None;
+    }
+    Some(StatutoryUnits {
+        first,
         second,
         ..StatutoryUnits::blank(line)
     })

@@ -22,7 +22,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
-/// Further digits are those of a member state.
+/// The length of the EU's TARIC code. Further digits are a member state's own.
 const TARIC_DIGITS: usize = 10;
 
 /// A product with the records that describe it.
@@ -173,7 +173,7 @@ fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey
     })
 }
 
-/// Like [`line_key`], with the product as which a shipment has the goods.
+/// Like [`line_key`], but with the product under which the goods were packed into this shipment.
 fn packed_key(pending: &PendingView<'_>, shipment: &Subject, content: &Content) -> Result<Option<LineKey>> {
     let Some(key) = line_key(pending, &content.subject)? else {
         return Ok(None);
@@ -198,8 +198,8 @@ pub(super) fn lines_from_packages(
                 None => packed_key(pending, shipment, content)?,
             };
             keys_by_subject.insert(&content.subject, key.clone());
-            let line = key.map(|key| find_or_add_line(pending, &mut lines, key, content.quantity.unit));
-            let Some(at) = line.transpose()?.flatten() else {
+            let Some(key) = key else { continue };
+            let Some(at) = find_or_add_line(pending, &mut lines, key, content.quantity.unit)? else {
                 continue;
             };
             lines[at].add_lot(pending, &content.subject)?;
@@ -217,7 +217,8 @@ pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
         let Some(all) = packed.get(line.product.view.subject.as_str()) else {
             continue;
         };
-        let [part, whole] = [&line.quantity, &all.quantity].map(|one| one.millionths_in(all.quantity.unit));
+        let part = line.quantity.millionths_in(all.quantity.unit);
+        let whole = all.quantity.millionths_in(all.quantity.unit);
         let share = |grams: Option<i64>| prorate(grams?, part, whole);
         line.net = share(all.totals.net_grams).or(line.net);
         line.gross = share(all.totals.gross_grams);
@@ -226,11 +227,9 @@ pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
 
 /// Builds the lines of a shipment to us from the goods that the supplier's file or our receipt has named.
 pub(super) fn lines_from_delivery(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
-    // A computer that lacks these details asks the declarant.
-    lines_from_lots(
-        pending,
-        if_here(goods_of(pending.workspace, shipment))?.unwrap_or_default(),
-    )
+    // On a computer that lacks these details there are no lines, and the declarant is asked for the goods.
+    let sent = if_here(goods_of(pending.workspace, shipment))?;
+    lines_from_lots(pending, sent.unwrap_or_default())
 }
 
 /// Gives lines the masses that they lack, if a supplier's file states them for the line's whole quantity.
@@ -252,24 +251,20 @@ pub(super) fn add_advised_masses(lines: &mut [Goods], advised: &[AdvisedMass]) {
 
 /// Builds the lines of what has arrived, rejected goods included; none before our receipt.
 pub(super) fn lines_from_receipt(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
-    lines_from_lots(
-        pending,
-        if_here(arrived_goods(pending.workspace, shipment))?.unwrap_or_default(),
-    )
+    let arrived = if_here(arrived_goods(pending.workspace, shipment))?;
+    lines_from_lots(pending, arrived.unwrap_or_default())
 }
 
 fn lines_from_lots(pending: &PendingView<'_>, lots: Vec<SentGoods>) -> Result<Vec<Goods>> {
     let mut lines: Vec<Goods> = Vec::new();
     for sent in lots {
-        let of_lot = sent
-            .lot
-            .as_ref()
-            .map(|lot| line_key(pending, lot))
-            .transpose()?
-            .flatten();
+        let origin = match &sent.lot {
+            Some(lot) => line_key(pending, lot)?.and_then(|key| key.origin),
+            None => None,
+        };
         let key = LineKey {
             product: sent.product,
-            origin: of_lot.and_then(|key| key.origin),
+            origin,
         };
         let Some(at) = find_or_add_line(pending, &mut lines, key, sent.sent.unit)? else {
             continue;
@@ -283,7 +278,7 @@ fn lines_from_lots(pending: &PendingView<'_>, lots: Vec<SentGoods>) -> Result<Ve
     Ok(lines)
 }
 
-/// The ordered goods that no other shipment carries, for one whose own are not known.
+/// The ordered goods that no other shipment carries. They are assumed for a shipment whose contents are unknown.
 pub(super) fn left_of_orders(
     pending: &PendingView<'_>,
     shipment: &Subject,
@@ -387,7 +382,8 @@ impl Goods {
     }
 }
 
-/// Distributes a package's gross mass over its lines in proportion to net mass.
+/// Distributes a package's gross mass over its lines in proportion to net mass. `inside` has the line index and the net
+/// mass of each of its contents.
 fn distribute_gross_mass(lines: &mut [Goods], inside: &[(usize, Option<i64>)], gross: Option<i64>) {
     let whole: Option<i64> = inside.iter().map(|(_, net)| *net).sum();
     for (at, net) in inside {

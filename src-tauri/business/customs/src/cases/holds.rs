@@ -13,15 +13,16 @@ use systems::customs::view::FilingView;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role, data_of};
 
-/// Holds by declarant: those with points and then the others, each the newest first.
+/// Holds by declarant: first those with risk points, then the others, each group the newest first.
 const HOLDS: Role = Role::new("customs-hold", TYPES);
 /// Risk points for each recent hold that was the declarant's fault.
 const HOLD_POINTS: u32 = 10;
 /// How long such a hold counts: one year.
 const HOLD_WINDOW_MILLIS: i64 = 365 * DAY_MILLIS;
-/// The holds that count for a case, so that a declarant's size alone does not decide its rank.
+/// The most holds that count for a case, so that a declarant's size alone does not decide its rank.
 const MAX_HOLDS: usize = 20;
 
+/// Indexes the decisions that stopped a filing's goods, except those that were corrected or overturned on appeal.
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
     for decision in &view.decisions {
         let is_overturned = decision
@@ -46,7 +47,8 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
             reason: decision.reason.clone(),
             at: decision.at.clone(),
         };
-        let rank = if counts { 0 } else { i64::MAX } - decision.at.time.millis();
+        let group = if counts { 0 } else { i64::MAX };
+        let rank = group - decision.at.time.millis();
         derivation.relate_ranked(HOLDS, &view.owner, rank, Some(json!(hold).to_string()));
     }
 }

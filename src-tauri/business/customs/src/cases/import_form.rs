@@ -4,7 +4,7 @@ use super::enclosed::parse_record_id;
 use super::rule_files;
 use super::trade_documents::{BorderSide, Cargo, draft_documents, filed_documents, party_details};
 use super::types::FilingInput;
-use crate::data_sets::elements::{Column, ENTERED, QUALITY_CERTIFICATE, element};
+use crate::data_sets::elements::{Column, ENTERED, INDIRECT_REPRESENTATION, QUALITY_CERTIFICATE, element};
 use crate::messages::eu::{self, Declaration, Element};
 use crate::trade_documents::{NamedParty, Persons, TradeDocuments};
 use base::error::Result;
@@ -26,9 +26,9 @@ pub(super) const FIELD: &str = "import_form";
 /// The private field: text by the element's name.
 pub(super) type ImportForm = BTreeMap<String, String>;
 
+// Entries that a draft copies from an earlier filing, grouped by whom they describe. Spaces separate the names.
 const DECLARANT: &str = "declarant_name declarant_number declarant_address declarant_postcode declarant_city \
     declarant_country representative_status representative_number";
-/// Entries that repeat for one exporter, for one importer, and for our firm.
 const OF_EXPORTER: &str = "exporter_postcode exporter_city exporter_country valuation_method valuation_indicators \
     addition_code deduction_code preference transaction_nature";
 const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country requested_procedure previous_procedure \
@@ -36,15 +36,42 @@ const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country r
 const OF_FIRM: &str = "additional_type payment_method office presentation_office supervising_office location_type \
     location_qualifier location previous_document_type carrier_number freight_payment submitter";
 
+/// The EU's codes for the way in which goods cross its border.
+#[derive(Clone, Copy)]
+struct BorderCodes {
+    mode: &'static str,
+    transport_document: &'static str,
+    conveyance_type: &'static str,
+}
+
+impl BorderCodes {
+    const fn of(mode: Mode) -> Self {
+        let (mode, transport_document, conveyance_type) = match mode {
+            Mode::Vessel => ("1", "N705", "11"),
+            Mode::Rail => ("2", "N720", "21"),
+            Mode::Truck => ("3", "N730", "30"),
+            Mode::Air => ("4", "N740", "40"),
+            Mode::Barge => ("8", "N705", "81"),
+        };
+        Self {
+            mode,
+            transport_document,
+            conveyance_type,
+        }
+    }
+}
+
 pub(super) fn is_indirect(form: &ImportForm) -> bool {
-    form.get("representative_status").is_some_and(|status| status == "3")
+    form.get("representative_status")
+        .is_some_and(|status| status == INDIRECT_REPRESENTATION)
 }
 
 pub(super) fn newest_record(filing: &FilingView) -> Option<Hash> {
     parse_record_id(&filing.versions.last()?.record)
 }
 
-/// The persons of an earlier filing, without those that were other firms than in this cargo, whatever their names.
+/// The exporter and consignee of an earlier filing, each only if it is the same firm as in this cargo. An equal name is
+/// not enough.
 pub(super) fn without_other_firms(
     workspace: &Workspace,
     filing: &FilingView,
@@ -94,11 +121,15 @@ pub(super) fn propose(
         (earlier.as_ref().zip(now.as_ref()))
             .is_some_and(|(earlier, now)| earlier.name.is_some() && earlier.name == now.name)
     };
-    let exporter = earlier.iter().find(|one| same(&one.0.exporter, &persons.exporter));
-    let importer = earlier.iter().find(|one| same(&one.0.consignee, &persons.consignee));
+    let exporter = earlier
+        .iter()
+        .find(|(named, _)| same(&named.exporter, &persons.exporter));
+    let importer = earlier
+        .iter()
+        .find(|(named, _)| same(&named.consignee, &persons.consignee));
     // An indirect representative declares in its own name, whoever the importer is.
     let acts_for_another = cargo.shipment.consignee != PartyRef::Party(workspace.party());
-    let declarant = importer.or_else(|| earlier.iter().find(|one| acts_for_another && is_indirect(&one.1)));
+    let declarant = importer.or_else(|| earlier.iter().find(|(_, form)| acts_for_another && is_indirect(form)));
     let mut form = from_records(workspace, cargo)?;
     for (source, members) in [
         (exporter, OF_EXPORTER),
@@ -144,15 +175,13 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         .legs
         .iter()
         .find(|leg| known_country(&leg.to).is_some_and(is_member));
-    let codes = entering.map(|leg| match leg.mode {
-        Mode::Vessel => ("1", "N705", "11"),
-        Mode::Rail => ("2", "N720", "21"),
-        Mode::Truck => ("3", "N730", "30"),
-        Mode::Air => ("4", "N740", "40"),
-        Mode::Barge => ("8", "N705", "81"),
-    });
+    let codes = entering.map(|leg| BorderCodes::of(leg.mode));
     let delivery = common_delivery(cargo);
     let invoices: Vec<_> = cargo.shipment_orders.iter().flat_map(|order| &order.invoices).collect();
+    let only_invoice = match invoices.as_slice() {
+        [invoice] => Some(invoice.number.clone()),
+        _ => None,
+    };
     let conveyance = shipment.plan.as_ref().and_then(|plan| plan.conveyance.as_ref());
     let waybill = cargo.documents.waybill.as_ref();
     let text = |text: &str| Some(text.to_owned());
@@ -162,30 +191,30 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         ("declarant_address", declarant.address),
         ("exporter_country", country(&shipment.consignor)?),
         ("consignee_country", country(&shipment.consignee)?),
-        ("additional_type", text("A")),
-        ("requested_procedure", text("40")),
-        ("previous_procedure", text("00")),
-        ("valuation_method", text("1")),
-        ("preference", text("100")),
-        ("transaction_nature", text("11")),
+        ("additional_type", text("A")),      // Standard declaration
+        ("requested_procedure", text("40")), // Release for free circulation
+        ("previous_procedure", text("00")),  // None
+        ("valuation_method", text("1")),     // Transaction value
+        ("preference", text("100")),         // No preferential duty
+        ("transaction_nature", text("11")),  // Outright sale
         ("delivery_place", delivery.map(|terms| terms.place.name.clone())),
         ("delivery_locode", delivery.and_then(|terms| terms.place.locode.clone())),
         (
             "delivery_country",
             delivery.and_then(|terms| known_country(&terms.place)),
         ),
-        ("border_mode", codes.and_then(|codes| text(codes.0))),
-        ("transport_document_type", codes.and_then(|codes| text(codes.1))),
-        ("conveyance_type", conveyance.and(codes).and_then(|codes| text(codes.2))),
+        ("border_mode", codes.and_then(|codes| text(codes.mode))),
+        (
+            "transport_document_type",
+            codes.and_then(|codes| text(codes.transport_document)),
+        ),
+        (
+            "conveyance_type",
+            conveyance.and(codes).and_then(|codes| text(codes.conveyance_type)),
+        ),
         ("conveyance", conveyance.cloned()),
         ("certificate_type", text(QUALITY_CERTIFICATE)),
-        (
-            "invoice",
-            invoices
-                .first()
-                .filter(|_| invoices.len() == 1)
-                .map(|one| one.number.clone()),
-        ),
+        ("invoice", only_invoice),
         ("packaging", waybill.and_then(|waybill| waybill.package_kind.clone())),
     ];
     Ok(entries
@@ -230,7 +259,8 @@ fn complete(cargo: &Cargo, documents: &TradeDocuments, form: &ImportForm, record
     Ok(declaration)
 }
 
-/// Without an order, exporter and importer are taken for seller and buyer.
+/// The header elements that follow from the shipment. Without an order, exporter and importer are taken for seller and
+/// buyer.
 fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
     let shipment = &cargo.shipment;
     let declared = documents.declaration.as_ref();
@@ -257,6 +287,7 @@ fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
         ),
         ("containers", json!(containers)),
         ("routing", json!(routing)),
+        // 1 is a natural person, 2 a legal person.
         ("consignee_type", json!(if is_consumer { "1" } else { "2" })),
         ("seller_name", json!(seller.name)),
         ("seller_address", json!(seller.address)),

@@ -69,24 +69,21 @@ pub fn parse_mrn(text: &str) -> Result<String> {
     Ok(code)
 }
 
-/// An empty text takes back a number that was noted by mistake.
+/// Reads an MRN that a user typed. An empty text gives `None`, which takes back a number noted by mistake.
 pub(crate) fn entered_mrn(text: &str) -> Result<Option<String>> {
-    (!text.trim().is_empty()).then(|| parse_mrn(text)).transpose()
+    if text.trim().is_empty() {
+        return Ok(None);
+    }
+    parse_mrn(text).map(Some)
 }
 
 /// The MRN that the authority recorded, or else the one that the declarant did.
 pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Result<Option<String>> {
-    for author in view
-        .declaration
-        .authority
-        .into_iter()
-        .chain(view.owner.parse::<Party>().ok())
-    {
-        // A reader loads the whole outbox.
-        if pending
-            .state(&notes_subject(&author, &view.subject, Acceptance::IS_SHARED))?
-            .is_none()
-        {
+    let declarant = view.owner.parse::<Party>().ok();
+    for author in view.declaration.authority.into_iter().chain(declarant) {
+        // Creating a `DetailsReader` loads the whole outbox, so skip authors who have noted nothing.
+        let notes = notes_subject(&author, &view.subject, Acceptance::IS_SHARED);
+        if pending.state(&notes)?.is_none() {
             continue;
         }
         match DetailsReader::new(pending.workspace)?.read_of::<Acceptance>(&author, &view.subject) {

@@ -4,8 +4,8 @@
 //! changed since the filing's newest version. A corrected origin reaches Home from its lot: if every filing depended on
 //! its lots, each packing would have all earlier filings derived again.
 
-use super::enclosed::parse_record_id;
 use super::filings::{find_filing, load_filings, shipment_orders};
+use super::import_form::newest_record;
 use super::trade_documents::details_of;
 use super::{goods, source};
 use base::error::Result;
@@ -43,7 +43,8 @@ use workspace::signing::types::{SignResult, SigningEffect};
 /// How long after a filing Home reports a corrected tariff code.
 const RECENT_MILLIS: i64 = 60 * DAY_MILLIS;
 
-/// What is declared, and what the records give now. As details of the filing, it is what was settled with customs.
+/// Pairs of the declared value and the value that the records give now, in that order. Saved as sealed details of the
+/// filing, they are the differences that the declarant has settled with customs.
 #[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Differences {
     /// By article number.
@@ -60,7 +61,7 @@ pub(super) struct Differences {
 impl Details for Differences {
     const NAME: &'static str = "settled_differences";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
-    // If the wrong one stays, the filing is reported again.
+    // If a merge keeps the wrong version, the filing is merely reported again.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -169,10 +170,7 @@ impl<'a> Filed<'a> {
         if has_lapsed || view.owner != pending.workspace.party().to_string() {
             return Ok(None);
         }
-        let newest = view
-            .versions
-            .last()
-            .and_then(|version| parse_record_id(&version.record));
+        let newest = newest_record(view);
         let history = pending.history(&view.subject)?;
         let version = history
             .into_iter()
@@ -185,7 +183,7 @@ impl<'a> Filed<'a> {
         }))
     }
 
-    /// Whether a record was signed or confirmed after it.
+    /// Whether `change` was signed or confirmed after the filing's newest version.
     fn precedes(&self, change: &DecodedRecord) -> bool {
         let filed = &self.version.stored;
         let change = &change.stored;
@@ -257,12 +255,13 @@ impl<'a> Filed<'a> {
                 .iter()
                 .map(|line| (&line.product, &line.quantity)),
         );
-        let held = match (is_repacked, packages.is_empty()) {
-            (true, _) => source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?),
-            (false, true) if self.has_arrived(&declared)? => declared.clone(),
+        let held = if is_repacked {
+            source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?)
+        } else if !packages.is_empty() || self.has_arrived(&declared)? {
+            declared.clone()
+        } else {
             // Goods may be declared before they are packed.
-            (false, true) => self.unpacked_goods(&orders)?.unwrap_or_else(|| declared.clone()),
-            (false, false) => declared.clone(),
+            self.unpacked_goods(&orders)?.unwrap_or_else(|| declared.clone())
         };
         for product in declared.keys().chain(held.keys()).collect::<BTreeSet<_>>() {
             let declared = declared.get(product);
@@ -318,7 +317,7 @@ impl<'a> Filed<'a> {
         Ok(found)
     }
 
-    /// What is left of differences beside those that were settled with customs.
+    /// The differences that were not yet settled with customs, if any.
     fn unsettled(&self, mut found: Differences) -> Result<Option<Differences>> {
         if found == Differences::default() {
             return Ok(None);
@@ -339,7 +338,8 @@ fn find(pending: &PendingView<'_>, view: &FilingView) -> Result<Option<Differenc
     Filed::read(pending, view)?.map_or(Ok(None), |filed| filed.unsettled(filed.differences()?))
 }
 
-/// One difference in each line. What differs is taken out of the `agreed` aspects, whose checks compare with the order.
+/// Describes the unsettled differences, one in each line. It also removes what differs from `agreed`, since the checks
+/// behind that list compare only with the order.
 pub(super) fn describe(
     pending: &PendingView<'_>,
     view: &FilingView,
@@ -385,10 +385,8 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     for shipment in shipments_of_lot(pending, lot)? {
-        for view in load_filings(
-            derivation.workspace,
-            subscribers(pending, &shipment, SubjectType::Filing)?,
-        )? {
+        let filings = subscribers(pending, &shipment, SubjectType::Filing)?;
+        for view in load_filings(derivation.workspace, filings)? {
             if find(pending, &view)?.is_some_and(|found| found.origins.iter().any(|(known, _)| known == lot)) {
                 let mut entry = home_entry(
                     "filing-origin",
@@ -404,16 +402,15 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-/// A released filing cannot be amended here. A further change flags it again.
+/// Notes the present differences as settled with customs, since a released filing cannot be amended in Sealroad. A
+/// further change reports the filing again.
 pub(super) fn settle(workspace: &Workspace, filing: &Subject) -> Result<SignResult> {
     let pending = workspace.pending();
     let view = find_filing(workspace, filing)?;
-    let Some(found) = Filed::read(&pending, &view)?
-        .map(|filed| filed.differences())
-        .transpose()?
-    else {
+    let Some(filed) = Filed::read(&pending, &view)? else {
         return Ok(SignResult { records: Vec::new() });
     };
+    let found = filed.differences()?;
     sign_changes(workspace, vec![details::change(workspace, filing, &found)?])
 }
 
@@ -425,10 +422,8 @@ pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
         .iter()
         .filter(|subject| subject.is_a(SubjectType::Shipment))
     {
-        for view in load_filings(
-            correction.after(),
-            subscribers(&pending, shipment, SubjectType::Filing)?,
-        )? {
+        let filings = subscribers(&pending, shipment, SubjectType::Filing)?;
+        for view in load_filings(correction.after(), filings)? {
             let Some(found) = find(&pending, &view)? else { continue };
             if find(&correction.before().pending(), &view)?.as_ref() != Some(&found) {
                 let lots = found.lot_numbers(&pending)?;

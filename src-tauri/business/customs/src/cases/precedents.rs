@@ -1,4 +1,6 @@
-//! Finds our earlier filings from which a draft takes what no record states.
+//! Finds our earlier filings from which a draft copies entries that no record states, such as a firm's phone number.
+//!
+//! Filings are indexed by topic: the exporter, the consignee, our own firm, the IOSS number, indirect representation.
 
 use super::filings::{TYPES, load_filings};
 use super::import_form::{self, ImportForm};
@@ -15,9 +17,8 @@ use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
 use workspace::records::private::read_private_field;
 
-/// Our filings by a private field that they have and a topic on which it tells, the newest version first.
+/// Our filings by private field and topic, as in `import_persons ioss`, the newest version first.
 const PRECEDENTS: Role = Role::new("filing-precedent", TYPES);
-/// The topics beside the exporter and the consignee.
 const OUR_FIRM: &str = "firm";
 const IOSS: &str = "ioss";
 const INDIRECT: &str = "indirect";

@@ -42,14 +42,15 @@ fn is_our_export(workspace: &Workspace, filing: &FilingView) -> bool {
     filing.owner == workspace.party().to_string() && filing.declaration.regime.is_chinese()
 }
 
-/// The receipts of a filing or parcel. `is_handled` takes its rejections and holds off Home.
+/// The receipts of a filing or parcel. `is_handled` takes its rejections and holds off Home; `mistaken` deletes a
+/// receipt that was imported by mistake.
 pub(crate) fn of_filing(
     workspace: &Workspace,
     filing: &str,
     is_handled: bool,
     mistaken: Option<&CustomsReceipt>,
 ) -> Result<FilingReceipts> {
-    // All parties of the sample share one local store.
+    // The parties of the sample data share one local store, so another firm's filing gets a key without receipts.
     let is_ours = filing.starts_with(&format!("order:{}:", workspace.party()))
         || is_our_export(workspace, &find_filing(workspace, &parse_subject(filing)?)?);
     let key = if is_ours { filing } else { "" };
@@ -58,7 +59,7 @@ pub(crate) fn of_filing(
         let open = load(workspace, OPEN, key)?;
         let before = standing(&all);
         all.retain(|receipt| receipt != mistaken);
-        // A hold that it had ended stands again.
+        // A hold that the deleted receipt had ended is open again.
         let mut stands = standing(&all);
         stands.retain(|receipt| open.contains(receipt) || !before.contains(receipt));
         workspace.local_store.put(OPEN, key, &json!(stands))?;
@@ -93,9 +94,8 @@ fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<V
                 return Ok(Vec::new());
             };
             let view = if_here(find_filing(workspace, &subject))?;
-            Ok(Vec::from_iter(
-                view.filter(|view| is_our_export(workspace, view)).map(|_| subject),
-            ))
+            let is_ours = view.is_some_and(|view| is_our_export(workspace, &view));
+            Ok(if is_ours { vec![subject] } else { Vec::new() })
         }
         AnsweredMessage::Other => Ok(Vec::new()),
     }
@@ -155,6 +155,7 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
     Ok(result)
 }
 
+/// Stores the new receipts of each filing or parcel, updates which are open, and counts them in `result`.
 fn keep(
     workspace: &Workspace,
     matched: BTreeMap<Subject, Vec<CustomsReceipt>>,
@@ -168,7 +169,7 @@ fn keep(
         let before = all.clone();
         let was_open = load(workspace, OPEN, filing.as_str())?;
         for receipt in read {
-            // What is cut from a parcel's remark depends on its present tracking number.
+            // A parcel's remark is not compared, because what is cut from it depends on the present tracking number.
             let is_same = |one: &CustomsReceipt| match filing.subject_type() {
                 SubjectType::Order => {
                     (one.answers, one.at, &one.status) == (receipt.answers, receipt.at, &receipt.status)

@@ -149,7 +149,8 @@ pub(crate) fn rates(workspace: &Workspace) -> Result<Vec<DutyRate>> {
     Ok(all)
 }
 
-/// Looks up the rates that are missing. A row for the goods' origin comes first, then the longest code, then the newest.
+/// Gives each line without a duty rate the best row in force: one for its origin, then the longest code, then the
+/// newest.
 pub(super) fn fill_rates(workspace: &Workspace, goods: &mut [Goods], day: Day) -> Result<()> {
     let mut chapters: BTreeMap<String, Vec<DutyRate>> = BTreeMap::new();
     for line in goods.iter_mut().filter(|line| line.rate.is_none()) {

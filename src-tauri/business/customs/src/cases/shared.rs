@@ -1,4 +1,5 @@
-//! The customs data that all computers of a firm share, and the units in which it is replaced.
+//! Declares the local customs data that the computers of a firm synchronise, and divides it into units: the pieces
+//! that a newer copy replaces as a whole.
 
 use super::rule_files::RATES_KEY;
 use super::{ceb, receipts, rule_files, units};

@@ -54,11 +54,10 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
 /// The subscribers of a filing's shipment: its orders and all its filings.
 fn shipment_subscribers(workspace: &Workspace, filing: &Subject) -> Result<Vec<Subject>> {
     let filing = workspace.pending().entry(filing)?;
-    let shipment = filing.and_then(|entry| Some(entry.state.filing()?.shipment.clone()));
-    let shipment = shipment
-        .map(|shipment| workspace.pending().entry(&shipment))
-        .transpose()?;
-    let shipment = shipment.flatten();
+    let Some(shipment) = filing.and_then(|entry| Some(entry.state.filing()?.shipment.clone())) else {
+        return Ok(Vec::new());
+    };
+    let shipment = workspace.pending().entry(&shipment)?;
     let facts = shipment.as_ref().and_then(|entry| entry.state.shipment());
     Ok(facts.map(|facts| facts.subscribers.to_vec()).unwrap_or_default())
 }

@@ -1,4 +1,5 @@
-//! Takes boxes, prices and masses from the consignment, the model from which invoice and packing list are made too.
+//! Fills a declaration's boxes, prices and masses from the [`Consignment`]. The invoice and the packing list are made
+//! from the same model, so the three documents agree.
 
 use super::codes::{self, tidy};
 use super::form_details::Boxes;
@@ -45,7 +46,7 @@ pub(crate) fn lines_by_product(goods: &[Goods]) -> BTreeMap<Subject, Vec<usize>>
     places
 }
 
-/// Divides a value of a product among its lines, by quantity.
+/// Divides `whole` by quantity among the lines at the indices `places`, and stores each part with `set`.
 pub(crate) fn spread(lines: &mut [Line], places: &[usize], whole: Option<i64>, set: fn(&mut Line, Option<i64>)) {
     let Some(unit) = places.first().map(|at| lines[*at].quantity.unit) else {
         return;
@@ -57,8 +58,8 @@ pub(crate) fn spread(lines: &mut [Line], places: &[usize], whole: Option<i64>, s
     }
 }
 
-/// The lines for these goods, with the consignment's prices and masses. Before anything is packed it has no lines, and
-/// the goods are those of the orders.
+/// The lines for these goods, with the consignment's prices and masses. Before anything is packed the consignment has
+/// no lines, and the goods are those of the orders.
 pub(crate) fn lines(consignment: &Consignment, goods: &[Goods]) -> Vec<Line> {
     let line = |goods: &Goods| Line {
         quantity: goods.quantity.clone(),
@@ -128,8 +129,8 @@ pub(super) fn line_prices(values: &GoodsValues, goods: &[Goods]) -> Option<Price
     })
 }
 
-/// The pallets and loose cartons. Customs count what the manifest counts: these, unless `packages` is the number of
-/// cartons.
+/// The number of pallets and loose cartons, which customs count as the manifest does. `None` if there are no pallets,
+/// or if the declared `packages` is the number of cartons.
 pub(crate) fn pallets(packing: &PackingList, packages: Option<u32>) -> Option<u32> {
     let counts_pallets = !packing.pallets.is_empty() && packages != Some(packing.totals.packages);
     counts_pallets.then_some(packing.with_pallets.packages)

@@ -5,6 +5,7 @@ use super::earlier::earlier_declarations;
 use super::enclosed::{EnclosedFields, parse_record_id};
 use super::filings::shipment_orders;
 use super::goods::{self, Goods, creating_record_id};
+use super::import_form::newest_record;
 use super::source;
 use super::types::{AssumedGoods, DeclarationDetails, FilingInput};
 use crate::trade_documents::{
@@ -47,6 +48,9 @@ use workspace::records::private::read_private_field;
 /// The private field of an export filing that holds its [`DeclarationDetails`].
 pub(crate) const DETAILS_FIELD: &str = "export_form";
 
+/// The package kind of a pallet in UN/ECE Recommendation 21.
+const PALLET: &str = "PX";
+
 /// The border at which a declaration is filed. Documents identify firms by that side's registers.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum BorderSide {
@@ -76,9 +80,9 @@ pub(crate) struct Cargo {
     pub(crate) shipment_orders: Vec<OrderView>,
     /// Its goods, line by line.
     pub(crate) goods: Vec<Goods>,
-    /// What they are taken from if no record names them.
+    /// The ordered goods that `goods` is built from if no packing, supplier's file or receipt names them; else empty.
     pub(crate) assumed: Vec<AssumedGoods>,
-    /// Their values, if we read its invoices or the prices of its orders.
+    /// The values of the goods, if we can read the invoices or the prices of the orders.
     pub(crate) values: Option<GoodsValues>,
     /// Its trade documents, without a declaration.
     pub(crate) documents: TradeDocuments,
@@ -121,6 +125,8 @@ pub(crate) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: Bor
 }
 
 impl Cargo {
+    /// Reads a shipment's cargo. The goods come from its packages, else from the supplier's file or our receipt, else
+    /// from what other shipments leave of its orders.
     pub(crate) fn find(
         workspace: &Workspace,
         subject: &Subject,
@@ -167,11 +173,7 @@ impl Cargo {
             None => if_here(values::of_goods(pending, subject, &orders, &quantities))?.flatten(),
             invoiced => invoiced,
         };
-        if let Some(prices) = values.as_ref().and_then(|values| source::line_prices(values, &goods)) {
-            for (packed, value) in documents.packed.iter_mut().zip(&prices.lines) {
-                packed.value = Some(money_decimal(*value, &prices.currency));
-            }
-        }
+        set_packed_values(&mut documents.packed, values.as_ref(), &goods);
         documents.certificates = goods_certificates(pending, &goods)?;
         Ok(Self {
             shipment,
@@ -184,7 +186,7 @@ impl Cargo {
         })
     }
 
-    /// Takes what a person says that the shipment holds, where no record does.
+    /// Replaces the assumed goods with those that the user states. Fails if records name the goods.
     pub(super) fn state_goods(&mut self, workspace: &Workspace, stated: &[AssumedGoods]) -> Result<()> {
         if self.assumed.is_empty() {
             return Err(ErrorCode::CustomsGoodsKnown.at("goods"));
@@ -195,8 +197,8 @@ impl Cargo {
         self.revalue(pending)
     }
 
-    /// Takes what our receipt has found in place of what was sent, unless other quantities are `declared`. Returns
-    /// whether that is a difference.
+    /// Replaces the goods that were sent with those that our goods receipt found, if they differ. Nothing changes if
+    /// `declared` has other quantities than the receipt. Returns whether the goods were replaced.
     pub(super) fn follow_receipt(&mut self, workspace: &Workspace, declared: Option<&Quantities>) -> Result<bool> {
         let pending = &workspace.pending();
         let arrived = goods::lines_from_receipt(pending, &self.shipment.subject)?;
@@ -210,19 +212,11 @@ impl Cargo {
         self.documents.packed = arrived.iter().map(packed_line).collect();
         self.goods = arrived;
         self.revalue(pending)?;
-        if let Some(prices) = self
-            .values
-            .as_ref()
-            .and_then(|values| source::line_prices(values, &self.goods))
-        {
-            for (packed, value) in self.documents.packed.iter_mut().zip(&prices.lines) {
-                packed.value = Some(money_decimal(*value, &prices.currency));
-            }
-        }
+        set_packed_values(&mut self.documents.packed, self.values.as_ref(), &self.goods);
         Ok(true)
     }
 
-    /// Brings values and certificates in line with other goods.
+    /// Recalculates values and certificates after the goods have changed.
     fn revalue(&mut self, pending: &PendingView<'_>) -> Result<()> {
         let shipment = &self.shipment.subject;
         let quantities = source::quantities(&self.goods);
@@ -238,7 +232,8 @@ impl Cargo {
         let cartons = self.documents.waybill.as_ref().and_then(|waybill| waybill.packages);
         let pallets = pallets.filter(|pallets| Some(*pallets) < cartons);
         if let (Some(pallets), Some(waybill)) = (pallets, &mut self.documents.waybill) {
-            (waybill.packages, waybill.package_kind) = (Some(pallets), Some("PX".to_owned()));
+            waybill.packages = Some(pallets);
+            waybill.package_kind = Some(PALLET.to_owned());
         }
         Self { details, ..self }
     }
@@ -305,12 +300,8 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
 /// The trade documents of a filing, with the same firm's earlier declarations.
 pub(crate) fn filed_documents(workspace: &Workspace, view: &FilingView) -> Result<(Cargo, TradeDocuments)> {
     let side = BorderSide::from_regime(view.declaration.regime);
-    let mut cargo = Cargo::find(
-        workspace,
-        &view.shipment,
-        side,
-        &EnclosedFields::for_filing(workspace, view)?,
-    )?;
+    let enclosed = EnclosedFields::for_filing(workspace, view)?;
+    let mut cargo = Cargo::find(workspace, &view.shipment, side, &enclosed)?;
     if side == BorderSide::Europe {
         let declared = view
             .declaration
@@ -321,13 +312,8 @@ pub(crate) fn filed_documents(workspace: &Workspace, view: &FilingView) -> Resul
     }
     let cargo = cargo.with_details(details_of(workspace, view)?);
     let declared = declaration_document(workspace, view)?;
-    let latest = view.versions.last();
-    let earlier = earlier_declarations(
-        workspace,
-        &declared,
-        &view.owner,
-        latest.and_then(|version| version.at.parse().ok()),
-    )?;
+    let filed_at = view.versions.last().and_then(|version| version.at.parse().ok());
+    let earlier = earlier_declarations(workspace, &declared, &view.owner, filed_at)?;
     let documents = cargo.documents_with_declaration(workspace, declared)?;
     Ok((cargo, TradeDocuments { earlier, ..documents }))
 }
@@ -390,7 +376,7 @@ fn order_document(
     } else {
         0
     };
-    // With the value of free goods, which is declared and not paid.
+    // The discount includes the value of free goods, which is declared but not paid.
     let discount = goods + freight + tax - total;
     let mut lines = Vec::with_capacity(order.lines.len());
     for (at, line) in order.lines.iter().enumerate() {
@@ -497,6 +483,15 @@ fn packed_line(line: &Goods) -> PackedGoods {
     }
 }
 
+/// Gives each packed line the value of the line of `goods` at the same index, if all values are known.
+fn set_packed_values(packed: &mut [PackedGoods], values: Option<&GoodsValues>, goods: &[Goods]) {
+    if let Some(prices) = values.and_then(|values| source::line_prices(values, goods)) {
+        for (line, value) in packed.iter_mut().zip(&prices.lines) {
+            line.value = Some(money_decimal(*value, &prices.currency));
+        }
+    }
+}
+
 /// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
 /// standard.
 fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<Certificate>> {
@@ -535,8 +530,8 @@ fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product
     }
 }
 
-/// Adds revoked or expired certificates of single lots. They count, although a valid one would not cover the other
-/// lots.
+/// Adds the certificates of single lots that are revoked, or not valid on `day` and not renewed. One such lot matters
+/// to customs, whereas a valid certificate counts only if all lots have it.
 fn add_lapsed_certificates(
     pending: &PendingView<'_>,
     goods: &[Goods],
@@ -632,11 +627,7 @@ fn other_certificate(pending: &PendingView<'_>, subject: &str) -> Result<Option<
 
 /// The details of a filing's newest version, if it has any that we can read.
 pub(crate) fn details_of(workspace: &Workspace, filing: &FilingView) -> Result<Option<DeclarationDetails>> {
-    match filing
-        .versions
-        .last()
-        .and_then(|version| parse_record_id(&version.record))
-    {
+    match newest_record(filing) {
         Some(record) => read_private_field(workspace, &record, DETAILS_FIELD),
         None => Ok(None),
     }
@@ -645,7 +636,7 @@ pub(crate) fn details_of(workspace: &Workspace, filing: &FilingView) -> Result<O
 /// Builds a filing's declaration, including the private fields disclosed to us.
 pub(crate) fn declaration_document(workspace: &Workspace, filing: &FilingView) -> Result<DeclarationDocument> {
     let newest = filing.versions.last();
-    let record = newest.and_then(|version| parse_record_id(&version.record));
+    let record = newest_record(filing);
     let declaration = DeclarationDocument::from(&filing.declaration);
     let declaration = match &record {
         Some(record) => {

@@ -13,7 +13,8 @@ use trade::wording::in_each_language;
 
 /// The market of the EU's regimes.
 const EU_MARKET: &str = "EU";
-/// Rules that firms' packs have copied from earlier releases, and that the rules of conformity state more exactly.
+/// Certificate rules that a firm's customs pack may still contain. They give way to the conformity rules, which state
+/// the same more exactly.
 const SUPERSEDED_RULES: [&str; 3] = ["eu-electrical", "eu-helmets", "eu-toys"];
 
 /// The rules of conformity that a check applies.
@@ -28,7 +29,7 @@ pub struct RequiredCertificates<'a> {
 impl<'a> RequiredCertificates<'a> {
     /// The rules in force for an import into the EU. A firm's pack may have a market for one of its countries.
     fn for_import(self, tariff: &str, destination: Option<&String>, day: Day) -> Vec<&'a ConformityRule> {
-        // An unparsable file fails the tests.
+        // The tests ensure that the bundled pack parses.
         let Ok(bundled) = bundled_pack() else { return Vec::new() };
         let pack = self.pack.unwrap_or(bundled);
         let members = bundled.markets.get(EU_MARKET);
@@ -108,6 +109,7 @@ fn covers_line(certificate: &Certificate, line: &DeclaredLine) -> bool {
     certificate.covers.is_empty() || line.item.as_ref().is_none_or(|item| certificate.covers.contains(item))
 }
 
+/// The message key that says why a certificate is not valid on `day`; `None` if it is valid.
 fn invalidity_code(certificate: &Certificate, day: Day) -> Option<&'static str> {
     if certificate.revoked == Some(true) {
         Some("certificate.revoked")
@@ -134,8 +136,8 @@ pub(super) fn check_listed(
                 .position(|certificate| certificate.number.as_ref() == Some(name));
             let Some(which) = known else { continue };
             let certificate = &documents.certificates[which];
-            let other = (!covers_line(certificate, line)).then_some("certificate.scope");
-            if let Some(message_key) = invalidity_code(certificate, day).or(other) {
+            let scope_fault = (!covers_line(certificate, line)).then_some("certificate.scope");
+            if let Some(message_key) = invalidity_code(certificate, day).or(scope_fault) {
                 let label = certificate.standard.as_ref().unwrap_or(name);
                 checker
                     .report_contradiction(message_key, format!("declaration.lines.{at}.certificates.{place}"))

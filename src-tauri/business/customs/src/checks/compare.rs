@@ -104,6 +104,7 @@ fn check_same_party(
 
 /// Whether two documents may mean the same party. Numbers from the same register decide, since names vary in spelling.
 pub(super) fn compare_parties(one: &NamedParty, other: &NamedParty) -> NameMatch {
+    // Two numbers are taken to be from one register if they agree in length and in whether they begin with a digit.
     let shape = |number: &str| (number.len(), number.starts_with(|c: char| c.is_ascii_digit()));
     if let (Some(one), Some(other)) = (&one.number, &other.number)
         && shape(one) == shape(other)

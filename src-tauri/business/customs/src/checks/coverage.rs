@@ -97,8 +97,9 @@ fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
     }
     for (at, line) in declaration.lines.iter().enumerate() {
         let same = || packed.iter().filter(|goods| goods.item == line.item);
-        let both = sum_quantities(amounts!(same())).zip(line.quantity);
-        if both.is_none_or(|((quantity, unit), _)| convert_quantity(quantity, unit, line.unit.as_deref()).is_none()) {
+        let is_convertible = sum_quantities(amounts!(same()))
+            .is_some_and(|(quantity, unit)| convert_quantity(quantity, unit, line.unit.as_deref()).is_some());
+        if line.quantity.is_none() || !is_convertible {
             checker
                 .report_warning("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
                 .with_line(line.number, at);

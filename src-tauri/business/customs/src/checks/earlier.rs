@@ -15,36 +15,31 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(declaration) = &documents.declaration else {
         return;
     };
-    let own = |earlier: &EarlierDeclaration| earlier.number.is_some() && earlier.number == declaration.number;
-    let earlier = || {
-        documents
-            .earlier
-            .iter()
-            .enumerate()
-            .filter(|(_, earlier)| !own(earlier))
+    let is_own = |earlier: &EarlierDeclaration| earlier.number.is_some() && earlier.number == declaration.number;
+    let indexed = documents.earlier.iter().enumerate();
+    let others: Vec<(usize, &EarlierDeclaration)> = indexed.filter(|(_, earlier)| !is_own(earlier)).collect();
+    check_reuse(checker, declaration, &others);
+    check_split(checker, declaration, &others);
+}
+
+/// Reports a transport document that is missing, or that a recent declaration has used.
+fn check_reuse(checker: &mut Checker<'_>, declaration: &DeclarationDocument, earlier: &[(usize, &EarlierDeclaration)]) {
+    let Some(document) = &declaration.transport_document else {
+        checker.report_missing("transport.missing", "declaration.transport_document");
+        return;
     };
-    match &declaration.transport_document {
-        Some(document) => {
-            let again = earlier().find(|(_, earlier)| {
-                let near = days_apart(declaration, earlier).is_none_or(|days| days < REUSE_AFTER_DAYS);
-                near && earlier
-                    .transport_document
-                    .as_deref()
-                    .is_some_and(|other| normalise_number(other) == normalise_number(document))
-            });
-            if let Some((at, used)) = again {
-                checker
-                    .report_contradiction("transport.used", "declaration.transport_document")
-                    .against(format!("earlier.{at}.transport_document"))
-                    .with_arg("document", document)
-                    .with_arg("earlier", used.number.as_deref().unwrap_or("?"));
-            }
-        }
-        None => {
-            checker.report_missing("transport.missing", "declaration.transport_document");
-        }
+    let reuse = earlier.iter().find(|(_, earlier)| {
+        let is_recent = days_apart(declaration, earlier).is_none_or(|days| days < REUSE_AFTER_DAYS);
+        let number = earlier.transport_document.as_deref();
+        is_recent && number.is_some_and(|number| normalise_number(number) == normalise_number(document))
+    });
+    if let Some((at, used)) = reuse {
+        checker
+            .report_contradiction("transport.used", "declaration.transport_document")
+            .against(format!("earlier.{at}.transport_document"))
+            .with_arg("document", document)
+            .with_arg("earlier", used.number.as_deref().unwrap_or("?"));
     }
-    check_split(checker, declaration, &earlier().collect::<Vec<_>>());
 }
 
 fn normalise_number(number: &str) -> String {
@@ -88,7 +83,8 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
         })
         .collect();
     let sum = euros + near.iter().filter_map(|(_, earlier)| earlier.euros).sum::<Decimal>();
-    if let Some((at, first)) = near.first().filter(|_| euros <= threshold && sum > threshold) {
+    let is_split = euros <= threshold && sum > threshold;
+    if is_split && let Some((at, first)) = near.first() {
         let orders = declaration.order.as_deref().zip(first.order.as_deref());
         let code = if orders.is_some_and(|(one, other)| same_number(one, other)) {
             "split.order"
@@ -108,10 +104,12 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
 
 /// Names are not unique, so the address or telephone must match too, where both are known.
 pub(crate) fn same_buyer(one: &NamedParty, other: &NamedParty) -> bool {
-    let known = one.name.is_some() || one.number.is_some();
-    let moved = matches!((&one.address, &other.address), (Some(one), Some(other)) if compare_names(one, other) != NameMatch::Same);
-    let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if normalise_number(one) == normalise_number(other));
-    known && compare_parties(one, other) == NameMatch::Same && (reached || !moved)
+    let is_identified = one.name.is_some() || one.number.is_some();
+    let addresses = one.address.as_ref().zip(other.address.as_ref());
+    let has_other_address = addresses.is_some_and(|(one, other)| compare_names(one, other) != NameMatch::Same);
+    let phones = one.phone.as_ref().zip(other.phone.as_ref());
+    let has_same_phone = phones.is_some_and(|(one, other)| normalise_number(one) == normalise_number(other));
+    is_identified && compare_parties(one, other) == NameMatch::Same && (has_same_phone || !has_other_address)
 }
 
 /// The value of all goods in euros, if declared in euros or with an exchange rate.

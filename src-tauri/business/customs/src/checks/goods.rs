@@ -43,8 +43,9 @@ fn check_masses(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
         ("gross", gross(), declaration.gross),
     ] {
         let Some(whole) = whole else { continue };
-        // Allow for lines being weighed and rounded separately.
-        if sum > whole + whole.pro_rata(1.into(), 20.into()) + Decimal::from_minor(10, 3) {
+        // Lines are weighed and rounded separately, so allow five percent and ten grams.
+        let tolerance = whole.pro_rata(1.into(), 20.into()) + Decimal::from_minor(10, 3);
+        if sum > whole + tolerance {
             checker
                 .report_contradiction("mass.sum", format!("declaration.{field}"))
                 .with_figure("sum", sum)
@@ -98,6 +99,7 @@ fn check_against_waybill(checker: &mut Checker<'_>, declaration: &DeclarationDoc
     }
 }
 
+/// A quantity with its unit.
 type Amount<'a> = Option<(Decimal, Option<&'a str>)>;
 
 /// Both quantities, if they differ and can be converted to the unit of the first.
@@ -199,6 +201,7 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pa
                     .against(format!("packed.{lot}.origin"));
                 draft.with_country("other", lot_origin)
             }
+            // With no lot to trace, the country of dispatch is the only hint.
             _ => match from.filter(|from| traced.is_empty() && *from != declared) {
                 Some(from) => checker
                     .report_warning("origin.dispatch", field)
@@ -215,9 +218,11 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pa
 fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     for (at, line) in declaration.lines.iter().enumerate() {
         let mut known = vec![(line.quantity, line.unit.as_deref())];
-        for (place, next) in amounts!(line.measures.iter()).enumerate() {
-            let earlier = known.iter().find(|(_, unit)| unit.is_some() && *unit == next.1);
-            if let (Some((Some(one), Some(unit))), Some(other)) = (earlier, next.0)
+        for (place, (quantity, unit)) in amounts!(line.measures.iter()).enumerate() {
+            let earlier = known
+                .iter()
+                .find(|(_, known_unit)| unit.is_some() && *known_unit == unit);
+            if let (Some((Some(one), Some(unit))), Some(other)) = (earlier, quantity)
                 && *one != other
             {
                 checker
@@ -231,7 +236,7 @@ fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) 
                     .with_figure("other", other)
                     .with_arg("unit", unit);
             }
-            known.push(next);
+            known.push((quantity, unit));
         }
     }
 }

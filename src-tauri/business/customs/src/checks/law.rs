@@ -11,6 +11,11 @@ use systems::customs::records::Regime;
 use systems::shared::codes::Gtin;
 use trade::consumers::is_ioss_number;
 
+/// The additional procedure code of VAT that is paid with the purchase (Import One-Stop Shop).
+const IOSS: &str = "F48";
+/// The additional procedure code of VAT that is paid to the carrier.
+const VAT_BY_CARRIER: &str = "F49";
+
 pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(case) = checker.declaration_context() else {
         return;
@@ -75,6 +80,7 @@ fn check_tariff_digits(checker: &mut Checker<'_>, case: DeclarationContext<'_>) 
 /// skipped.
 fn check_procedures(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
     let declaration = case.declaration;
+    // Each list of codes with its field, and the declaration's codes that apply beside it.
     let mut places = vec![("declaration.procedures".to_owned(), &declaration.procedures, &[][..])];
     for (at, line) in declaration.lines.iter().enumerate() {
         places.push((
@@ -126,8 +132,10 @@ fn check_vat(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
             .report_missing("procedure.missing", "declaration.procedures")
             .with_arg("wanted", schemes.join(", "));
     }
+    if !has_procedure(declaration, IOSS) {
+        return;
+    }
     match &declaration.ioss {
-        _ if !has_procedure(declaration, "F48") => {}
         None => drop(checker.report_missing("procedure.ioss", "declaration.ioss")),
         Some(number) if !is_ioss_number(number) => {
             checker
@@ -147,8 +155,12 @@ fn check_low_value(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
         .low_value
         .iter()
         .find(|limit| limit.rule.is_in_force(case.day));
-    let simple = case.regime == Regime::EuH7 || has_procedure(declaration, "F48") || has_procedure(declaration, "F49");
-    let Some(limit) = limit.filter(|_| simple) else { return };
+    let needs_low_value =
+        case.regime == Regime::EuH7 || has_procedure(declaration, IOSS) || has_procedure(declaration, VAT_BY_CARRIER);
+    if !needs_low_value {
+        return;
+    }
+    let Some(limit) = limit else { return };
     let max = Decimal::from_minor(limit.cents, 2);
     let Some(euros) = value_in_euros(declaration) else {
         if let Some(currency) =
@@ -174,21 +186,19 @@ fn check_low_value(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
 
 /// Checks that goods sold to consumers have product identifiers.
 fn check_identifiers(checker: &mut Checker<'_>, DeclarationContext { declaration, day, .. }: DeclarationContext<'_>) {
-    let Some(rule) = checker
-        .packs
-        .eu
-        .product_numbers
-        .iter()
-        .find(|rule| declaration.is_for_consumer() && rule.rule.is_in_force(day))
-    else {
+    if !declaration.is_for_consumer() {
+        return;
+    }
+    let mut rules = checker.packs.eu.product_numbers.iter();
+    let Some(rule) = rules.find(|rule| rule.rule.is_in_force(day)) else {
         return;
     };
     for (at, line) in declaration.lines.iter().enumerate() {
-        let free = line
+        let is_exempt = line
             .tariff
             .as_ref()
             .is_some_and(|code| rule.except.iter().any(|prefix| code.starts_with(prefix.as_str())));
-        if !free {
+        if !is_exempt {
             check_line_identifiers(checker, rule, line, at);
         }
     }
@@ -196,8 +206,9 @@ fn check_identifiers(checker: &mut Checker<'_>, DeclarationContext { declaration
 
 fn check_line_identifiers(checker: &mut Checker<'_>, rule: &ProductNumbers, line: &DeclaredLine, at: usize) {
     let field = |name: &str| format!("declaration.lines.{at}.{name}");
-    let none = line.no_standard == Some(true);
-    let standard = (line.standard.is_none() && !none).then_some(("standard", "C129 / Y081"));
+    let declares_no_standard = line.no_standard == Some(true);
+    // Each missing identifier, as its field and the document code under which the EU asks for it.
+    let standard = (line.standard.is_none() && !declares_no_standard).then_some(("standard", "C129 / Y081"));
     let merchant = line.merchant.is_none().then_some(("merchant", "C127"));
     let manufacturer = line.manufacturer.is_none().then_some(("manufacturer", "C128"));
     let number = line_number(line.number, at);
@@ -227,7 +238,7 @@ fn check_line_identifiers(checker: &mut Checker<'_>, rule: &ProductNumbers, line
         }
     }
     match &line.standard {
-        Some(_) if none => {
+        Some(_) if declares_no_standard => {
             checker
                 .report_contradiction("identifiers.both", field("no_standard"))
                 .against(field("standard"))

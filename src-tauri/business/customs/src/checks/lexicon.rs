@@ -14,8 +14,10 @@ struct KeywordRule<'a> {
     unless: Phrases,
     /// Whether the keyword must be the description's head noun, rather than any word in it.
     head_only: bool,
+    /// Tariff prefixes that such goods never have, apart from those in `except`.
     never: &'a [String],
     except: &'a [String],
+    /// The tariff prefixes that fit such goods.
     tariff: &'a [String],
 }
 
@@ -118,24 +120,24 @@ impl<'a> Lexicon<'a> {
     pub(super) fn tariff_mismatch(&self, text: &str, code: &str) -> Option<(&'a [String], &'a RuleInfo)> {
         let all = singular_tokens(text);
         let head_noun = strip_plurals(head_phrase(text));
-        let named = |names: &KeywordRule<'_>| {
+        let is_described = |kind: &KeywordRule<'_>| {
             let mentioned = |phrase: &Vec<String>| {
-                if names.head_only {
+                if kind.head_only {
                     head_matches(&head_noun, phrase)
                 } else {
                     contains_phrase(&all, phrase)
                 }
             };
-            names.keywords.iter().any(mentioned) && !names.unless.iter().any(|phrase| contains_phrase(&all, phrase))
+            kind.keywords.iter().any(mentioned) && !kind.unless.iter().any(|phrase| contains_phrase(&all, phrase))
         };
-        let wrong = |names: &&KeywordRule<'_>| {
-            let excluded = names.head_only || has_prefix(code, names.never) && !has_prefix(code, names.except);
-            excluded && !has_prefix(code, names.tariff) && named(names)
+        // A head noun rules out every code but its own. A keyword elsewhere rules out only the codes in `never`.
+        let rules_out_code = |kind: &KeywordRule<'_>| {
+            let is_excluded = kind.head_only || (has_prefix(code, kind.never) && !has_prefix(code, kind.except));
+            is_excluded && !has_prefix(code, kind.tariff)
         };
-        self.keyword_rules
-            .iter()
-            .find(wrong)
-            .map(|names| (names.tariff, names.rule))
+        let mut kinds = self.keyword_rules.iter();
+        let kind = kinds.find(|kind| rules_out_code(kind) && is_described(kind))?;
+        Some((kind.tariff, kind.rule))
     }
 
     /// The mismatch, if `code` is for a different material than the goods.

@@ -22,7 +22,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
-/// All payments together, and their currency.
+/// The sum of all payments with their currency; `None` if an amount is missing or the currencies differ.
 fn total_paid(documents: &TradeDocuments) -> Option<(Decimal, Option<String>)> {
     let first = documents.payments.first()?;
     let all = documents
@@ -31,11 +31,11 @@ fn total_paid(documents: &TradeDocuments) -> Option<(Decimal, Option<String>)> {
         .map(|payment| payment.amount)
         .sum::<Option<Decimal>>()?;
     let currency = |currency: &Option<String>| currency.as_deref().map(currency_code);
-    let one = documents
+    let has_one_currency = documents
         .payments
         .iter()
         .all(|payment| currency(&payment.currency) == currency(&first.currency));
-    one.then(|| (all, currency(&first.currency)))
+    has_one_currency.then(|| (all, currency(&first.currency)))
 }
 
 /// Compares payments with the order. Overpayment is a contradiction; underpayment is normal for firms, which pay in
@@ -46,11 +46,7 @@ fn check_payment(checker: &mut Checker<'_>) {
     let (Some(due), Some((paid, paid_currency))) = (due, total_paid(documents)) else {
         return;
     };
-    let ordered = documents
-        .orders
-        .first()
-        .and_then(|order| order.currency.as_deref())
-        .map(currency_code);
+    let ordered = order_currency(documents);
     if let (Some(one), Some(other)) = (&ordered, &paid_currency)
         && one != other
     {
@@ -77,6 +73,10 @@ fn check_payment(checker: &mut Checker<'_>) {
         .with_money("due", due, ordered.as_deref().or(paid_currency.as_deref()));
 }
 
+fn order_currency(documents: &TradeDocuments) -> Option<String> {
+    documents.orders.first()?.currency.as_deref().map(currency_code)
+}
+
 /// The amount payable, if the order states it.
 fn amount_due(order: &Order) -> Option<Decimal> {
     let tax = order.tax.unwrap_or_default();
@@ -86,16 +86,17 @@ fn amount_due(order: &Order) -> Option<Decimal> {
         .or_else(|| Some(order.goods? + order.freight? + tax - discount))
 }
 
-/// Without an order, compares the declaration with the payment. That may include tax, duty and fees, but never as much
-/// as half the price.
+/// Without an order, compares the declaration with the payment. The payment may include tax, duty and fees, but these
+/// are not expected to exceed half the price.
 fn check_without_order(checker: &mut Checker<'_>) {
     let documents = checker.documents;
     let (Some(declaration), Some((paid, currency))) = (&documents.declaration, total_paid(documents)) else {
         return;
     };
-    let Some(goods) =
-        declared_value(declaration).filter(|_| currency.is_some() && currency == declared_currency(declaration))
-    else {
+    if currency.is_none() || currency != declared_currency(declaration) {
+        return;
+    }
+    let Some(goods) = declared_value(declaration) else {
         return;
     };
     let all = goods + declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default();
@@ -164,12 +165,7 @@ pub(super) fn declared_value(declaration: &DeclarationDocument) -> Option<Decima
 
 /// The rate from the orders' currency to the declaration's; `None` if it is needed and not given.
 fn exchange_rate(checker: &Checker<'_>, declaration: &DeclarationDocument) -> Option<Decimal> {
-    let ordered = checker
-        .documents
-        .orders
-        .first()
-        .and_then(|order| order.currency.as_deref())
-        .map(currency_code);
+    let ordered = order_currency(checker.documents);
     let differ = matches!((&ordered, declared_currency(declaration)), (Some(one), Some(other)) if *one != other);
     if differ { declaration.rate } else { Some(1.into()) }
 }
@@ -179,7 +175,7 @@ fn report_missing_rate(checker: &mut Checker<'_>, declaration: &DeclarationDocum
     let order = checker.documents.orders.first();
     let declared = declared_value(declaration);
     let same = declared.filter(|_| declared == order.and_then(|order| order.goods));
-    let ordered = order.and_then(|order| order.currency.as_deref()).map(currency_code);
+    let ordered = order_currency(checker.documents);
     let draft = report_currency_mismatch(checker, same, "currency.rate", "declaration.currency");
     draft
         .with_arg("one", ordered.unwrap_or_default())
@@ -232,12 +228,11 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
                 .with_money("ordered", ordered.times(rate), currency.as_deref());
         }
     }
-    let ordered = documents
-        .orders
-        .iter()
-        .map(|order| order.goods)
-        .sum::<Option<Decimal>>();
-    let ordered = ordered.filter(|_| !compared && !documents.orders.is_empty());
+    // The totals are compared only if no line could be.
+    if compared || documents.orders.is_empty() {
+        return;
+    }
+    let ordered: Option<Decimal> = documents.orders.iter().map(|order| order.goods).sum();
     if let (Some(declared), Some(ordered)) = (declared_value(declaration), ordered)
         && !bounds.allows(declared, ordered)
     {

@@ -43,24 +43,27 @@ pub(super) fn match_lines(documents: &TradeDocuments) -> Vec<LineMatch> {
         pairs[pair].declared.push(at);
         by_number.insert(line_number(line.number, at), pair);
     }
-    let named = !lines.is_empty() && lines.iter().all(|line| line.item.is_some());
-    let by_items = named && same_items(lines, &documents.orders);
+    let has_item_numbers = !lines.is_empty() && lines.iter().all(|line| line.item.is_some());
+    let by_items = has_item_numbers && same_items(lines, &documents.orders);
     for (order, at, line) in order_lines(&documents.orders) {
         if by_items {
             let pair = find_or_insert(&mut pairs, &mut by_item, line.item.as_deref());
             pairs[pair].ordered.push((order, at));
-        } else if let (1, Some(pair)) = (documents.orders.len(), by_number.get(&line_number(line.number, at))) {
+        } else if documents.orders.len() == 1
+            && let Some(pair) = by_number.get(&line_number(line.number, at))
+        {
             pairs[*pair].ordered.push((order, at));
         }
     }
     let packed = documents.packed.iter().enumerate();
-    for (at, goods) in packed.filter(|(_, goods)| named && goods.item.is_some()) {
+    for (at, goods) in packed.filter(|(_, goods)| has_item_numbers && goods.item.is_some()) {
         let pair = find_or_insert(&mut pairs, &mut by_item, goods.item.as_deref());
         pairs[pair].packed.push(at);
     }
     pairs
 }
 
+/// Each line of all orders, as (order index, line index, line).
 fn order_lines(orders: &[Order]) -> impl Iterator<Item = (usize, usize, &OrderLine)> + Clone {
     let places = orders.iter().enumerate();
     places.flat_map(|(order, document)| {
@@ -83,6 +86,7 @@ fn same_items(lines: &[DeclaredLine], orders: &[Order]) -> bool {
     known && items.all(|item| item.is_some())
 }
 
+/// The index of the match for an item number, appending one if needed. A line without a number gets a match of its own.
 fn find_or_insert(pairs: &mut Vec<LineMatch>, by_item: &mut BTreeMap<String, usize>, item: Option<&str>) -> usize {
     let next = pairs.len();
     let at = item.map_or(next, |item| *by_item.entry(item_key(item)).or_insert(next));

@@ -34,6 +34,12 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         }
         check_total(checker, &priced);
     }
+    check_order_totals(checker);
+    check_positive(checker);
+}
+
+/// Checks that goods, freight, tax and discount add up to each order's total.
+fn check_order_totals(checker: &mut Checker<'_>) {
     for (at, order) in checker.documents.orders.iter().enumerate() {
         let (Some(goods), Some(freight), Some(total)) = (order.goods, order.freight, order.total) else {
             continue;
@@ -50,9 +56,9 @@ pub(super) fn check(checker: &mut Checker<'_>) {
                 .with_money("total", total, order.currency.as_deref());
         }
     }
-    check_positive(checker);
 }
 
+/// Converts order lines or declared lines, which are different types with the same fields.
 macro_rules! rows {
     ($lines:expr) => {{
         let rows = $lines.iter().map(|line| PricedLine {
@@ -133,11 +139,12 @@ fn check_line(checker: &mut Checker<'_>, priced: &PricedDocument<'_>, at: usize,
     }
     if let (Some(quantity), Some(price), Some(total)) = (row.quantity, row.price, row.total) {
         let right = quantity.times(price);
+        let error = right.abs_diff(total);
         // A price of 3.33 may be a third of 10.00, so allow half of its last digit per piece.
         let rounded = quantity
             .times(price.last_digit_unit(minor_unit(currency)))
             .abs_diff(Decimal::ZERO);
-        if right.abs_diff(total) + right.abs_diff(total) > rounded + minor_unit(currency) {
+        if error + error > rounded + minor_unit(currency) {
             checker
                 .report_contradiction("arithmetic.line", format!("{path}.total"))
                 .against(format!("{path}.price"))
@@ -156,7 +163,7 @@ fn check_total(checker: &mut Checker<'_>, priced: &PricedDocument<'_>) {
         return;
     };
     let sum: Decimal = totals.iter().copied().sum();
-    // Each line may have been rounded by itself.
+    // Each line may have been rounded by itself, so allow half a minor unit per line.
     let lines = u32::try_from(totals.len()).unwrap_or(u32::MAX);
     let rounded = minor_unit(priced.currency).times(lines.into());
     let near = |goods: Decimal| sum.abs_diff(goods) + sum.abs_diff(goods) <= rounded;

@@ -19,15 +19,16 @@ fn is_chinese(c: char) -> bool {
 /// Splits a text into folded words. Chinese has no spaces, so a run of Chinese characters is one word.
 pub(super) fn tokenize(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
-    let mut last = None;
+    let mut previous = ' ';
     for c in fold_text(text).chars() {
-        let kind = c.is_alphanumeric().then(|| is_chinese(c));
-        match words.last_mut().filter(|_| kind.is_some() && last == kind) {
-            Some(word) => word.push(c),
-            None if kind.is_some() => words.push(c.into()),
-            None => {}
+        if c.is_alphanumeric() {
+            let continues_word = previous.is_alphanumeric() && is_chinese(previous) == is_chinese(c);
+            match words.last_mut() {
+                Some(word) if continues_word => word.push(c),
+                _ => words.push(c.into()),
+            }
         }
-        last = kind;
+        previous = c;
     }
     words
 }
@@ -128,13 +129,20 @@ pub(super) fn compare_names(one: &str, other: &str) -> NameMatch {
     }
 }
 
-/// Chinese, Latin, or another.
-fn detect_script(text: &str) -> u8 {
-    let latin = || fold_text(text).chars().all(|c| c.is_ascii() || !c.is_alphabetic());
+#[derive(PartialEq)]
+enum Script {
+    Chinese,
+    Latin,
+    Other,
+}
+
+fn detect_script(text: &str) -> Script {
     if text.contains(is_chinese) {
-        0
+        Script::Chinese
+    } else if fold_text(text).chars().all(|c| c.is_ascii() || !c.is_alphabetic()) {
+        Script::Latin
     } else {
-        1 + u8::from(latin())
+        Script::Other
     }
 }
 

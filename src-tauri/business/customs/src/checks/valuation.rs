@@ -7,12 +7,13 @@ use crate::valuation::{Basis, Valuation};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let documents = checker.documents;
-    let converted = |document: &&DeclarationDocument| {
-        document.regime.and_then(Basis::for_regime).is_some() && document.goods.is_some()
-    };
-    let Some(declaration) = documents.declaration.as_ref().filter(converted) else {
+    let Some(declaration) = &documents.declaration else {
         return;
     };
+    let has_customs_value = declaration.regime.and_then(Basis::for_regime).is_some();
+    if !has_customs_value || declaration.goods.is_none() {
+        return;
+    }
     let Some(incoterm) = declaration.incoterm else {
         checker.report_missing("valuation.no-incoterm", "declaration.incoterm");
         return;
@@ -50,9 +51,10 @@ fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, val
     if valuation.value.is_none() {
         checker.report_contradiction("valuation.exceeded", "declaration.costs");
     }
-    let added = valuation.sum_of(&[Cost::PreCarriage, Cost::Loading, Cost::Freight, Cost::Insurance]);
-    if let (Basis::EuBorder, Some(invoiced), Some(added)) =
-        (valuation.basis, valuation.sum_of(&[Cost::InvoicedFreight]), added)
+    // Warn if less is added for transport to the EU's border than the seller has invoiced as freight.
+    if matches!(valuation.basis, Basis::EuBorder)
+        && let Some(invoiced) = valuation.sum_of(&[Cost::InvoicedFreight])
+        && let Some(added) = valuation.sum_of(&[Cost::PreCarriage, Cost::Loading, Cost::Freight, Cost::Insurance])
         && added < invoiced
     {
         checker

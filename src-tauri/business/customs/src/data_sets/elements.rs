@@ -7,7 +7,7 @@ use Form::{Any, Codes, Country, Digits, Eori, Mask, Text};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// A data set.
+/// A data set: the full import declaration, that for low values, or the entry summary declaration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Column {
     H1,
@@ -43,8 +43,8 @@ pub enum Form {
     Nature,
 }
 
-/// Name, number in each [`Column`], and form. A number is empty if the set lacks the element, `-` if Annex B does, and
-/// ends in `!` if the element is always required.
+/// A data element: its name, its number in each [`Column`], and its form. An empty number means that the data set lacks
+/// the element, `-` that Annex B has no number for it, and a final `!` that it is always required.
 pub struct Row(pub &'static str, [&'static str; 3], pub Form);
 
 impl Row {
@@ -57,6 +57,10 @@ impl Row {
 
 /// The document code that is proposed for the certificates of goods.
 pub(crate) const QUALITY_CERTIFICATE: &str = "N003";
+/// The `representative_status` of a representative who declares in the importer's name.
+pub(crate) const DIRECT_REPRESENTATION: &str = "2";
+/// The `representative_status` of a representative who declares in its own name.
+pub(crate) const INDIRECT_REPRESENTATION: &str = "3";
 const MODES: Form = Codes(&["1", "2", "3", "4", "5", "7", "8", "9"]);
 const OFFICE: Form = Mask("DE002851");
 
@@ -219,7 +223,7 @@ impl Values {
         }
     }
 
-    /// Each value of an element that may be a list. Unlike in its text, a comma separates nothing.
+    /// The members of an element that is a list, or else its one value. A value that contains a comma is not split.
     pub(crate) fn all(&self, name: &str) -> Vec<&str> {
         let mut all: Vec<&str> = match self.lists.get(name) {
             Some(members) => members.iter().map(String::as_str).collect(),
@@ -261,7 +265,7 @@ fn text_of(value: &Value) -> String {
     }
 }
 
-/// Changes or drops the elements that only this table knows.
+/// Changes or drops the entered and derived elements. Those that the filing holds stay as they are.
 fn map_additions(declaration: &Declaration, change: impl Fn(&Row, &Element) -> Option<Element>) -> Declaration {
     let map = |elements: &Vec<Element>| -> Vec<Element> {
         let one = |element: &Element| {

@@ -6,7 +6,7 @@ use formats::day::Day;
 use goods::conformity::claim_types::SupplierClaimKind;
 use goods::conformity::query::rules::bundled_pack;
 
-/// A law under which an item states a document code, if only that of an exemption.
+/// A law under which each covered item must state a document code, even if it is only the code of an exemption.
 pub(crate) struct Measure {
     claim: SupplierClaimKind,
     /// The element with the code.
@@ -19,7 +19,7 @@ pub(crate) struct Measure {
     others: &'static [&'static str],
 }
 
-/// `docs/customs-elements.md` has the sources.
+/// CBAM and EUDR. `docs/customs-elements.md` has the sources of the codes.
 pub(crate) const MEASURES: [Measure; 2] = [
     Measure {
         claim: SupplierClaimKind::Emissions,
@@ -52,7 +52,8 @@ impl Measure {
             .find(|measure| measure.referring.contains(&code) || measure.others.contains(&code))
     }
 
-    /// Whether it applies to an item on the day of the declaration, or else on that of the rules' edition.
+    /// Whether the measure applies to an item on the declaration's date, or without a date on that of the rules'
+    /// edition.
     pub(crate) fn covers(&self, item: &Values, header: &Values) -> bool {
         bundled_pack().is_ok_and(|pack| {
             let day = Day::parse(header.get("date")).unwrap_or(pack.edition);
@@ -61,13 +62,13 @@ impl Measure {
         })
     }
 
-    /// Whether a declaration that it covers must have this element.
+    /// Whether a covered declaration must have this element: the code always, the reference only if the code needs one.
     pub(crate) fn needs(&self, element: &str, header: &Values) -> bool {
         element == self.code || self.referring.contains(&header.get(self.code))
     }
 }
 
-/// The code and reference of each such document of an item.
+/// The document code and the reference that the header states for each measure that covers the item.
 pub(crate) fn documents<'a>(item: &Values, header: &'a Values) -> Vec<(&'a str, &'a str)> {
     let stated = MEASURES.iter().filter(|measure| !header.get(measure.code).is_empty());
     let applying = stated.filter(|measure| measure.covers(item, header));

@@ -72,5 +72,9 @@ fn parse_declaration(bytes: &[u8]) -> Result<Option<Declaration>> {
         return wco::read::read(text).map(Some);
     }
     let is_json = messages::detect_format(bytes) == Some(Format::Eu);
-    Ok(is_json.then(|| serde_json::from_slice(bytes).ok()).flatten())
+    Ok(if is_json {
+        serde_json::from_slice(bytes).ok()
+    } else {
+        None
+    })
 }

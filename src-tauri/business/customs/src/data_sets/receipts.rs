@@ -15,7 +15,8 @@ const MAX_NUMBER_CHARS: usize = 80;
 /// A message holds at most 100 documents.
 const MAX_DOCUMENTS: usize = 100;
 
-/// The element of a receipt and the roots of the messages that it answers, with the element that has their number.
+/// For each kind of receipt: the names that identify it, separated by spaces (its own element and the root elements of
+/// the messages that it answers), the answered message, and the element that holds that message's number.
 #[rustfmt::skip]
 const KINDS: [(&str, AnsweredMessage, &str); 6] = [
     ("OrderReturn CEB303Message CEB311Message", AnsweredMessage::Order, "orderNo"),
@@ -54,8 +55,10 @@ pub fn read(bytes: &[u8]) -> Result<Vec<CustomsReceipt>> {
 /// One receipt; for a format error (CEB900), one for each document of the message that it quotes.
 fn receipts_of(node: &Element, status: &str) -> Result<Vec<CustomsReceipt>> {
     let name = node.child_text("oriMessageType").unwrap_or(&node.name);
-    let kind = KINDS.iter().find(|kind| kind.0.split(' ').any(|known| known == name));
-    let (answers, member) = kind.map_or((AnsweredMessage::Other, "copNo"), |kind| (kind.1, kind.2));
+    let kind = KINDS
+        .into_iter()
+        .find(|(names, ..)| names.split(' ').any(|known| known == name));
+    let (_, answers, member) = kind.unwrap_or(("", AnsweredMessage::Other, "copNo"));
     let mut numbers = quoted_numbers(node.child_text("oriBizMessage").unwrap_or_default(), member);
     if numbers.is_empty() {
         numbers.insert(clean(node.child_text(member).unwrap_or_default(), MAX_NUMBER_CHARS));
@@ -100,6 +103,7 @@ fn parse_time(text: &str) -> Option<Time> {
     Time::from_millis(local.and_utc().timestamp_millis() + millis - BEIJING_OFFSET_MILLIS).ok()
 }
 
+/// What a receipt's `returnStatus` means for the goods. An unknown status counts as pending.
 fn outcome(status: &str) -> CustomsOutcome {
     match status.parse::<i64>() {
         Ok(..0 | 4 | 100) => CustomsOutcome::Rejected,

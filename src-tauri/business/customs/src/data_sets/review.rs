@@ -1,6 +1,6 @@
 //! Compares a declaration with a data set: which elements it lacks, and which have a wrong form.
 
-use super::elements::{self, Column, Form, Row, Values};
+use super::elements::{self, Column, DIRECT_REPRESENTATION, Form, INDIRECT_REPRESENTATION, Row, Values};
 use super::measures::Measure;
 use super::types::DataElement;
 use super::wco::danish;
@@ -19,29 +19,48 @@ const HS_DIGITS: usize = 6;
 pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -> Vec<DataElement> {
     let header = Values::new(&declaration.elements);
     let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
+    let mut found = review_header(&header, &items, column);
+    found.extend(review_items(&header, &items, column, packs));
+    if column != Column::Ens && header.get("office").starts_with("DK") {
+        add_danish_demands(&mut found, &header, &items);
+    }
+    found
+}
+
+fn review_header(header: &Values, items: &[Values], column: Column) -> Vec<DataElement> {
     let mut found = Vec::new();
     for row in elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED) {
-        let value = header.get(row.0);
-        let is_needed = match Measure::with_element(row.0) {
-            Some(measure) if !items.iter().any(|item| measure.covers(item, &header)) => continue,
-            Some(measure) => measure.needs(row.0, &header),
-            None => is_needed(row.0, &header, column),
+        let name = row.0;
+        let value = header.get(name);
+        let is_needed = match Measure::with_element(name) {
+            Some(measure) if !items.iter().any(|item| measure.covers(item, header)) => continue,
+            Some(measure) => measure.needs(name, header),
+            None => is_needed(name, header, column),
         };
-        let is_idle = matches!(row.0, "addition_code" | "deduction_code") && !is_needed && value.is_empty();
-        let Some(mut element) = assess(row, column, value, is_needed).filter(|_| !is_idle) else {
+        // These codes name an adjustment of the customs value, so they are not offered without one.
+        if matches!(name, "addition_code" | "deduction_code") && !is_needed && value.is_empty() {
+            continue;
+        }
+        let Some(mut element) = assess(row, column, value, is_needed) else {
             continue;
         };
-        if value.is_empty() && is_identified(row.0, &header, column) {
-            (element.required, element.problem) = (false, None);
+        if value.is_empty() && is_identified(name, header, column) {
+            element.required = false;
+            element.problem = None;
         }
-        if row.0 == "representative_status" && represents_itself(&header) {
+        if name == "representative_status" && represents_itself(header) {
             element.problem = Some(ErrorCode::FilingsRepresentation.into());
         }
-        if row.0 == "declarant_country" && element.problem.is_none() && is_declarant_abroad(&header) {
+        if name == "declarant_country" && element.problem.is_none() && is_declarant_abroad(header) {
             element.problem = Some(ErrorCode::FilingsDeclarantAbroad.with("value", value));
         }
         found.push(element);
     }
+    found
+}
+
+fn review_items(header: &Values, items: &[Values], column: Column, packs: &Packs) -> Vec<DataElement> {
+    let mut found = Vec::new();
     let descriptions: Vec<&str> = items.iter().map(|item| item.get("description")).collect();
     let vague = match column {
         Column::Ens => are_vague(&descriptions, packs),
@@ -63,9 +82,6 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
             element.item = Some(number);
             found.push(element);
         }
-    }
-    if column != Column::Ens && header.get("office").starts_with("DK") {
-        add_danish_demands(&mut found, &header, &items);
     }
     found
 }
@@ -119,8 +135,8 @@ fn is_declarant_abroad(header: &Values) -> bool {
 /// A direct representative declares in another's name, and an indirect one in its own.
 fn represents_itself(header: &Values) -> bool {
     match header.get("representative_status") {
-        "2" => are_same(header, "declarant_number", "representative_number"),
-        "3" => is_importer_declarant(header),
+        DIRECT_REPRESENTATION => are_same(header, "declarant_number", "representative_number"),
+        INDIRECT_REPRESENTATION => is_importer_declarant(header),
         _ => false,
     }
 }
@@ -141,7 +157,7 @@ fn is_identified(name: &str, header: &Values, column: Column) -> bool {
 fn is_needed(name: &str, header: &Values, column: Column) -> bool {
     match name {
         "representative_status" => !is_importer_declarant(header) || !header.get("representative_number").is_empty(),
-        "representative_number" => header.get("representative_status") == "2",
+        "representative_number" => header.get("representative_status") == DIRECT_REPRESENTATION,
         "consignee.number" => column == Column::H1 && header.get("consumer") != "true",
         "conveyance_type" => !header.get("conveyance").is_empty(),
         "addition_code" => header.has_adjustment("additions"),

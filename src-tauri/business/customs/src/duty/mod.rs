@@ -20,6 +20,11 @@ use systems::shared::goods::LocalText;
 use systems::shared::money::Bps;
 use ts_rs::TS;
 
+/// The procedure code of VAT that is paid at the border, as it is unless a declaration states otherwise.
+const VAT_AT_BORDER: &str = "F53";
+/// The procedure codes of VAT that is paid with the purchase (IOSS), to the carrier, and at the border.
+pub(crate) const VAT_PROCEDURES: [&str; 3] = ["F48", "F49", VAT_AT_BORDER];
+
 /// Goods on their way into the European Union. All amounts are euro cents.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -126,7 +131,7 @@ pub struct LandedCost {
 #[must_use]
 pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> LandedCost {
     let goods = saturating_sum(consignment.goods.iter().map(|line| line.value));
-    let small = packs
+    let is_low_value = packs
         .eu
         .low_value
         .iter()
@@ -135,21 +140,24 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
     let mut charges = duty_charges(consignment, goods, digits, day, packs);
     let price = goods.saturating_add(consignment.freight);
     let with_duty = saturating_sum(known_amounts(&charges).chain([price]));
-    let open =
-        |scheme: &&VatScheme| scheme.rule.is_in_force(day) && (!scheme.low_value || small && consignment.consumer);
-    let mut schemes = packs.eu.vat_schemes.iter().filter(open).rev();
+    let applies = |scheme: &&VatScheme| {
+        scheme.rule.is_in_force(day) && (!scheme.low_value || (is_low_value && consignment.consumer))
+    };
+    let mut schemes = packs.eu.vat_schemes.iter().filter(applies).rev();
     // If the requested VAT scheme does not apply, use the ordinary one, which is listed last.
     let ordinary = schemes.next();
     let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
-    let [levied, unconfirmed] = [true, false].map(|on| fees(consignment, small, on, day, packs));
+    let levied = fees(consignment, is_low_value, true, day, packs);
+    let unconfirmed = fees(consignment, is_low_value, false, day, packs);
     let charge = |fee: &&Fee| fee_charge(fee, consignment, digits);
-    charges.extend(scheme.map(|scheme| {
+    if let Some(scheme) = scheme {
+        // VAT paid with the purchase is not charged on fees, nor on a duty that the seller bears.
         let is_duty_untaxed = scheme.at_sale && consignment.seller_bears_duty == Some(true);
         let before_tax = if is_duty_untaxed { price } else { with_duty };
         let taxed = levied.iter().filter(|fee| fee.taxed == Some(true) && !scheme.at_sale);
         let taxed = saturating_sum(taxed.filter_map(|fee| charge(fee).amount).chain([before_tax]));
-        vat_charge(scheme, consignment, taxed, day, packs)
-    }));
+        charges.push(vat_charge(scheme, consignment, taxed, day, packs));
+    }
     charges.extend(levied.iter().map(charge));
     let unconfirmed: Vec<Charge> = unconfirmed.iter().map(charge).collect();
     LandedCost {
@@ -261,11 +269,12 @@ fn vat_charge(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Da
     }
 }
 
-/// The fees that are switched on, or those that are switched off.
-fn fees<'a>(consignment: &Consignment, small: bool, on: bool, day: Day, packs: &'a Packs) -> Vec<&'a Fee> {
+/// The fees that apply to a consignment, of those that the rule pack has switched on (`on`) or off. A fee gives way to
+/// the fee that its `unless` names.
+fn fees<'a>(consignment: &Consignment, is_low_value: bool, on: bool, day: Day, packs: &'a Packs) -> Vec<&'a Fee> {
     let covers = |fee: &Fee| match fee.distance_sales {
         Some(true) => consignment.consumer,
-        _ => small,
+        _ => is_low_value,
     };
     let here = |fee: &Fee| {
         fee.country
@@ -313,16 +322,13 @@ impl Consignment {
     #[must_use]
     pub fn from_documents(documents: &TradeDocuments) -> Option<Self> {
         let declaration = documents.declaration.as_ref()?;
-        let all = || {
-            declaration
-                .lines
-                .iter()
-                .flat_map(|line| &line.procedures)
-                .chain(&declaration.procedures)
-        };
-        let vat = all().find(|code| matches!(code.as_str(), "F48" | "F49" | "F53"));
-        let euros = declaration.currency.as_deref() == Some("EUR");
-        let goods = declaration.lines.iter().filter(|_| euros).map(|line| {
+        if declaration.currency.as_deref() != Some("EUR") {
+            return None;
+        }
+        let of_lines = declaration.lines.iter().flat_map(|line| &line.procedures);
+        let mut procedures = of_lines.chain(&declaration.procedures);
+        let vat = procedures.find(|code| VAT_PROCEDURES.contains(&code.as_str()));
+        let goods = declaration.lines.iter().map(|line| {
             Some(Goods {
                 tariff: line.tariff.clone()?,
                 description: line.description.clone(),
@@ -331,6 +337,7 @@ impl Consignment {
                 rate: None,
             })
         });
+        // The customs value deducts costs inside the EU, so their adjustments are negative.
         let inland = declaration.adjustments.iter().flatten();
         let inland = inland.filter(|step| matches!(step.cost, Cost::OnCarriage | Cost::Unloading));
         let inland = Decimal::ZERO - inland.map(|step| step.amount).sum();
@@ -342,7 +349,7 @@ impl Consignment {
             destination: declaration.destination.clone()?,
             regime: declaration.regime,
             consumer: declaration.is_for_consumer(),
-            vat: vat.map_or("F53", String::as_str).to_owned(),
+            vat: vat.map_or(VAT_AT_BORDER, String::as_str).to_owned(),
             seller_bears_duty: None,
             freight: freight.to_minor(2)?,
             inland: inland.to_minor(2).filter(|inland| *inland != 0),

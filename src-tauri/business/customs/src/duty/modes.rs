@@ -36,16 +36,17 @@ pub struct ExportChoice {
 /// home.
 #[must_use]
 pub fn choose_export_modes(sale: &Sale, day: Day, packs: &Packs) -> Vec<ExportChoice> {
-    let fits = |mode: &&ExportMode| {
-        mode.rule.is_in_force(day) && mode.buyers.contains(&sale.buyer) && (sale.online || !mode.online)
-    };
-    let list = |mode: &ExportMode| match mode.list_up_to {
-        Some(limit) => sale.fen.map(|fen| fen <= limit),
-        None => Some(mode.online),
+    let fits_sale = |mode: &&ExportMode| {
+        let fits_channel = sale.online || !mode.online;
+        mode.rule.is_in_force(day) && mode.buyers.contains(&sale.buyer) && fits_channel
     };
     let choice = |mode: &ExportMode| ExportChoice {
         mode: mode.clone(),
-        list: list(mode),
+        list: match mode.list_up_to {
+            Some(limit) => sale.fen.map(|fen| fen <= limit),
+            // Without a value limit, an e-commerce mode always allows the simplified list, and any other never does.
+            None => Some(mode.online),
+        },
     };
-    packs.cn.iter().filter(fits).map(choice).collect()
+    packs.cn.iter().filter(fits_sale).map(choice).collect()
 }

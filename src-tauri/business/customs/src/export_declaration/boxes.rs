@@ -1,4 +1,6 @@
-//! Fills the boxes of a declaration. The records come first, then what was entered, then what is remembered.
+//! Fills and checks the header boxes of an export declaration.
+//!
+//! A value from the shipment's records overrides the user's input, which overrides a remembered value.
 
 use super::Issues;
 use super::remembered::{FirmDeclaration, wire_name};
@@ -79,9 +81,9 @@ const OF_THE_FIRM: [B; 16] = [
     B::ZoneCode,
     B::Book,
 ];
-/// Those that are the same for all that leave from one place.
+/// The boxes that are the same for all consignments that leave China from one place.
 const OF_THE_EXIT: [B; 3] = [B::ExitOffice, B::ExitPort, B::Border];
-/// Names with their codes.
+/// Each box that names a firm, with the box for that firm's registration code.
 const NAMES_AND_CODES: [(B, B); 5] = [
     (B::Producer, B::ProducerCode),
     (B::Agent, B::AgentCode),
@@ -118,7 +120,7 @@ fn overlay(boxes: &mut Boxes, over: &Boxes) {
     boxes.extend(over.clone());
 }
 
-/// Combines layers of boxes, of which later ones count more, and fills those that default to another box.
+/// Merges layers of boxes, where a later layer overrides an earlier one, and then fills in the defaults.
 pub(super) fn resolve(regime: Regime, layers: &[&Boxes]) -> Boxes {
     let mut boxes = Boxes::new();
     for layer in layers {
@@ -133,13 +135,15 @@ pub(super) fn resolve(regime: Regime, layers: &[&Boxes]) -> Boxes {
             boxes.entry(name).or_insert(text);
         }
     };
+    // Unless another firm is named, the shipper is the producer and, in e-commerce, also the declaring agent.
     default_to(&mut boxes, B::Producer, B::Shipper);
     if regime != Regime::Cn0110 {
         default_to(&mut boxes, B::Agent, B::Shipper);
         default_to(&mut boxes, B::Border, B::Office);
     }
     for (name, code) in NAMES_AND_CODES {
-        if boxes.get(&name).is_some_and(|text| text == text_of(&boxes, B::Shipper)) {
+        let is_shipper = boxes.get(&name).is_some_and(|text| text == text_of(&boxes, B::Shipper));
+        if is_shipper {
             default_to(&mut boxes, code, B::CreditCode);
         }
     }
@@ -153,7 +157,8 @@ impl FirmDeclaration {
         here.map(|(_, boxes)| boxes.clone()).unwrap_or_default()
     }
 
-    /// With the entered boxes that are worth remembering. A code is kept with the name that `resolved` has for it.
+    /// Adds the entered boxes that apply to later declarations too. A firm's code is stored with the firm's name from
+    /// `resolved`, so that it is not proposed for another firm.
     pub(super) fn with_entered(mut self, exit: &str, entered: &Boxes, resolved: &Boxes) -> Self {
         let only = |names: &[B]| -> Boxes {
             let value = |name: &B| Some((*name, entered.get(name)?.clone()));

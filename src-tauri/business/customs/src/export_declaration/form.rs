@@ -16,6 +16,8 @@ use workspace::query::names::number_of;
 
 /// Items of one declaration.
 pub(super) const MAX_ITEMS: usize = 50;
+/// Marks the amount in a cost box as a total, not a rate.
+const TOTAL_MARK: &str = "3";
 /// Decimals of a unit price.
 const PRICE_DECIMALS: u32 = 4;
 
@@ -72,12 +74,9 @@ fn line_item(line: &DeclaredLine, total: Option<Decimal>, cells: &Cells) -> Decl
         })
     };
     let unit = codes::sales_unit(line, &measures).map(|code| codes::unit_name(&code));
+    let product = line.item.as_deref().and_then(|item| item.parse().ok());
     DeclarationItem {
-        articles: Vec::from_iter(
-            line.item
-                .as_deref()
-                .and_then(|item| Some(number_of(&item.parse().ok()?))),
-        ),
+        articles: product.iter().map(number_of).collect(),
         code: line.tariff.clone().unwrap_or_default(),
         name: line.description.clone().unwrap_or_default(),
         elements: text_of(cells, DeclarationCell::Elements).to_owned(),
@@ -98,12 +97,13 @@ fn line_item(line: &DeclaredLine, total: Option<Decimal>, cells: &Cells) -> Decl
 fn merge(lines: impl Iterator<Item = DeclarationItem>) -> Vec<DeclarationItem> {
     let add = |one: Option<Decimal>, other: Option<Decimal>| Some(one? + other?);
     let mut items = Vec::<DeclarationItem>::new();
-    let mut places = BTreeMap::new();
+    let mut positions = BTreeMap::new();
     for line in lines {
         let units = line.statutory.iter().chain([&line.sold]).map(|amount| &amount.unit);
         let texts = [&line.code, &line.name, &line.elements, &line.origin].into_iter();
         let key: Vec<String> = texts.chain(units).cloned().collect();
-        let at = *places.entry(key).or_insert(items.len());
+        let at = *positions.entry(key).or_insert(items.len());
+        // Lines without declaration elements may still differ, so they stay apart.
         let Some(item) = items.get_mut(at).filter(|item| !item.elements.is_empty()) else {
             items.push(line);
             continue;
@@ -112,7 +112,8 @@ fn merge(lines: impl Iterator<Item = DeclarationItem>) -> Vec<DeclarationItem> {
         for (sum, amount) in item.statutory.iter_mut().zip(line.statutory) {
             sum.quantity = sum.quantity + amount.quantity;
         }
-        (item.total, item.net) = (add(item.total, line.total), add(item.net, line.net));
+        item.total = add(item.total, line.total);
+        item.net = add(item.net, line.net);
         item.articles.extend(line.articles);
     }
     for item in &mut items {
@@ -142,7 +143,7 @@ fn declared_boxes(declared: &DeclarationDocument) -> Boxes {
 }
 
 /// Freight and insurance that the price includes, and the other costs, so that the total less the first two plus the
-/// third is the FOB value. The mark `3` says that an amount is a total, not a rate.
+/// third is the FOB value.
 fn cost_boxes(valuation: &Valuation) -> Boxes {
     let sum = |costs: &[Cost]| valuation.sum_of(costs).unwrap_or_default();
     let freight = if is_prepaid(valuation.incoterm) {
@@ -158,6 +159,6 @@ fn cost_boxes(valuation: &Valuation) -> Boxes {
     ];
     let stated = amounts.into_iter().filter(|(_, amount)| *amount != Decimal::ZERO);
     stated
-        .map(|(name, amount)| (name, format!("{}/{amount}/3", valuation.currency)))
+        .map(|(name, amount)| (name, format!("{}/{amount}/{TOTAL_MARK}", valuation.currency)))
         .collect()
 }

@@ -21,7 +21,7 @@ use systems::view::ProductView;
 /// Characters of a cell, as the messages limit name and elements.
 const MAX_CHARS: usize = 250;
 
-/// A product on its way into a declaration.
+/// One product's row in the grid of a draft.
 pub(super) struct Row {
     pub(super) shown: DeclarationRow,
     /// The cells that follow from the product's record.
@@ -29,6 +29,7 @@ pub(super) struct Row {
     /// The cells that the records of the shipment lack.
     pub(super) lacking: Vec<C>,
     stored: Option<ProductDeclaration>,
+    /// The product's present tariff code and unit, to compare with those under which `stored` was entered.
     basis: String,
     hs: Option<String>,
 }
@@ -36,7 +37,7 @@ pub(super) struct Row {
 /// What is known of a product before the user enters anything.
 pub(super) struct Known<'a> {
     pub(super) product: &'a ProductView,
-    /// The digits of its tariff code that hold in China.
+    /// The leading digits of the product's tariff code that are valid in China.
     pub(super) code: Option<String>,
     pub(super) lacking: Vec<C>,
     /// Its cells in the filing that is amended.
@@ -45,6 +46,8 @@ pub(super) struct Known<'a> {
 }
 
 impl Row {
+    /// Fills the cells from four sources, each overriding the one before: the product's record, the amended filing, the
+    /// remembered cells and the user's input.
     pub(super) fn new(known: Known<'_>, mut shown: DeclarationRow, typed: Option<&Cells>, boxes: &Boxes) -> Self {
         let product = known.product;
         let code = product
@@ -59,15 +62,16 @@ impl Row {
             (C::Origin, String::new()),
         ]);
         let mut cells = proposed.clone();
-        // Where details are stored they are newer, and only they know whether the product was corrected since.
+        // Remembered cells are newer than the amended filing, and only they show whether the product has changed.
         let earlier = known.earlier.into_iter().flatten();
-        cells.extend(earlier.filter(|(cell, _)| known.stored.is_none() || matches!(cell, C::Net | C::Origin)));
+        cells.extend(earlier.filter(|(cell, _)| known.stored.is_none() || is_per_shipment(*cell)));
         if let Some(stored) = &known.stored {
-            let holds = |cell: C| stored.basis == basis || matches!(cell, C::Name | C::Elements | C::BookItem);
-            cells.extend(stored.cells.clone().into_iter().filter(|(cell, _)| holds(*cell)));
+            // A corrected tariff code or unit invalidates the remembered commodity code and statutory units.
+            let is_valid = |cell: C| stored.basis == basis || matches!(cell, C::Name | C::Elements | C::BookItem);
+            cells.extend(stored.cells.clone().into_iter().filter(|(cell, _)| is_valid(*cell)));
         }
         cells.extend(typed.into_iter().flatten().map(|(cell, text)| (*cell, tidy(text))));
-        cells.retain(|cell, _| !matches!(cell, C::Net | C::Origin) || known.lacking.contains(cell));
+        cells.retain(|cell, _| !is_per_shipment(*cell) || known.lacking.contains(cell));
         normalise(&mut cells, boxes);
         shown.cells = cells;
         Self {
@@ -87,7 +91,7 @@ impl Row {
     /// The details to remember, if they differ from the stored ones.
     pub(super) fn changed_details(&self) -> Option<ProductDeclaration> {
         let mut cells = self.shown.cells.clone();
-        cells.retain(|cell, text| !matches!(cell, C::Net | C::Origin) && self.proposed.get(cell) != Some(&*text));
+        cells.retain(|cell, text| !is_per_shipment(*cell) && self.proposed.get(cell) != Some(&*text));
         let details = ProductDeclaration {
             basis: self.basis.clone(),
             cells,
@@ -118,8 +122,10 @@ impl Row {
             issues.problems.push(UserError::from(error).at(&field(cell)));
         }
         let code = self.cell(C::Code);
-        let other = |hs: &&String| is_digits(code, 10..=10) && !code.starts_with(hs.as_str());
-        if let Some(hs) = self.hs.as_ref().filter(other) {
+        if let Some(hs) = &self.hs
+            && is_digits(code, 10..=10)
+            && !code.starts_with(hs.as_str())
+        {
             let warning = ErrorCode::DeclarationOtherCode.with("hs", hs);
             issues.warnings.push(warning.at(&field(C::Code)));
         }
@@ -133,6 +139,11 @@ impl Row {
             issues.warnings.push(warning);
         }
     }
+}
+
+/// Whether a cell describes one shipment. It can be entered only if the records lack it, and is not remembered.
+const fn is_per_shipment(cell: C) -> bool {
+    matches!(cell, C::Net | C::Origin)
 }
 
 /// Brings cells into the form in which they are printed, and drops empty ones.
@@ -162,7 +173,7 @@ fn normalise(cells: &mut Cells, boxes: &Boxes) {
     cells.retain(|_, text| !text.is_empty());
 }
 
-/// Splits elements into brand type, preference and the rest, if they begin with the first two.
+/// Splits declaration elements such as `0|2|cotton` into brand type (0 to 4), tariff preference (0 to 2) and the rest.
 fn split_elements(elements: &str) -> Option<(&str, &str, &str)> {
     let (brand, rest) = elements.split_once('|')?;
     let (preference, rest) = rest.split_once('|')?;
@@ -228,6 +239,8 @@ pub(super) fn columns(rows: &[Row], regime: Regime, issues: &Issues) -> Vec<C> {
     let mut columns = vec![C::Code, C::Name, C::Elements, C::FirstUnit, C::SecondUnit];
     let others = [C::FirstFactor, C::SecondFactor, C::Net, C::Origin];
     columns.extend(others.into_iter().filter(is_needed));
-    columns.extend((regime == Regime::Cn1210).then_some(C::BookItem));
+    if regime == Regime::Cn1210 {
+        columns.push(C::BookItem);
+    }
     columns
 }

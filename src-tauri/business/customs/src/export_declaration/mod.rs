@@ -50,7 +50,7 @@ struct Issues {
     warnings: Vec<UserError>,
 }
 
-/// A declaration as it stands.
+/// A declaration built from the records and the input so far, which may still have problems.
 pub(crate) struct Prepared {
     /// Its body and private fields.
     draft: FilingDraft,
@@ -70,7 +70,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &Subject, input: &Declarati
     let documents = &prepared.documents;
     let issues = &prepared.issues;
     let regime = prepared.draft.regime;
-    // While entries are missing, the obstacles to the messages would only repeat them.
+    // The declarant's findings also list what blocks the customs messages, which would repeat the draft's own issues.
     let findings = if issues.problems.is_empty() && issues.warnings.is_empty() {
         case::declarant_findings(workspace, &prepared.cargo, documents)?
     } else {
@@ -154,7 +154,7 @@ impl Prepared {
     }
 }
 
-/// The form of a filing. One that was entered field by field gets its details from what is remembered.
+/// The form of a signed filing. If it lacks the private field `export_form`, the remembered boxes and cells are used.
 pub(crate) fn filing_file(workspace: &Workspace, filing: &Subject, format: DeclarationFormat) -> Result<GeneratedFile> {
     let filing = filings::find_filing(workspace, filing)?;
     let regime = filing.declaration.regime;
@@ -184,10 +184,14 @@ fn write_file(
     notice: Option<&str>,
     format: DeclarationFormat,
 ) -> Result<GeneratedFile> {
-    let excess = (form.items.len() > form::MAX_ITEMS).then_some("declaration.notice-split");
-    let keys = ["declaration.notice"].into_iter().chain(notice).chain(excess);
+    let mut keys = vec!["declaration.notice"];
+    keys.extend(notice);
+    if form.items.len() > form::MAX_ITEMS {
+        keys.push("declaration.notice-split");
+    }
     let most = form::MAX_ITEMS.to_string();
     let notice: String = keys
+        .into_iter()
         .map(|key| translate(Language::Zh, key, &[("most", &most)]))
         .collect();
     let content = render::write(form, &notice, format, workspace.clock.now())?;

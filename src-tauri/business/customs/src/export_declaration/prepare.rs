@@ -15,7 +15,7 @@ use crate::cases::types::{
 };
 use crate::cases::{ceb, codes, draft, units};
 use crate::trade_documents::NO_TRANSPORT_DOCUMENT;
-use crate::trade_documents::costs::Terms;
+use crate::trade_documents::costs::{Costs, Terms};
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
 use crate::valuation::Valuation;
 use ::goods::supply_chain::products::articles::units_fit;
@@ -36,7 +36,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::details::DetailsReader;
 
-/// The boxes that an amendment takes over from the version before, unless the records fill them by now.
+/// The boxes that an amendment copies from the amended version, unless the records state them.
 const OF_THE_SHIPMENT: [B; 13] = [
     B::Transport,
     B::Bill,
@@ -57,7 +57,7 @@ const OF_THE_SHIPMENT: [B; 13] = [
 pub(super) struct Head {
     pub(super) asked: Vec<(B, BoxNeed)>,
     boxes: Boxes,
-    /// The consignor, and the details about it if the input changes them.
+    /// The consignor and its boxes to remember, if the input changes them.
     pub(super) changed: Option<(Subject, FirmDeclaration)>,
 }
 
@@ -82,14 +82,13 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &Subject, input: &Declara
     let amends = open_filing(workspace, shipment, input.regime)?;
     let regime = input.regime.or(amends.as_ref().map(|filing| filing.declaration.regime));
     let (mut draft, mut cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, None)?;
-    let earlier = amends
-        .as_ref()
-        .map(|filing| details_of(workspace, filing))
-        .transpose()?
-        .flatten()
-        .unwrap_or_default();
+    let earlier = match &amends {
+        Some(filing) => details_of(workspace, filing)?.unwrap_or_default(),
+        None => DeclarationDetails::default(),
+    };
     let mut issues = Issues::default();
     let stated = stated_goods(input, amends.as_ref(), &earlier, &cargo.assumed, &mut issues);
+    // The first draft assumed the ordered quantities, which the stated ones replace.
     if stated.is_some() {
         (draft, cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, stated.as_deref())?;
     }
@@ -162,7 +161,7 @@ fn stated_goods(
     stated.retain(|line| {
         let is_ordered = assumed
             .iter()
-            .any(|one| one.product == line.product && units_fit(one.quantity.unit, line.quantity.unit));
+            .any(|ordered| ordered.product == line.product && units_fit(ordered.quantity.unit, line.quantity.unit));
         if !is_ordered {
             issues
                 .warnings
@@ -177,7 +176,7 @@ fn stated_goods(
 fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>) -> Result<Option<FilingView>> {
     let state = workspace.pending().state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
-    let is_ours = |one: &&Subject| one.is_a(SubjectType::Filing) && one.owner() == Some(workspace.party());
+    let is_ours = |subject: &&Subject| subject.is_a(SubjectType::Filing) && subject.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {
         let filing = find_filing(workspace, subject)?;
         let is_open = filing.status.is_undecided() || filing.status == FilingStatus::Held;
@@ -200,11 +199,12 @@ fn write_addressing(body: &mut Value, input: &DeclarationInput, amends: Option<&
 }
 
 impl Sources<'_> {
+    /// Fills the header boxes from all sources, and works out which of the entered ones to remember.
     fn head(&self) -> Result<Head> {
         let mut recorded = source::recorded_boxes(&self.consignment);
         let mut proposed = source::proposed_boxes(&self.consignment);
         if self.regime != Regime::Cn0110 {
-            // A parcel may go by post, which is no mode of a shipment.
+            // A shipment cannot record "by post", so in e-commerce the user may change the mode of transport.
             proposed.extend(recorded.remove_entry(&B::Transport));
         }
         let asked = boxes::asked(self.regime, &recorded);
@@ -216,9 +216,17 @@ impl Sources<'_> {
         let of_messages = saved.as_ref().map(boxes_of).unwrap_or_default();
         let mut earlier = self.earlier.boxes.clone();
         earlier.retain(|name, _| OF_THE_SHIPMENT.contains(name));
-        let ours = &firm.boxes;
-        let here = firm.boxes_at(exit);
-        let layers = [&of_messages, ours, &proposed, &here, &earlier, &entered, &recorded];
+        let of_exit = firm.boxes_at(exit);
+        // In rising precedence.
+        let layers = [
+            &of_messages,
+            &firm.boxes,
+            &proposed,
+            &of_exit,
+            &earlier,
+            &entered,
+            &recorded,
+        ];
         let mut boxes = boxes::resolve(self.regime, &layers);
         boxes.retain(|name, _| recorded.contains_key(name) || asked.iter().any(|(asked, _)| asked == name));
         let changed = firm.clone().with_entered(exit, &entered, &boxes);
@@ -236,16 +244,20 @@ impl Sources<'_> {
         products.sort_unstable();
         let earlier = self.earlier.cells_by_product();
         let mut rows = Vec::new();
-        for places in &products {
-            let Some(first) = places.first() else { continue };
+        for line_indices in &products {
+            let Some(first) = line_indices.first() else { continue };
             let product = &goods[*first].product.view;
             let unit = lines[*first].quantity.unit;
-            let own = || places.iter().map(|at| &lines[*at]);
-            let lacking = [
-                own().any(|line| line.net.is_none()).then_some(C::Net),
-                own().any(|line| line.origin.is_none()).then_some(C::Origin),
-            ];
-            let millionths = own().fold(0_i64, |sum, line| sum.saturating_add(line.quantity.millionths_in(unit)));
+            let product_lines = || line_indices.iter().map(|at| &lines[*at]);
+            let mut lacking = Vec::new();
+            if product_lines().any(|line| line.net.is_none()) {
+                lacking.push(C::Net);
+            }
+            if product_lines().any(|line| line.origin.is_none()) {
+                lacking.push(C::Origin);
+            }
+            let millionths =
+                product_lines().fold(0_i64, |sum, line| sum.saturating_add(line.quantity.millionths_in(unit)));
             let shown = DeclarationRow {
                 product: product.subject.clone(),
                 number: product.number.clone(),
@@ -255,16 +267,18 @@ impl Sources<'_> {
             let known = Known {
                 product,
                 code: goods[*first].product.china_tariff(self.workspace)?,
-                lacking: lacking.into_iter().flatten().collect(),
+                lacking,
                 earlier: earlier.get(product.subject.as_str()).map(|cells| (*cells).clone()),
                 stored: self.reader.read(&product.subject)?,
             };
             let mut row = Row::new(known, shown, self.input.goods.get(product.subject.as_str()), boxes);
             self.add_saved_units(&mut row)?;
             if row.lacking.contains(&C::Net) {
-                source::spread(lines, places, grams(row.cell(C::Net)), |line, part| line.net = part);
+                source::spread(lines, line_indices, grams(row.cell(C::Net)), |line, part| {
+                    line.net = part;
+                });
             }
-            for at in places {
+            for at in line_indices {
                 lines[*at].origin.get_or_insert_with(|| row.cell(C::Origin).to_owned());
             }
             rows.push(row);
@@ -304,10 +318,14 @@ impl Sources<'_> {
     /// Writes the public part over the general draft, which keeps identifiers and certificates.
     fn write_body(&self, draft: &mut FilingDraft, details: &DeclarationDetails, lines: &mut [Line]) {
         let gross = grams(text_of(&details.boxes, B::Gross));
-        // The form has no gross mass by line, but a filing does.
+        // A filing needs a gross mass for each line. If one is missing or below the net mass, the total is divided in
+        // proportion to the net masses.
         let nets: Option<Vec<i64>> = lines.iter().map(|line| line.net).collect();
         let is_unweighed = lines.iter().any(|line| line.gross < line.net);
-        if let Some((gross, nets)) = gross.zip(nets).filter(|_| is_unweighed) {
+        if is_unweighed
+            && let Some(gross) = gross
+            && let Some(nets) = nets
+        {
             for (line, part) in lines.iter_mut().zip(source::split(gross, nets.into_iter())) {
                 line.gross = Some(part).max(line.net);
             }
@@ -334,11 +352,10 @@ impl Sources<'_> {
 
     /// The Incoterm, and the costs as entered now or for the version before.
     fn terms(&self, amends: Option<&FilingView>, issues: &mut Issues) -> Result<Terms> {
-        let earlier = amends.map(|filing| declaration_document(self.workspace, filing));
-        let mut costs = earlier
-            .transpose()?
-            .and_then(|earlier| earlier.costs)
-            .unwrap_or_default();
+        let mut costs = match amends {
+            Some(filing) => declaration_document(self.workspace, filing)?.costs.unwrap_or_default(),
+            None => Costs::new(),
+        };
         for (cost, text) in &self.input.costs {
             costs.remove(cost);
             match Decimal::parse(text) {
@@ -435,13 +452,15 @@ fn check_goods(declared: &DeclarationDocument, rows: &[Row], items: usize, issue
 
 fn check_value(declared: &DeclarationDocument, issues: &mut Issues) {
     let Some(valuation) = Valuation::from_declared(declared) else {
-        let lacking = (!declared.lines.is_empty()).then_some(ErrorCode::DeclarationNoPrices);
-        issues.problems.extend(lacking.map(UserError::from));
+        if !declared.lines.is_empty() {
+            issues.problems.push(ErrorCode::DeclarationNoPrices.into());
+        }
         return;
     };
     for cost in valuation.missing_costs() {
         let field = format!("costs.{}", wire_name(cost));
-        if issues.problems.iter().all(|known| known.field.as_ref() != Some(&field)) {
+        let is_reported = issues.problems.iter().any(|known| known.field.as_ref() == Some(&field));
+        if !is_reported {
             issues.problems.push(ErrorCode::DeclarationCost.at(&field));
         }
     }

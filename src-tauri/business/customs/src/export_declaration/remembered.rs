@@ -1,4 +1,4 @@
-//! What is entered once and proposed from then on: sealed details about each product and about our firm.
+//! The sealed details that remember input about each product and our firm, so that later declarations propose it.
 
 use crate::cases::form_details::{Boxes, Cells};
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,8 @@ use workspace::records::shape::Shape;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct ProductDeclaration {
-    /// The product's tariff code and unit at the time. When they are corrected, code and units are asked again.
+    /// The product's tariff code and unit when the cells were entered. If either changes, the commodity code and the
+    /// statutory units must be entered again.
     pub(super) basis: String,
     pub(super) cells: Cells,
 }

@@ -57,6 +57,7 @@ fn digits(number: Option<Decimal>, decimals: usize) -> String {
     format!("{whole}.{part:0<decimals$}").trim_end_matches('.').to_owned()
 }
 
+/// A cell that a spreadsheet stores as a number.
 fn number(number: Option<Decimal>, decimals: usize) -> Cell {
     let digits = digits(number, decimals);
     let scale = digits.split_once('.').map_or(0, |(_, part)| part.len());
@@ -100,6 +101,7 @@ impl Layout<'_> {
         minor_digits(&self.0.currency).into()
     }
 
+    /// The duty treatment. Only general trade has a levy box, so other regimes leave it blank.
     fn duty(&self) -> Cell {
         text(if self.0.boxes.contains_key(&B::Levy) { DUTY } else { "" })
     }
@@ -116,23 +118,23 @@ impl Layout<'_> {
             labelled("申报日期", ""),
             labelled("备案号", ""),
         ];
-        let five = [6.0, 3.0, 3.0, 3.0, 3.0];
-        sheet.add_boxes(&five, row);
+        let five_widths = [6.0, 3.0, 3.0, 3.0, 3.0];
+        sheet.add_boxes(&five_widths, row);
         let row = vec![
             self.cell("境外收货人", B::Consignee),
             self.cell("运输方式", B::Transport),
             self.cell("运输工具名称及航次号", B::Conveyance),
             self.cell("提运单号", B::Bill),
         ];
-        let four = [6.0, 3.0, 3.0, 6.0];
-        sheet.add_boxes(&four, row);
+        let four_widths = [6.0, 3.0, 3.0, 6.0];
+        sheet.add_boxes(&four_widths, row);
         let row = vec![
             self.firm("生产销售单位", B::Producer, &[B::ProducerCode]),
             self.cell("监管方式", B::Mode),
             self.cell("征免性质", B::Levy),
             self.cell("许可证号", B::Licence),
         ];
-        sheet.add_boxes(&four, row);
+        sheet.add_boxes(&four_widths, row);
         let row = vec![
             self.cell("合同协议号", B::Contract),
             self.cell("贸易国（地区）", B::TradeCountry),
@@ -140,7 +142,7 @@ impl Layout<'_> {
             self.cell("指运港", B::Port),
             self.cell("离境口岸", B::ExitPort),
         ];
-        sheet.add_boxes(&five, row);
+        sheet.add_boxes(&five_widths, row);
         let row = vec![
             self.cell("包装种类", B::PackageKind),
             self.cell("件数", B::Packages),
@@ -257,13 +259,16 @@ impl Layout<'_> {
         let count = Cell::new(Style::CompactStrong, format!("共 {} 项", self.0.items.len()));
         let sums = vec![count, money("总价合计", self.0.total), money("FOB 总价", self.0.fob)];
         sheet.add_boxes(&[1.0; 3], sums);
-        let promises = [
+        let confirmations = [
             "特殊关系确认：",
             "价格影响确认：",
             "支付特许权使用费确认：",
             "自报自缴：",
         ];
-        sheet.add_boxes(&[1.0; 4], promises.map(|label| Cell::new(Style::Muted, label)).to_vec());
+        sheet.add_boxes(
+            &[1.0; 4],
+            confirmations.map(|label| Cell::new(Style::Muted, label)).to_vec(),
+        );
         let agent = self.firm("申报单位", B::Agent, &[B::AgentCode]);
         let row = vec![
             labelled("报关人员　　　　　报关人员证号　　　　　电话", "").with_lines_of(agent),

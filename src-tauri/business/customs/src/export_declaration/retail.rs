@@ -1,4 +1,5 @@
-//! Gives the declarations of parcels the details and checks of single declarations, so that nothing is entered twice.
+//! Lets parcel declarations use the remembered boxes and cells and the checks of a shipment's export declaration, so
+//! that nothing is entered twice.
 
 pub use super::boxes::fault as box_fault;
 pub use crate::cases::codes::{is_digits, tidy};
@@ -64,9 +65,9 @@ pub fn review_header(elements: Vec<Element>, packs: &Packs) -> Vec<DataElement> 
 pub struct RetailProduct {
     pub subject: Subject,
     pub view: ProductView,
-    /// Those of its listing.
+    /// The product identifiers in the product's listing.
     pub identifiers: Identifiers,
-    /// For the EU.
+    /// The description of the goods in a declaration to the EU.
     pub description: String,
     row: Row,
 }
@@ -116,11 +117,11 @@ impl RetailProduct {
             .transpose()
     }
 
-    /// Name, text and problem of each cell that a line of it needs under 9610.
+    /// The name, text and problem of each cell that is needed to export `line` under regime 9610 (retail parcels).
     pub fn checked_cells(&self, line: &DeclaredLine) -> Vec<(String, &str, Option<UserError>)> {
         let mut issues = Issues::default();
         self.row.check(0, line, Regime::Cn9610, &mut issues);
-        // Nobody reads the warnings of each parcel, so they stop it.
+        // Nobody reads the warnings of each parcel, so a warning blocks the parcel as a problem does.
         issues.problems.append(&mut issues.warnings);
         let checked = |cell: C| {
             let field = Some(format!("goods.0.{}", wire_name(cell)));

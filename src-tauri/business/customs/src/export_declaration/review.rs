@@ -38,7 +38,8 @@ pub(crate) fn file(
     prepared.file(workspace, format)
 }
 
-/// A locked device, or one whose mandate lacks annotations, still gets its form; the input then stays in its draft.
+/// Signs the records that remember the input. A failure is only logged, so that a device that is locked or may not sign
+/// annotations still gets its form.
 fn remember(workspace: &Workspace, prepared: &Prepared) {
     let signed = prepared.remember(workspace).and_then(|changes| {
         if changes.is_empty() {

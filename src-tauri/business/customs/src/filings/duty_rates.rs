@@ -27,8 +27,8 @@ const HEADERS: [&str; 5] = [
     "to until validto validuntil enddate gültigbis bis 截止日期",
 ];
 
-/// The rates of the first sheet that has such a header. One faulty row refuses the file, as a gap could select another
-/// row's rate.
+/// Reads the first sheet that has columns for code and rate. One faulty row refuses the whole file: if the row were
+/// skipped, its goods could get the rate of a shorter code.
 pub fn read(bytes: &[u8]) -> Result<Vec<DutyRate>> {
     let too_large = || ErrorCode::FilingsRatesLarge.with("expected", MAX_ROWS);
     if bytes.len() > MAX_FILE_BYTES {
@@ -36,7 +36,7 @@ pub fn read(bytes: &[u8]) -> Result<Vec<DutyRate>> {
     }
     for rows in raw::read_sheets(bytes, MAX_ROWS + HEADER_ROWS + 1)? {
         let mut headers = rows.iter().take(HEADER_ROWS).map(|row| columns(row)).enumerate();
-        if let Some((at, columns)) = headers.find(|(_, columns)| columns[0].is_some() && columns[1].is_some()) {
+        if let Some((at, columns)) = headers.find(|(_, [code, rate, ..])| code.is_some() && rate.is_some()) {
             return match &rows[at + 1..] {
                 [] => break,
                 rows if rows.len() > MAX_ROWS => Err(too_large()),
@@ -47,6 +47,7 @@ pub fn read(bytes: &[u8]) -> Result<Vec<DutyRate>> {
     Err(ErrorCode::FilingsRatesColumns.into())
 }
 
+/// The position of each column of [`HEADERS`] in a header row.
 fn columns(row: &[Cell]) -> [Option<usize>; 5] {
     let plain = |cell: &Cell| -> String {
         cell.text
@@ -59,13 +60,14 @@ fn columns(row: &[Cell]) -> [Option<usize>; 5] {
     HEADERS.map(|known| {
         names
             .iter()
-            .position(|name| known.split_whitespace().any(|one| one == name))
+            .position(|name| known.split_whitespace().any(|header| header == name))
     })
 }
 
 fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<DutyRate>> {
-    // A workbook stores a cell that shows 12 % as 0.12.
-    let numbers = rows.iter().filter_map(|row| row.get(columns[1]?));
+    // A workbook stores a cell that shows 12 % as 0.12. If most rates are below 1, all numeric ones are such fractions.
+    let [_, rate_column, ..] = columns;
+    let numbers = rows.iter().filter_map(|row| row.get(rate_column?));
     let numbers: Vec<&Cell> = numbers.filter(|cell| cell.is_numeric && cell.text != "0").collect();
     let are_fractions = numbers.iter().filter(|cell| cell.text.starts_with("0.")).count() * 2 > numbers.len();
     let empty = Cell::default();
@@ -82,9 +84,10 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
                 .with("value", excerpt(cell))
         };
         let day = |cell: &Cell| {
-            (!cell.text.is_empty())
-                .then(|| parse_day(cell).ok_or_else(|| wrong(cell)))
-                .transpose()
+            if cell.text.is_empty() {
+                return Ok(None);
+            }
+            parse_day(cell).map(Some).ok_or_else(|| wrong(cell))
         };
         let percent = parse_rate(rate, are_fractions);
         // A duty by weight or number is kept as text, so that its goods do not get the rate of a shorter code.
@@ -130,7 +133,7 @@ fn parse_code(cell: &Cell) -> Option<String> {
     ((2..=10).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(digits)
 }
 
-/// `13.1 EUR/hl` or `9 % + EA`, but not `n/a` or `#DIV/0!`.
+/// Whether a rate is a specific or compound duty: `13.1 EUR/hl` or `9 % + EA`, but not `n/a` or `#DIV/0!`.
 fn is_specific(text: &str) -> bool {
     let has_mark = ["/", " +", "%+", "€", "EUR"].iter().any(|mark| text.contains(mark));
     has_mark && text.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '€' | 'E'))

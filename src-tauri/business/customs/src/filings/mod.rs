@@ -1,4 +1,4 @@
-//! The declarant's side of customs beyond the filing itself: complete data sets and their files, and the user's rules.
+//! Checks a declaration to the EU for completeness and exports it, and loads the user's rule pack and duty rates.
 
 pub mod calls;
 pub mod duty_rates;
@@ -92,7 +92,7 @@ fn xml_file(declaration: &Declaration, format: FilingFormat, packs: &Packs, lang
     Ok(CheckedXml::new(declaration, format, packs, language)?.write())
 }
 
-/// A declaration that can be written as XML. A preview needs to know no more.
+/// A declaration that has passed the checks for an XML file. A preview runs the checks without writing the file.
 pub struct CheckedXml<'a> {
     declaration: &'a Declaration,
     format: FilingFormat,
@@ -108,8 +108,8 @@ impl<'a> CheckedXml<'a> {
         } else {
             review(declaration, declaration.data_set.into(), packs)
         };
-        let mut stated = found.iter().filter(|one| !one.value.is_empty());
-        if let Some((wrong, problem)) = stated.find_map(|one| Some((one, one.problem.as_ref()?))) {
+        let mut stated = found.iter().filter(|element| !element.value.is_empty());
+        if let Some((wrong, problem)) = stated.find_map(|element| Some((element, element.problem.as_ref()?))) {
             let error = ErrorCode::FilingsMalformed.with("element", element_label(wrong, language));
             return Err(error.with("why", problem.http_message(language)));
         }
@@ -135,18 +135,19 @@ fn pretty(value: &impl serde::Serialize) -> Result<Vec<u8>> {
     serde_json::to_vec_pretty(value).map_err(UserError::bad_reply)
 }
 
+/// The JSON of the entry summary declaration (ENS). `all` lists the header's elements first, then those of each item.
 fn entry_summary(all: &[DataElement]) -> Value {
     let listed = |elements: &[DataElement]| -> Vec<Value> {
-        let known = elements.iter().filter(|one| !one.value.is_empty());
+        let known = elements.iter().filter(|element| !element.value.is_empty());
         known
-            .map(|one| json!({ "element": one.number, "name": one.name, "value": one.value }))
+            .map(|element| json!({ "element": element.number, "name": element.name, "value": element.value }))
             .collect()
     };
-    let problem = |one: &DataElement| {
-        let problem = one.problem.as_ref()?;
-        Some(json!({ "item": one.item, "name": one.name, "code": problem.code }))
+    let problem = |element: &DataElement| {
+        let problem = element.problem.as_ref()?;
+        Some(json!({ "item": element.item, "name": element.name, "code": problem.code }))
     };
-    let mut parts = all.chunk_by(|one, next| one.item == next.item).map(listed);
+    let mut parts = all.chunk_by(|element, next| element.item == next.item).map(listed);
     let header = parts.next();
     json!({
         "entry_summary": "house",
@@ -169,24 +170,25 @@ fn workbook(title: &str, columns: &[&str], rows: Vec<Vec<Cell>>, language: Langu
 fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
     let currency = all
         .iter()
-        .find(|one| one.name == "currency")
-        .map_or("", |one| &one.value);
-    let row = |one: &DataElement| {
-        let is_amount = !one.value.is_empty() && AMOUNTS.contains(&one.name.as_str());
-        let basis = if one.compared {
+        .find(|element| element.name == "currency")
+        .map_or("", |element| &element.value);
+    let row = |element: &DataElement| {
+        let is_amount = !element.value.is_empty() && AMOUNTS.contains(&element.name.as_str());
+        let basis = if element.compared {
             "filings.compared"
         } else {
             "filings.unchecked"
         };
         let cells = [
-            element_label(one, language),
-            one.number.clone(),
+            element_label(element, language),
+            element.number.clone(),
             if is_amount {
-                format!("{} {currency}", one.value)
+                format!("{} {currency}", element.value)
             } else {
-                one.value.clone()
+                element.value.clone()
             },
-            one.problem
+            element
+                .problem
                 .as_ref()
                 .map(|problem| problem.message(language))
                 .unwrap_or_default(),
@@ -194,7 +196,9 @@ fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
         ];
         Vec::from(cells.map(Cell::Text))
     };
-    let shown = all.iter().filter(|one| one.required || !one.value.is_empty());
+    let shown = all
+        .iter()
+        .filter(|element| element.required || !element.value.is_empty());
     let columns = ["element", "number", "value", "problem", "annex"];
     workbook("filings.data", &columns, shown.map(row).collect(), language)
 }

@@ -37,23 +37,21 @@ fn faulty(rule: &str, member: &str) -> UserError {
     ErrorCode::FilingsPackRule.with("rule", rule).with("member", member)
 }
 
-/// Checks what all rules share. A member that was not understood is refused, since it may be a misspelt date.
+/// Compares the JSON as `written` with what was `understood` when it was parsed, and checks the common members. A
+/// member that parsing dropped is refused, since it may be a misspelt date. `rule` is the id of the enclosing rule.
 fn check_members(written: &Value, understood: &Value, rule: &str) -> Result<()> {
     let rule = written["id"].as_str().unwrap_or(rule);
-    for (one, other) in written
-        .as_array()
-        .into_iter()
-        .flatten()
-        .zip(understood.as_array().into_iter().flatten())
+    if let Some(written) = written.as_array()
+        && let Some(understood) = understood.as_array()
     {
-        check_members(one, other, rule)?;
+        for (written, understood) in written.iter().zip(understood) {
+            check_members(written, understood, rule)?;
+        }
     }
-    for (name, value) in written
-        .as_object()
-        .into_iter()
-        .flatten()
-        .filter(|member| !member.1.is_null())
-    {
+    for (name, value) in written.as_object().into_iter().flatten() {
+        if value.is_null() {
+            continue;
+        }
         let is_valid = match name.as_str() {
             _ if understood.get(name).is_none() => false,
             "id" | "source" => value.as_str().is_some_and(|text| !text.trim().is_empty()),
@@ -71,18 +69,19 @@ fn check_members(written: &Value, understood: &Value, rule: &str) -> Result<()> 
     Ok(())
 }
 
-/// Every consignment must meet a duty, a VAT scheme and at most one VAT rate.
+/// Requires a fallback duty and VAT scheme that apply to any consignment on any day, and refuses VAT rates of one
+/// country whose periods overlap.
 fn check_charges(packs: &Packs) -> Result<()> {
     let eu = &packs.eu;
-    let is_lasting = |rule: &RuleInfo| rule.from.is_none() && rule.until.is_none();
+    let is_undated = |rule: &RuleInfo| rule.from.is_none() && rule.until.is_none();
     let has_duty = eu.duties.iter().any(|duty| {
         let is_general = duty.up_to.is_none() && !duty.consumers && duty.except.is_empty();
-        is_lasting(&duty.rule) && is_general && duty.reckoning == DutyCalculation::ByTariff
+        is_undated(&duty.rule) && is_general && duty.reckoning == DutyCalculation::ByTariff
     });
     let has_vat = eu
         .vat_schemes
         .last()
-        .is_some_and(|scheme| is_lasting(&scheme.rule) && !scheme.low_value);
+        .is_some_and(|scheme| is_undated(&scheme.rule) && !scheme.low_value);
     let parts = [
         ("eu.duties", has_duty),
         ("eu.vat_schemes", has_vat),
@@ -91,7 +90,7 @@ fn check_charges(packs: &Packs) -> Result<()> {
         ("cn", !packs.cn.is_empty()),
         ("bases", !packs.bases.is_empty()),
     ];
-    if let Some((part, _)) = parts.iter().find(|part| !part.1) {
+    if let Some((part, _)) = parts.iter().find(|(_, is_present)| !is_present) {
         return Err(ErrorCode::FilingsPackGap.with("what", part));
     }
     let mut rates: Vec<_> = eu.vat_rates.iter().collect();

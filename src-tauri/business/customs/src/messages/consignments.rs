@@ -29,35 +29,42 @@ impl CollectedDocuments {
         }
         let orders = index_by(&self.orders, |order| order.number.as_deref());
         let waybills = index_by(&self.waybills, |waybill| waybill.number.as_deref());
-        let carried = index_by(&self.waybills, |waybill| waybill.order.as_deref());
+        let waybills_by_order = index_by(&self.waybills, |waybill| waybill.order.as_deref());
         let mut payments = self.payments_by_order();
 
-        let ordered =
+        let order_of =
             |declared: &DeclarationDocument| declared.order.as_deref().and_then(|number| orders.get(number).copied());
         let declared = self
             .declarations
             .iter()
-            .map(|document| (Some(document), ordered(document)));
-        let named: BTreeSet<Option<&str>> = self
+            .map(|document| (Some(document), order_of(document)));
+        let declared_orders: BTreeSet<Option<&str>> = self
             .declarations
             .iter()
             .map(|document| document.order.as_deref())
             .collect();
-        let loose = |order: &&Order| order.number.is_none() || !named.contains(&order.number.as_deref());
-        let loose = self.orders.iter().filter(loose).map(|order| (None, Some(order)));
+        let is_undeclared =
+            |order: &&Order| order.number.is_none() || !declared_orders.contains(&order.number.as_deref());
+        let undeclared = self
+            .orders
+            .iter()
+            .filter(is_undeclared)
+            .map(|order| (None, Some(order)));
 
         let mut all = Vec::new();
-        let mut used = BTreeSet::new();
-        let mut settled = BTreeSet::new();
-        for (declaration, order) in declared.chain(loose) {
-            let number = declaration.map_or(order.and_then(|order| order.number.as_deref()), |document| {
-                document.order.as_deref()
-            });
+        let mut assigned_waybills = BTreeSet::new();
+        let mut assigned_orders = BTreeSet::new();
+        for (declaration, order) in declared.chain(undeclared) {
+            let number = match declaration {
+                Some(declaration) => declaration.order.as_deref(),
+                None => order.and_then(|order| order.number.as_deref()),
+            };
+            // The waybill that the declaration names counts before one that names the order.
             let document = declaration.and_then(|document| document.transport_document.as_deref());
             let waybill = document.and_then(|document| waybills.get(document));
-            let waybill = waybill.or_else(|| carried.get(number?)).copied();
-            used.extend(waybill.and_then(|waybill| waybill.number.as_deref()));
-            settled.extend(number);
+            let waybill = waybill.or_else(|| waybills_by_order.get(number?)).copied();
+            assigned_waybills.extend(waybill.and_then(|waybill| waybill.number.as_deref()));
+            assigned_orders.extend(number);
             all.push(TradeDocuments {
                 declaration: declaration.cloned(),
                 orders: order.cloned().into_iter().collect(),
@@ -68,12 +75,18 @@ impl CollectedDocuments {
                 ..TradeDocuments::default()
             });
         }
-        let unused = |waybill: &&Waybill| waybill.number.as_deref().is_none_or(|number| !used.contains(number));
+        // The remaining waybills and payments form consignments of their own.
+        let unused = |waybill: &&Waybill| {
+            waybill
+                .number
+                .as_deref()
+                .is_none_or(|number| !assigned_waybills.contains(number))
+        };
         all.extend(self.waybills.iter().filter(unused).map(|waybill| TradeDocuments {
             waybill: Some(waybill.clone()),
             ..TradeDocuments::default()
         }));
-        payments.retain(|order, _| !settled.contains(order));
+        payments.retain(|order, _| !assigned_orders.contains(order));
         all.extend(payments.into_values().map(|payments| TradeDocuments {
             payments,
             ..TradeDocuments::default()

@@ -60,7 +60,8 @@ pub struct Element {
     pub record: Option<Hash>,
 }
 
-/// Field, its element number in H7 and in H1 (empty if none), and the field of another document that it repeats.
+/// A field's name, its element number in H7, its number in H1, and the path of the same value in another document. An
+/// empty string means that there is none.
 pub(super) type ElementMapping = (&'static str, &'static str, &'static str, &'static str);
 
 #[rustfmt::skip]
@@ -119,7 +120,7 @@ pub(super) const LINE_ELEMENTS: &[ElementMapping] = &[
 /// The element number for a field of the declaration or of one of its lines.
 pub(super) fn element_number(regime: Regime, is_line: bool, name: &str) -> Option<&'static str> {
     let mut rows = if is_line { LINE_ELEMENTS } else { HEADER_ELEMENTS }.iter();
-    let (_, h7, h1, _) = rows.find(|row| row.0 == name)?;
+    let (_, h7, h1, _) = rows.find(|(field, ..)| *field == name)?;
     let number = if regime == Regime::EuH7 { h7 } else { h1 };
     (!number.is_empty()).then_some(*number)
 }
@@ -145,8 +146,8 @@ pub fn write(documents: &TradeDocuments) -> Result<Declaration, FormatError> {
                 .iter()
                 .map(|twin| format!("{twin}.{name}"))
                 .chain([(*other).to_owned()]);
-            let mut first = others.filter(|other| field_at(&cells, other) == Some(value));
-            let record = first.find_map(|other| documents.source_record(&other));
+            let mut agreeing = others.filter(|other| field_at(&cells, other) == Some(value));
+            let record = agreeing.find_map(|other| documents.source_record(&other));
             Some(Element {
                 element: (!code.is_empty()).then(|| (*code).to_owned()),
                 name: (*name).to_owned(),
@@ -218,14 +219,15 @@ fn read_fields<T: DeserializeOwned + Default>(
             let codes = element.element.as_deref().is_none_or(|code| code == *h7 || code == *h1);
             *name == element.name && codes
         });
-        let mut alone = json!({});
-        if known {
-            set_field(&mut alone, &element.name, element.value.clone());
-        }
         let field = || format!("{path}.{}", excerpt(&element.name));
         if !known {
             deviations.push(FormatError::new("format.unexpected", field()));
-        } else if base::json::from_value::<T>(alone).is_err() {
+            continue;
+        }
+        // Each element is parsed alone first, so that one invalid value does not discard the whole document.
+        let mut alone = json!({});
+        set_field(&mut alone, &element.name, element.value.clone());
+        if base::json::from_value::<T>(alone).is_err() {
             let error = FormatError::new("format.value", field());
             deviations.push(error.with("found", excerpt(&element.value.to_string())));
         } else {

@@ -47,7 +47,7 @@ pub struct Origin {
     pub maker: LocalText,
     /// Place of production, if it is stated.
     pub place: Option<Place>,
-    /// Likewise the end of the day of production.
+    /// The end of the day of production, if it is stated.
     pub at: Option<Time>,
     /// The production record, unless it is withheld.
     pub record: Option<Hash>,
@@ -117,10 +117,11 @@ impl CustomsCase {
 
     fn goods_table(&self, f: &LocaleFormat) -> Section {
         let values = self.values.as_ref();
-        let money = values.map(|values| values.currency.as_str()).unwrap_or_default();
+        let currency = values.map(|values| values.currency.as_str()).unwrap_or_default();
         let row = |(place, line): (usize, &FilingLine)| {
             let value = values.and_then(|values| values.lines.get(place));
             let ids = &line.identifiers;
+            // The EU's document codes for the three product identifiers.
             let ids = [
                 ("C127", &ids.merchant),
                 ("C128", &ids.manufacturer),
@@ -141,7 +142,7 @@ impl CustomsCase {
                 f.quantity(&line.quantity),
                 f.kilograms(line.net_grams).into(),
                 f.kilograms(line.gross_grams).into(),
-                value.map(|value| f.amount(*value, money)).unwrap_or_default().into(),
+                value.map(|value| f.amount(*value, currency)).unwrap_or_default().into(),
             ]
         };
         let columns = vec![
@@ -152,7 +153,7 @@ impl CustomsCase {
             f.right_column(1.1, "quantity"),
             f.right_column(0.85, "net"),
             f.right_column(0.85, "gross-kg"),
-            (right_column(1.2), format!("{} ({money})", f.message("value"))),
+            (right_column(1.2), format!("{} ({currency})", f.message("value"))),
         ];
         let mut rows: Vec<Vec<Cell>> = self.filing.declaration.lines.iter().enumerate().map(row).collect();
         let sums = self.total_rows(f);
@@ -163,10 +164,16 @@ impl CustomsCase {
 
     /// The total rows, with the invoiced freight.
     fn total_rows(&self, f: &LocaleFormat) -> Vec<Vec<Cell>> {
+        // Positions among the columns of `goods_table`.
+        const GOODS: usize = 1;
+        const NET: usize = 5;
+        const GROSS: usize = 6;
+        const VALUE: usize = 7;
         let lines = &self.filing.declaration.lines;
         let row = |name: Cell, value: Cell| {
-            let mut row = vec![Cell::default(); 8];
-            [row[1], row[7]] = [name, value];
+            let mut row = vec![Cell::default(); VALUE + 1];
+            row[GOODS] = name;
+            row[VALUE] = value;
             row
         };
         let strong = |text: String| Cell::new(Style::Strong, text);
@@ -181,10 +188,10 @@ impl CustomsCase {
                 ));
                 rows.push(row(f.message("freight").into(), amount(values.freight).into()));
             }
-            total[7] = strong(amount(values.total()));
+            total[VALUE] = strong(amount(values.total()));
         }
-        total[5] = strong(f.kilograms(lines.iter().map(|line| line.net_grams).sum()));
-        total[6] = strong(f.kilograms(lines.iter().map(|line| line.gross_grams).sum()));
+        total[NET] = strong(f.kilograms(lines.iter().map(|line| line.net_grams).sum()));
+        total[GROSS] = strong(f.kilograms(lines.iter().map(|line| line.gross_grams).sum()));
         rows.push(total);
         rows
     }
@@ -263,35 +270,34 @@ impl CustomsCase {
         }
     }
 
+    /// The certificates, reason, request or grounds of a step that is not a decision.
     fn step_details(&self, f: &LocaleFormat, kind: &str, record: &str) -> Cell {
         let filing = &self.filing;
-        let answers = filing.requests.iter().filter_map(|request| request.answer.as_ref());
-        let mut supplied = answers.filter(|answer| answer.record == record);
-        if let Some(answer) = supplied.next() {
+        let mut answers = filing.requests.iter().filter_map(|request| request.answer.as_ref());
+        if let Some(answer) = answers.find(|answer| answer.record == record) {
             return certificate_numbers(f, answer.certificates.iter()).into();
         }
         let amended = filing.versions.iter().find(|version| version.record == record);
-        let requested = filing
-            .requests
-            .iter()
-            .find(|request| request.record == record)
-            .map(|request| {
-                let until = request
-                    .until
-                    .parse()
-                    .map(|until| f.translate("until", &[("time", &f.date_time(until))]));
-                Cell::from(f.localize(&request.what)).with_line(Style::Muted, until.unwrap_or_default())
-            });
-        let appeals = filing.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
-        let mut appealed = appeals.filter(|appeal| appeal.record == record);
-        let withdrawn = filing.withdrawn.as_deref().filter(|_| kind == "withdrawn");
-        amended
-            .and_then(|version| version.reason.as_deref())
-            .or(withdrawn)
-            .map(Cell::from)
-            .or(requested)
-            .or_else(|| Some(f.localize(&appealed.next()?.grounds).into()))
-            .unwrap_or_default()
+        if let Some(reason) = amended.and_then(|version| version.reason.as_deref()) {
+            return reason.into();
+        }
+        if kind == "withdrawn"
+            && let Some(reason) = filing.withdrawn.as_deref()
+        {
+            return reason.into();
+        }
+        if let Some(request) = filing.requests.iter().find(|request| request.record == record) {
+            let until = request
+                .until
+                .parse()
+                .map(|until| f.translate("until", &[("time", &f.date_time(until))]));
+            return Cell::from(f.localize(&request.what)).with_line(Style::Muted, until.unwrap_or_default());
+        }
+        let mut appeals = filing.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
+        match appeals.find(|appeal| appeal.record == record) {
+            Some(appeal) => f.localize(&appeal.grounds).into(),
+            None => Cell::default(),
+        }
     }
 }
 

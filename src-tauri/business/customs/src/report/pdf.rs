@@ -40,7 +40,7 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
             .body()
             .get("filing")
             .is_some_and(|about| *about == view.subject.as_str());
-        let shown = match &decoded.payload {
+        let disclosed_fields = match &decoded.payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => {
                 vec![private::ENCLOSED_FIELD, DETAILS_FIELD, "persons", "valuation", "values"]
             }
@@ -48,7 +48,7 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
             _ if about_this_filing => Vec::new(),
             _ => continue,
         };
-        source_records.push((decoded.stored.record.id(), shown));
+        source_records.push((decoded.stored.record.id(), disclosed_fields));
     }
     for origin in case::lot_origins(workspace, &consignment)? {
         let record = parse_record_id(&origin.record);
@@ -89,13 +89,13 @@ fn customs_value(documents: &TradeDocuments) -> Option<(Basis, Money)> {
     Some((valuation.basis, Money { amount, currency }))
 }
 
-/// What stands against the goods, then the findings.
+/// The texts of the concerns about the goods, such as a recall, followed by the findings of the checks.
 fn finding_texts(workspace: &Workspace, filing: &Subject, documents: &TradeDocuments) -> Result<Vec<LocalText>> {
     let mut concerns = ::goods::concerns::of(workspace, filing)?;
-    // The decisions and the findings name these.
+    // The report already shows this filing's own decisions, and the findings name missing certificates.
     concerns
         .found
-        .retain(|one| one.subject != *filing && one.kind != ConcernKind::MissingCertificate);
+        .retain(|concern| concern.subject != *filing && concern.kind != ConcernKind::MissingCertificate);
     let reasons = crate::worklist::concerns::reasons(&DeskConcerns {
         is_recall_unknown: concerns.unknown.contains(&ConcernKind::Recall),
         found: concerns.found,

@@ -1,4 +1,7 @@
-//! Chooses and fits the terms of a logistic regression with a ridge penalty, over features that are numbered levels.
+//! Chooses and fits the terms of a logistic regression with a ridge penalty.
+//!
+//! Every feature is categorical, and its values are numbered as *levels*. A *term* is a feature or a pair of features,
+//! with one weight for each level.
 
 /// The penalty while terms are chosen, and that of the final weights.
 const CHOICE_PENALTY: f64 = 5.0;
@@ -39,23 +42,31 @@ impl Fitted {
     }
 }
 
-/// The first and second derivative of the log-likelihood, of one row or of many.
-type Slope = (f64, f64);
+/// The first and the negated second derivative of the log-likelihood, of one row or of many.
+#[derive(Clone, Copy, Default)]
+struct Slope {
+    gradient: f64,
+    curvature: f64,
+}
 
 fn slopes(labels: &[bool], odds: &[f64]) -> Vec<Slope> {
     let slope = |(label, odds): (&bool, &f64)| {
         let chance = 1.0 / (1.0 + (-*odds).exp());
-        (f64::from(u8::from(*label)) - chance, chance * (1.0 - chance))
+        Slope {
+            gradient: f64::from(u8::from(*label)) - chance,
+            curvature: chance * (1.0 - chance),
+        }
     };
     labels.iter().zip(odds).map(slope).collect()
 }
 
 impl Levels {
+    /// The sum of the rows' slopes for each level.
     fn sums(&self, slopes: &[Slope]) -> Vec<Slope> {
-        let mut sums = vec![(0.0, 0.0); self.count];
+        let mut sums = vec![Slope::default(); self.count];
         for (level, slope) in self.of_row.iter().zip(slopes).filter(|(level, _)| **level > 0) {
-            sums[*level].0 += slope.0;
-            sums[*level].1 += slope.1;
+            sums[*level].gradient += slope.gradient;
+            sums[*level].curvature += slope.curvature;
         }
         sums
     }
@@ -63,8 +74,9 @@ impl Levels {
     /// How much likelier the labels are with this term than without (Laplace's approximation). Levels that only fit
     /// noise lower it, so a column of serial numbers is never chosen.
     fn evidence(&self, slopes: &[Slope]) -> f64 {
-        let gain =
-            |(first, second): Slope| first * first / (second + CHOICE_PENALTY) - (second / CHOICE_PENALTY).ln_1p();
+        let gain = |Slope { gradient, curvature }: Slope| {
+            gradient * gradient / (curvature + CHOICE_PENALTY) - (curvature / CHOICE_PENALTY).ln_1p()
+        };
         self.sums(slopes).into_iter().map(gain).sum::<f64>() / 2.0
     }
 
@@ -79,7 +91,7 @@ impl Levels {
     fn paired(&self, rows: &[usize], other: &Self) -> Self {
         let mut of_row = vec![0; self.of_row.len()];
         let mut count = 1;
-        // For each level of the other: our level when it was last seen, and that of the pair.
+        // For each level of `other`: this feature's level in the last row that had it, and the level of that pair.
         let mut seen = vec![(0, 0); other.count];
         for row in rows {
             let ours = self.of_row[*row];
@@ -103,7 +115,7 @@ fn fit_weights(terms: &mut [Fitted], labels: &[bool], baseline: f64, penalty: f6
             let sums = term.levels.sums(&slopes(labels, &odds));
             let step = |(sum, weight): (&Slope, &mut f64)| {
                 // Where the chance is near 0 or 1, a full step would go far beyond the optimum.
-                let step = (STEP * (sum.0 - penalty * *weight) / (sum.1 + penalty)).clamp(-2.0, 2.0);
+                let step = (STEP * (sum.gradient - penalty * *weight) / (sum.curvature + penalty)).clamp(-2.0, 2.0);
                 *weight += step;
                 step
             };
@@ -116,18 +128,23 @@ fn fit_weights(terms: &mut [Fitted], labels: &[bool], baseline: f64, penalty: f6
     odds
 }
 
-/// The baseline in log-odds, the features that have evidence, and the pairs that best explain what those leave.
+/// Returns the baseline in log-odds and the terms: each feature with enough evidence, and then the pairs that best
+/// explain the residuals.
 pub(super) fn fit(features: &[Levels], labels: &[bool]) -> (f64, Vec<Fitted>) {
     let offences = labels.iter().filter(|label| **label).count() as f64;
     let baseline = ((offences + 0.5) / (labels.len() as f64 - offences + 0.5)).ln();
     let start = slopes(labels, &vec![baseline; labels.len()]);
-    let mut ranked: Vec<(f64, usize)> = features.iter().map(|one| one.evidence(&start)).zip(0..).collect();
+    let mut ranked: Vec<(f64, usize)> = features
+        .iter()
+        .map(|feature| feature.evidence(&start))
+        .zip(0..)
+        .collect();
     ranked.sort_by(|one, other| other.0.total_cmp(&one.0));
     let chosen = ranked.iter().filter(|(evidence, _)| *evidence > MIN_EVIDENCE);
     let mut terms: Vec<Fitted> = chosen
         .map(|(_, at)| Fitted::new(vec![*at], features[*at].clone()))
         .collect();
-    let left = slopes(labels, &fit_weights(&mut terms, labels, baseline, CHOICE_PENALTY));
+    let residuals = slopes(labels, &fit_weights(&mut terms, labels, baseline, CHOICE_PENALTY));
     ranked.truncate(MAX_PAIRED);
     let mut pairs = Vec::new();
     for (rank, (_, first)) in ranked.iter().enumerate() {
@@ -136,11 +153,11 @@ pub(super) fn fit(features: &[Levels], labels: &[bool]) -> (f64, Vec<Fitted>) {
             let pair = features[*first].paired(&rows, &features[*second]);
             // Where one determines the other, as a tariff code does its chapter, the pair says nothing new.
             if pair.count > features[*first].count.max(features[*second].count) {
-                pairs.push((pair.evidence(&left), *first, *second));
+                pairs.push((pair.evidence(&residuals), *first, *second));
             }
         }
     }
-    pairs.retain(|pair| pair.0 > MIN_EVIDENCE);
+    pairs.retain(|(evidence, ..)| *evidence > MIN_EVIDENCE);
     pairs.sort_by(|one, other| other.0.total_cmp(&one.0));
     for (_, first, second) in pairs.into_iter().take(MAX_PAIRS) {
         let levels = features[first].paired(&features[first].sorted_rows(), &features[second]);

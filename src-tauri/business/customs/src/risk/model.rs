@@ -14,7 +14,7 @@ pub(super) const FORMAT: &str = "sealroad-risk-model.1";
 pub(super) const JOINER: &str = " & ";
 const MAX_TERMS: usize = 300;
 
-/// Something that a row has one value of, or none.
+/// An input of the model. A row has at most one value for it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "kebab-case")]
 pub(super) enum Feature {
@@ -56,6 +56,7 @@ impl Feature {
         }
     }
 
+    /// The row's value as the model lists it, such as `CN`, `940520` or `10–25`.
     pub(super) fn value(&self, table: &Declarations, row: usize, currency: Option<&str>) -> Option<String> {
         match self {
             Self::Text { column } => table.cell(row, table.matching(column)?).map(str::to_uppercase),
@@ -78,7 +79,8 @@ impl Feature {
 pub(super) struct Term {
     pub(super) features: Vec<Feature>,
     pub(super) points: BTreeMap<String, i32>,
-    /// For each value with points above zero: the history's offences with it, and its rows. No score reads them.
+    /// For each value with positive points: how many training rows with that value had an offence, and how many there
+    /// were. The counts only explain a score.
     #[serde(default)]
     pub(super) counts: BTreeMap<String, (u32, u32)>,
 }
@@ -91,7 +93,7 @@ pub(crate) struct FeatureValue {
     pub(crate) unit: Option<String>,
 }
 
-/// The values of one term in a row, with which the history had clearly more offences than usual.
+/// A row's values for one term, where training rows with the same values had clearly more offences than average.
 pub(crate) struct Pattern {
     pub(crate) values: Vec<FeatureValue>,
     pub(crate) points: i32,
@@ -133,7 +135,7 @@ impl Model {
     /// Reads a model's file.
     ///
     /// # Errors
-    /// It is none, or of a later format.
+    /// The file is not a model, or has a later format.
     pub fn parse(bytes: &[u8]) -> Result<Self> {
         let model = serde_json::from_slice::<Self>(bytes).ok().filter(|model| {
             let is_term = |term: &Term| (1..=2).contains(&term.features.len());
@@ -175,11 +177,11 @@ impl Model {
         Ok(names)
     }
 
-    /// Whether these offences exceed those expected of so many rows by twice the standard deviation of such a count.
+    /// Whether `offences` among `rows` exceed the expected number by at least two standard deviations.
     fn is_above_chance(&self, offences: u32, rows: u32) -> bool {
-        let [all, found] = [self.summary.rows, self.summary.offences].map(|count| count as u128);
-        // Both are multiplied by the number of all rows.
-        let expected = u128::from(rows) * found;
+        let all = self.summary.rows as u128;
+        // `expected` and `excess` are scaled by the number of all rows, to stay with integers.
+        let expected = u128::from(rows) * self.summary.offences as u128;
         let excess = (u128::from(offences) * all).saturating_sub(expected);
         offences > 1 && excess > 0 && excess.saturating_mul(excess) >= (4 * expected).saturating_mul(all)
     }
@@ -206,13 +208,16 @@ impl Model {
         })
     }
 
-    /// A row's patterns, most points first. A term that has points only to offset another is none.
+    /// A row's patterns, most points first. Terms whose points merely offset another term are left out.
     pub(crate) fn patterns(&self, table: &Declarations, row: usize) -> Vec<Pattern> {
         let pattern = |term: &Term| {
             let key = self.key(term, table, row)?;
             let points = *term.points.get(&key)?;
             let (offences, rows) = *term.counts.get(&key)?;
-            let values = term.features.iter().map(|one| self.feature_value(one, table, row));
+            let values = term
+                .features
+                .iter()
+                .map(|feature| self.feature_value(feature, table, row));
             let values = values.collect::<Option<Vec<_>>>()?;
             (points > 0 && self.is_above_chance(offences, rows)).then_some(Pattern {
                 values,
@@ -226,7 +231,7 @@ impl Model {
         found
     }
 
-    /// What a term lists a row's points under.
+    /// The row's key in [`Term::points`].
     fn key(&self, term: &Term, table: &Declarations, row: usize) -> Option<String> {
         let values = (term.features.iter()).map(|feature| feature.value(table, row, self.currency.as_deref()));
         Some(values.collect::<Option<Vec<_>>>()?.join(JOINER))
@@ -235,13 +240,9 @@ impl Model {
     pub(super) fn score_row(&self, table: &Declarations, row: usize) -> Score {
         let points = |term: &Term| term.points.get(&self.key(term, table, row)?).copied();
         let contributions: Vec<i32> = self.terms.iter().map(|term| points(term).unwrap_or(0)).collect();
+        let sum: i64 = contributions.iter().copied().map(i64::from).sum();
         Score {
-            total: contributions
-                .iter()
-                .chain([&self.baseline])
-                .copied()
-                .map(i64::from)
-                .sum(),
+            total: i64::from(self.baseline) + sum,
             contributions,
         }
     }

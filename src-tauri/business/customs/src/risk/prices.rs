@@ -6,7 +6,7 @@ use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Among more lines than this, a declaration's own are not taken out: they cannot move the median.
+/// A declaration's own lines are excluded from a median of up to this many lines. They hardly move a larger one.
 const MAX_FILTERED: usize = 2_000;
 
 /// The median price of some goods.
@@ -16,7 +16,7 @@ pub struct Median {
     count: usize,
 }
 
-/// One way to price a line.
+/// A line's price per kilogram or per unit, with the group of goods in which it is compared.
 struct Basis {
     /// Equal for lines that can be compared.
     key: String,
@@ -25,28 +25,24 @@ struct Basis {
     price: Decimal,
 }
 
-/// The subheading before the heading, and the kilogram before the unit.
+/// The ways to compare a line, best first: by HS subheading (six digits) before heading (four), and within each per
+/// kilogram before per unit.
 fn bases(table: &Declarations, row: usize) -> Vec<Basis> {
     let code = table.tariff(row).unwrap_or_default();
-    let [currency, unit] = [Field::Currency, Field::Unit].map(|field| table.text(row, field).unwrap_or_default());
-    let prices = [
-        (true, "kg".to_owned(), table.price_per(row, Field::Net)),
-        (
-            false,
-            format!("1 {}", unit.to_uppercase()),
-            table.price_per(row, Field::Quantity),
-        ),
-    ];
+    let currency = table.text(row, Field::Currency).unwrap_or_default();
+    let unit = format!("1 {}", table.text(row, Field::Unit).unwrap_or_default().to_uppercase());
+    let price_per_kg = table.price_per(row, Field::Net);
+    let price_per_unit = table.price_per(row, Field::Quantity);
     let mut found = Vec::new();
     for tariff in [6, 4].into_iter().filter_map(|digits| code.get(..digits)) {
-        found.extend(prices.iter().filter_map(|(per_kg, per, price)| {
-            Some(Basis {
-                key: format!("{tariff} {currency}/{per}"),
-                tariff: tariff.to_owned(),
-                per_kg: *per_kg,
-                price: (*price)?,
-            })
-        }));
+        let basis = |price: Decimal, per_kg: bool| Basis {
+            key: format!("{tariff} {currency}/{}", if per_kg { "kg" } else { unit.as_str() }),
+            tariff: tariff.to_owned(),
+            per_kg,
+            price,
+        };
+        found.extend(price_per_kg.map(|price| basis(price, true)));
+        found.extend(price_per_unit.map(|price| basis(price, false)));
     }
     found
 }
@@ -62,10 +58,10 @@ fn median(sorted: &[(Decimal, usize)]) -> Option<Median> {
 }
 
 impl Prices {
-    /// Takes lines as the number of their declaration, a table and a row of it.
+    /// Collects the prices of lines, each given as the number of its declaration, its table and its row.
     pub(crate) fn collect<'a>(lines: impl Iterator<Item = (usize, &'a Declarations, usize)>) -> Self {
         let mut all: BTreeMap<String, Vec<(Decimal, usize)>> = BTreeMap::new();
-        // A larger price is no price, and could not be read back.
+        // A larger price is implausible, and could not be parsed again once it is stored.
         let most = Decimal::from_minor(1_000_000_000_000, 0);
         for (declaration, table, row) in lines {
             for basis in bases(table, row) {

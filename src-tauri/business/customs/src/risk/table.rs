@@ -97,7 +97,7 @@ impl From<Field> for Column {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Declarations {
     pub columns: Vec<Column>,
-    /// Each with its number in the sheet.
+    /// The cells of each row, with the row's number in the sheet.
     pub rows: Vec<(u32, Vec<String>)>,
 }
 
@@ -112,10 +112,12 @@ impl Declarations {
         let found: Vec<_> = table.headers.iter().map(|header| Field::of_header(header)).collect();
         let mut columns = Vec::new();
         for (at, name) in table.headers.into_iter().enumerate() {
-            let is_best = |(field, rank): &(Field, usize)| {
-                let mut rivals = found.iter().enumerate();
-                !rivals.any(|(other, known)| {
-                    known.is_some_and(|known| known.0 == *field && (known.1, other) < (*rank, at))
+            // If several columns could mean one field, the best-ranked header gets it, and among equals the leftmost.
+            let is_best = |&(field, rank): &(Field, usize)| {
+                !found.iter().enumerate().any(|(rival_at, rival)| {
+                    rival.is_some_and(|(rival_field, rival_rank)| {
+                        rival_field == field && (rival_rank, rival_at) < (rank, at)
+                    })
                 })
             };
             let field = found[at].filter(is_best).map(|(field, _)| field);
@@ -125,26 +127,28 @@ impl Declarations {
             columns,
             rows: table.rows,
         };
-        let named = read.position(Field::Value).and_then(|at| table.currencies[at]);
-        match (read.position(Field::Currency), named) {
-            (Some(at), _) => {
-                for (_, cells) in &mut read.rows {
-                    let code = text_table::currency(&cells[at]).or(named.map(str::to_owned));
-                    cells[at] = code.unwrap_or_else(|| cells[at].clone());
-                }
-            }
-            (None, Some(currency)) => {
-                read.columns.push(Field::Currency.into());
-                read.rows
-                    .iter_mut()
-                    .for_each(|(_, cells)| cells.push(currency.to_owned()));
-            }
-            (None, None) => {}
-        }
+        let value_currency = read.position(Field::Value).and_then(|at| table.currencies[at]);
+        read.complete_currencies(value_currency);
         Ok(read)
     }
 
-    /// What names each row: its cell under the given header or the usual one, or else its number in the sheet.
+    /// Writes currencies as codes. A row without a known one gets `value_currency`, which the value column names.
+    fn complete_currencies(&mut self, value_currency: Option<&str>) {
+        if let Some(at) = self.position(Field::Currency) {
+            for (_, cells) in &mut self.rows {
+                if let Some(code) = text_table::currency(&cells[at]).or(value_currency.map(str::to_owned)) {
+                    cells[at] = code;
+                }
+            }
+        } else if let Some(currency) = value_currency {
+            self.columns.push(Field::Currency.into());
+            for (_, cells) in &mut self.rows {
+                cells.push(currency.to_owned());
+            }
+        }
+    }
+
+    /// Each row's identifier: its cell under `header` (by default the id or MRN), or else its number in the sheet.
     ///
     /// # Errors
     /// There is no such header.
@@ -177,7 +181,7 @@ impl Declarations {
         self.columns.iter().position(|column| column.field == Some(field))
     }
 
-    /// The column that another table calls so, or gives this meaning.
+    /// The position of the column that corresponds to another table's column: by meaning, or else by header.
     pub(crate) fn matching(&self, other: &Column) -> Option<usize> {
         let by_name = || (self.columns.iter()).position(|column| column.name.eq_ignore_ascii_case(&other.name));
         other.field.and_then(|field| self.position(field)).or_else(by_name)
@@ -230,18 +234,19 @@ impl Declarations {
 
     /// Adds another table's rows, and the columns that this one lacks.
     pub fn append(&mut self, other: &Self) {
-        let mut places = Vec::new();
+        let mut positions = Vec::new();
         for column in &other.columns {
             let known = self.matching(column);
-            places.push(known.unwrap_or(self.columns.len()));
-            self.columns.extend(known.is_none().then(|| column.clone()));
+            positions.push(known.unwrap_or(self.columns.len()));
+            if known.is_none() {
+                self.columns.push(column.clone());
+            }
         }
         for (row, cells) in &other.rows {
             let mut moved = vec![String::new(); self.columns.len()];
-            places
-                .iter()
-                .zip(cells)
-                .for_each(|(at, cell)| moved[*at].clone_from(cell));
+            for (at, cell) in positions.iter().zip(cells) {
+                moved[*at].clone_from(cell);
+            }
             self.rows.push((*row, moved));
         }
     }

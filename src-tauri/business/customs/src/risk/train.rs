@@ -26,10 +26,10 @@ const LABEL_WORDS: &str = "fraud fraudulent illicit offence offense irregular ir
     查获 是否查获 违规 是否违规 欺诈 查验结果 标签";
 const YES: &str = "yes y true fraud illicit hit ja j wahr 是 有 查获 违规";
 const NO: &str = "no n false ok clean none licit nein falsch 否 无 正常 未查获";
-/// Words of a header whose numbers are names.
+/// Words in the header of a column whose numbers are identifiers, not measurements.
 const CODE_WORDS: &str = "id code no nr number nummer 编号 代码";
 
-/// What the user may name; everything else is found.
+/// The user's choices for training. Whatever is not chosen is detected from the table.
 #[derive(Clone, Debug, Default)]
 pub struct TrainOptions {
     /// The header of the labels.
@@ -48,6 +48,7 @@ fn has_word(header: &str, words: &str) -> bool {
     words.split_whitespace().any(|word| found.iter().any(|own| own == word))
 }
 
+/// The column that holds the result of each control: the one that the user names, or else one with a known header.
 fn label_column(table: &Declarations, options: &TrainOptions) -> Result<usize> {
     if let Some(header) = &options.label {
         return table.named(header, "label");
@@ -66,10 +67,8 @@ fn label_column(table: &Declarations, options: &TrainOptions) -> Result<usize> {
 /// `2026-03-01`, `2026/3/1`, `20260301` or `1.3.2026` as year, month and day.
 fn date_key(text: &str) -> Option<[u32; 3]> {
     let numbers = text.split(|c: char| !c.is_ascii_digit()).take(3);
-    match numbers
-        .map(|number| number.parse().ok())
-        .collect::<Option<Vec<u32>>>()?[..]
-    {
+    let numbers: Vec<u32> = numbers.map(|number| number.parse().ok()).collect::<Option<_>>()?;
+    match numbers[..] {
         [day] if day > 19_000_000 => Some([day / 10_000, day / 100 % 100, day % 100]),
         [year, month, day] if year > 31 => Some([year, month, day]),
         [day, month, year] if text.contains('.') => Some([year, month, day]),
@@ -108,6 +107,7 @@ fn candidates(table: &Declarations, label: usize, options: &TrainOptions) -> Res
         |at: usize| at != label && !ignored.contains(&at) && !has_word(&table.columns[at].name, LABEL_WORDS);
     let mut features = Vec::new();
     for (at, column) in table.columns.iter().enumerate().filter(|(at, _)| is_usable(*at)) {
+        // A measurement has many different values, of which at least nine in ten are numbers.
         let is_measure = || {
             let values: BTreeSet<&str> = (0..table.rows.len()).filter_map(|row| table.cell(row, at)).collect();
             let numbers = values.iter().filter(|text| Decimal::parse(text).is_ok()).count();
@@ -151,7 +151,7 @@ fn with_edges(feature: &Feature, table: &Declarations, rows: &[Labelled], curren
     banded
 }
 
-/// Numbers a feature's values, and returns them by level too.
+/// Gives each distinct value a level, from 1. Also returns the value of each level.
 fn levels(values: impl Iterator<Item = Option<String>>) -> (Levels, Vec<String>) {
     let mut known = BTreeMap::new();
     let mut names = vec![String::new()];
@@ -175,7 +175,7 @@ fn fit_terms(model: &mut Model, table: &Declarations, rows: &[Labelled], candida
     let currency = model.currency.as_deref();
     let features: Vec<Feature> = candidates
         .iter()
-        .map(|one| with_edges(one, table, rows, currency))
+        .map(|feature| with_edges(feature, table, rows, currency))
         .collect();
     let encode = |feature: &Feature| levels(rows.iter().map(|(row, _)| feature.value(table, *row, currency)));
     let (encoded, names): (Vec<Levels>, Vec<Vec<String>>) = features.iter().map(encode).unzip();
@@ -184,19 +184,19 @@ fn fit_terms(model: &mut Model, table: &Declarations, rows: &[Labelled], candida
         let mut found = BTreeMap::new();
         let mut counts: BTreeMap<String, (u32, u32)> = BTreeMap::new();
         for (row, level) in term.levels.of_row.iter().enumerate() {
-            if points(term.weights[*level]) != 0 {
-                let values = term
-                    .features
-                    .iter()
-                    .map(|at| names[*at][encoded[*at].of_row[row]].as_str());
-                let key = values.collect::<Vec<_>>().join(JOINER);
-                let given = points(term.weights[*level]);
-                if given > 0 {
-                    let count = counts.entry(key.clone()).or_default();
-                    *count = (count.0 + u32::from(rows[row].1), count.1 + 1);
-                }
-                found.insert(key, given);
+            let given = points(term.weights[*level]);
+            if given == 0 {
+                continue;
             }
+            let value = |at: &usize| names[*at][encoded[*at].of_row[row]].as_str();
+            let key = term.features.iter().map(value).collect::<Vec<_>>().join(JOINER);
+            if given > 0 {
+                let (_, is_offence) = rows[row];
+                let (offences, total) = counts.entry(key.clone()).or_default();
+                *offences += u32::from(is_offence);
+                *total += 1;
+            }
+            found.insert(key, given);
         }
         Term {
             features: term.features.iter().map(|at| features[*at].clone()).collect(),
@@ -208,7 +208,8 @@ fn fit_terms(model: &mut Model, table: &Declarations, rows: &[Labelled], candida
     model.baseline = points(baseline);
 }
 
-/// Ranks labelled rows. Rows that tie at the cut count by their share, so their order does not matter.
+/// Measures the share of offences among the rows that the model ranks highest, in basis points. Rows that tie at the
+/// cut-off count proportionally, so their order does not matter.
 pub fn trial(model: &Model, table: &Declarations, rows: &[Labelled]) -> RiskTrial {
     let scored = rows
         .iter()
@@ -273,6 +274,7 @@ pub fn train(table: &Declarations, options: &TrainOptions) -> Result<Model> {
         terms: Vec::new(),
         prices: Prices::collect(honest.map(|(row, _)| (*row, table, *row))).medians(),
     };
+    // The trial ranks the newest fifth with a model that has not seen it. The final model then learns from all rows.
     let (older, newest) = rows.split_at(rows.len() * 4 / 5);
     fit_terms(&mut model, table, older, &features);
     model.summary.held_out = trial(&model, table, newest);

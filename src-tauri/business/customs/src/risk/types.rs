@@ -1,4 +1,4 @@
-//! What the risk model tells of itself and of a price.
+//! The types that describe a risk model and a price comparison in replies.
 
 use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};

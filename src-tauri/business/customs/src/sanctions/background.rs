@@ -32,13 +32,10 @@ pub(super) fn is_screening(workspace: &Workspace, catalogue: &Catalogue) -> Resu
     let background = workspace.for_background();
     let revision = catalogue.revision.clone();
     workspace.add_background(BackgroundTask::spawn("sanctions", move |_| {
-        // Home then screens again, and shows the error.
+        // Logging suffices: Home repeats the screening when this task has ended, and shows the error.
         warn_on_error("screen the partners", partner_hits(&background));
-        background
-            .extension::<FirstScreenings>()
-            .0
-            .lock()
-            .insert(revision, true);
+        let screenings = background.extension::<FirstScreenings>();
+        screenings.0.lock().insert(revision, true);
         background.listeners.emit_session_changed();
     })?);
     ended.insert(catalogue.revision.clone(), false);

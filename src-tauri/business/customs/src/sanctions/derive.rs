@@ -1,6 +1,6 @@
 //! Lists the firms that Home screens by name, and remembers which names resemble a listed one.
 //!
-//! The hits are no stored tasks: every query of partners would then wait until the lists are indexed.
+//! Hits are not stored as tasks, because every query of partners would then wait until the lists are indexed.
 
 use super::query::{Catalogue, screen_names};
 use base::error::Result;
@@ -14,7 +14,7 @@ use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{self, Derivation, Role, data_of};
 
-/// Our partners that are not archived and the other firms of the network, under each of their names and with all.
+/// Relates each name of a screened firm to that firm. The data of the relation is the list of all the firm's names.
 const SCREENED: Role = Role::new("screened-name", &[SubjectType::Party, SubjectType::Partner]);
 
 #[derive(Default)]
@@ -31,6 +31,12 @@ struct LastScreening {
     names_with_hits: BTreeSet<String>,
 }
 
+/// Whether a partner or party is a firm that we may deal with: a partner of ours, or a party other than ourselves.
+/// A validator also holds other firms' partners, which are not screened.
+pub(super) const fn is_counterparty(is_partner: bool, is_ours: bool) -> bool {
+    if is_partner { is_ours } else { !is_ours }
+}
+
 /// The screening of partners.
 pub struct Sanctions;
 
@@ -41,18 +47,15 @@ impl DerivationHooks for Sanctions {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         let row = derivation.row;
-        // A validator also holds other firms' partners.
-        if derivation.is_ours() == row.is_a(SubjectType::Partner) && !row.is_out_of_use() {
-            let names = json!(Vec::from_iter(row.name.texts())).to_string();
-            for name in row.name.texts() {
-                derivation.relate_ranked(SCREENED, name.trim(), 0, Some(names.clone()));
-            }
-            derivation
-                .workspace
-                .extension::<ListedNames>()
-                .changes
-                .fetch_add(1, Ordering::SeqCst);
+        if !is_counterparty(row.is_a(SubjectType::Partner), derivation.is_ours()) || row.is_out_of_use() {
+            return Ok(());
         }
+        let names = json!(Vec::from_iter(row.name.texts())).to_string();
+        for name in row.name.texts() {
+            derivation.relate_ranked(SCREENED, name.trim(), 0, Some(names.clone()));
+        }
+        let listed = derivation.workspace.extension::<ListedNames>();
+        listed.changes.fetch_add(1, Ordering::SeqCst);
         Ok(())
     }
 }
@@ -60,11 +63,12 @@ impl DerivationHooks for Sanctions {
 /// The firms that have a hit, cleared or not, with their names.
 pub(super) fn firms_with_hits(workspace: &Workspace, catalogue: &Catalogue) -> Result<BTreeMap<Subject, Vec<String>>> {
     let listed = workspace.extension::<ListedNames>();
-    // Only the changes that were counted before the refresh are certain to be saved after it.
+    // Read the counter before the read model is refreshed: a change that is counted later may not be in the model yet.
     let changes = listed.changes.load(Ordering::SeqCst);
     let model = read_model::current(workspace, SCREENED.types)?;
     let mut last = listed.last.lock();
-    if last.revision != catalogue.revision || last.changes != listed.changes.load(Ordering::SeqCst) {
+    let is_stale = last.revision != catalogue.revision || last.changes != listed.changes.load(Ordering::SeqCst);
+    if is_stale {
         let names = model.targets(SCREENED.name, "")?;
         let hits = screen_names(workspace, &Vec::from_iter(names.iter().map(|(name, _)| name.as_str())))?.hits;
         *last = LastScreening {

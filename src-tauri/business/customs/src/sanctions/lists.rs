@@ -41,7 +41,8 @@ fn default_name(format: SanctionsFormat, file_name: &str) -> String {
     }
 }
 
-/// Replaces the aliases of the entries by the names with the same reference, and returns how many have some.
+/// Replaces each entry's aliases by the names in `aliases` that have its reference, and returns how many entries then
+/// have an alias. `skip` is 1 if each of `aliases` begins with a main name, and otherwise 0.
 fn set_aliases(listed: &mut [ListEntry], aliases: &[ListEntry], skip: usize) -> usize {
     let mut by_reference: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for alias in aliases {
@@ -86,16 +87,18 @@ pub(crate) fn import(
     let _changing = changing.0.lock();
     let mut all = catalogue(workspace)?;
     let position = all.lists.iter().position(|list| list.name == name);
-    let before = position.map(|position| all.lists.remove(position));
+    let replaced = position.map(|position| all.lists.remove(position));
     let mut listed = file.entries;
     if file.is_aliases {
-        let aliases = std::mem::replace(&mut listed, entries(workspace, &name)?);
+        // OFAC's file of aliases completes the stored list, which keeps its date.
+        let aliases = listed;
+        listed = entries(workspace, &name)?;
         if set_aliases(&mut listed, &aliases, 0) == 0 {
             return Err(ErrorCode::SanctionsAliasesFirst.with("value", name));
         }
-        date = before.as_ref().map_or(date, |before| before.date.clone());
+        date = replaced.as_ref().map_or(date, |replaced| replaced.date.clone());
     } else if file.format == SanctionsFormat::Ofac && listed.iter().all(|entry| entry.names.len() == 1) {
-        // The aliases of the CSV come in a file of their own, and stay until that is imported again.
+        // OFAC's main CSV file has no aliases, so the stored ones stay until their own file is imported again.
         set_aliases(&mut listed, &entries(workspace, &name)?, 1);
     }
     let aliases: usize = listed.iter().map(|entry| entry.names.len() - 1).sum();
@@ -106,7 +109,7 @@ pub(crate) fn import(
         outdated: false,
         entries: saturating_u32(listed.len() as u64),
         aliases: saturating_u32(aliases as u64),
-        entries_before: before.filter(|_| !file.is_aliases).map(|before| before.entries),
+        entries_before: replaced.filter(|_| !file.is_aliases).map(|replaced| replaced.entries),
     };
     all.lists.push(list.clone());
     let names = all

@@ -134,6 +134,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         }
         hits => hits?,
     };
+    // One entry for each partner, with its closest hit.
     let mut seen = BTreeSet::new();
     hits.retain(|hit| seen.insert(hit.subject.clone()));
     for hit in hits {

@@ -31,13 +31,14 @@ pub(super) fn names_in(field: &str, value: &Value) -> Vec<String> {
     texts.map(str::to_owned).collect()
 }
 
-/// The firms of some documents.
+/// The firms and people that have been collected from documents.
 #[derive(Default)]
 pub struct NamedFirms {
     /// Parties and partners.
     pub(super) parties: BTreeSet<Subject>,
-    /// Names that are only text.
+    /// Names that a document states as free text, such as a carrier or a notify party.
     pub stated: BTreeSet<String>,
+    /// The documents that have been read, since several documents may lead to the same one.
     visited: BTreeSet<Subject>,
 }
 
@@ -45,6 +46,11 @@ impl NamedFirms {
     fn add_parties(&mut self, parties: impl IntoIterator<Item = PartyRef>) {
         self.parties
             .extend(parties.into_iter().map(|who| names::subject_of(&who)));
+    }
+
+    /// Adds parties that a view gives by their key.
+    fn add_party_keys<'a>(&mut self, keys: impl IntoIterator<Item = &'a String>) {
+        self.add_parties(keys.into_iter().filter_map(|key| parse_party(key)));
     }
 
     pub(crate) fn add_private_fields(&mut self, fields: &PrivateValues) {
@@ -80,7 +86,8 @@ impl NamedFirms {
         if !self.visited.insert(subject.clone()) {
             return Ok(());
         }
-        let (workspace, Some(found)) = (pending.workspace, pending.find(subject)?) else {
+        let workspace = pending.workspace;
+        let Some(found) = pending.find(subject)? else {
             return Ok(());
         };
         match views::build_view(pending, subject, &found.entry, &found.records)? {
@@ -104,12 +111,8 @@ impl NamedFirms {
                 }
             }
             Some(View::Invoice(invoice)) => {
-                let keyed = invoice.lender.iter().chain([&invoice.seller]);
-                self.add_parties(
-                    keyed
-                        .filter_map(|party| parse_party(party))
-                        .chain([invoice.buyer.clone()]),
-                );
+                self.add_party_keys(invoice.lender.iter().chain([&invoice.seller]));
+                self.add_parties([invoice.buyer.clone()]);
                 invoice
                     .orders()
                     .try_for_each(|order| self.add_invoiced(pending, order))?;
@@ -122,20 +125,15 @@ impl NamedFirms {
                 self.add(pending, &filing.shipment)?;
             }
             Some(View::Contract(contract)) => {
-                self.add_parties(
-                    [contract.buyer, contract.seller]
-                        .iter()
-                        .filter_map(|party| parse_party(party)),
-                );
+                self.add_party_keys([&contract.buyer, &contract.seller]);
                 self.add(pending, &contract.order)?;
             }
             Some(View::Guarantee(guarantee)) => {
-                let sides = [guarantee.guarantor, guarantee.debtor, guarantee.creditor];
-                self.add_parties(sides.iter().filter_map(|party| parse_party(party)));
+                self.add_party_keys([&guarantee.guarantor, &guarantee.debtor, &guarantee.creditor]);
             }
             Some(View::Finance(finance)) => {
-                let keyed = finance.lenders.iter().chain([&finance.seller]);
-                self.add_parties(keyed.filter_map(|party| parse_party(party)).chain(finance.payer));
+                self.add_party_keys(finance.lenders.iter().chain([&finance.seller]));
+                self.add_parties(finance.payer);
             }
             Some(View::Loan(loan)) => self.add_parties([loan.lender, loan.borrower]),
             Some(View::Lot(lot)) => self.add_parties(lot.maker.into_iter().chain(parse_party(&lot.owner))),

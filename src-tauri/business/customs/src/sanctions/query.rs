@@ -1,6 +1,6 @@
 //! Screens names, partners and the firms on a document against the imported sanctions lists.
 
-use super::derive::firms_with_hits;
+use super::derive::{firms_with_hits, is_counterparty};
 use super::named_firms::{NamedFirms, names_in};
 use super::names::matcher::NameIndex;
 use super::types::{SanctionsHit, SanctionsList, SanctionsScreening};
@@ -81,7 +81,7 @@ pub(crate) fn entries(workspace: &Workspace, list: &str) -> Result<Vec<ListEntry
 #[derive(Default)]
 struct Screener {
     revision: String,
-    /// Each with the name of its list.
+    /// The entries of all lists, each with the name of its list.
     entries: Vec<(String, ListEntry)>,
     /// For each name of the index, its entry and its place among that entry's names.
     owners: Vec<(usize, usize)>,
@@ -126,6 +126,7 @@ impl Screener {
                 continue;
             }
             let (list, entry) = &self.entries[number];
+            // The id omits the list's edition, so that a clearance outlasts an update of the list.
             let key = json!([spelling_key(name), list, entry.reference, entry.names[0]]);
             hits.push(SanctionsHit {
                 id: Hash::of(key.to_string().as_bytes()).to_string(),
@@ -189,7 +190,7 @@ impl From<&str> for Screened {
     }
 }
 
-/// `who` is asked only if there is a list.
+/// Screens the firms that `who` returns. Collecting them can be slow, so `who` is not called if there is no list.
 fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) -> Result<SanctionsScreening> {
     let catalogue = catalogue(workspace)?;
     let all = if catalogue.lists.is_empty() { Vec::new() } else { who()? };
@@ -240,29 +241,27 @@ fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
         ..RowQuery::default()
     };
     for row in read_model::rows(workspace, &query)?.rows {
-        // A validator also holds other firms' partners.
-        if (row.subject.owner() == Some(us)) == row.is_a(SubjectType::Partner) {
+        if is_counterparty(row.is_a(SubjectType::Partner), row.subject.owner() == Some(us)) {
             all.push(Screened::from(row));
         }
     }
     Ok(all)
 }
 
-/// The open hits of the [`partners`]. While they and the lists stay the same, only those with a hit are read.
+/// The open hits of the [`partners`]. Until a partner or a list changes, only partners known to have a hit are read.
 pub(crate) fn partner_hits(workspace: &Workspace) -> Result<Vec<SanctionsHit>> {
     let screening = screen(workspace, || {
-        let firms = firms_with_hits(workspace, &catalogue(workspace)?)?.into_iter();
-        Ok(firms
-            .map(|(subject, names)| Screened {
-                subject: Some(subject),
-                names,
-            })
-            .collect())
+        let firms = firms_with_hits(workspace, &catalogue(workspace)?)?;
+        let screened = |(subject, names)| Screened {
+            subject: Some(subject),
+            names,
+        };
+        Ok(firms.into_iter().map(screened).collect())
     })?;
     Ok(screening.open_hits())
 }
 
-/// The document of one of these records that still states a name; a later version may have replaced it.
+/// The first document of these records that still states `name`. A later version may have replaced the name.
 fn document_stating(pending: &PendingView<'_>, records: &[Hash], name: &str) -> Result<Option<Subject>> {
     for id in records {
         let Some(record) = find_record(pending.workspace, id)? else {
@@ -278,8 +277,8 @@ fn document_stating(pending: &PendingView<'_>, records: &[Hash], name: &str) -> 
     Ok(None)
 }
 
-/// The carriers of open shipments, and the names that we have entered on documents, each with one such document if it
-/// has a hit.
+/// The names that we have entered on documents, and the carriers of open shipments, each with a document that states
+/// it. The document of an entered name is looked up only if the name has a hit.
 fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<Subject>>> {
     let entered = workspace.private.find_own(&workspace.party(), |opening| {
         let names = names_in(&opening.name, &PrivateValue::from_opening(opening)?.value);
@@ -291,10 +290,8 @@ fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<
             records.entry(name).or_default().push(record);
         }
     }
-    let hits = screen(workspace, || {
-        Ok(records.keys().map(|text| Screened::stated(text)).collect())
-    })?
-    .hits;
+    let entered_names = || Ok(records.keys().map(|text| Screened::stated(text)).collect());
+    let hits = screen(workspace, entered_names)?.hits;
     let listed: BTreeSet<String> = hits.into_iter().map(|hit| hit.name).collect();
     let pending = workspace.pending();
     let mut all = BTreeMap::new();

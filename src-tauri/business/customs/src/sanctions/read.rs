@@ -16,10 +16,13 @@ use std::collections::BTreeSet;
 const HEADER_SEARCH_ROWS: usize = 20;
 /// Characters kept of a name and of the details.
 const MAX_TEXT_CHARS: usize = 500;
+/// The columns of OFAC's main CSV file, and those that a row of its file of aliases must have.
+const OFAC_MAIN_COLUMNS: usize = 12;
+const OFAC_ALIAS_COLUMNS: usize = 4;
 /// OFAC's mark for an empty field.
 const OFAC_EMPTY: &str = "-0-";
 
-// Headings by the spelling key of what precedes any bracket. Of the names, every column with such a heading is read.
+// Known column headings, as the spelling key of the text before any bracket. Every column with a name heading is read.
 const NAME_HEADINGS: &str = "name names fullname wholename namealiaswholename sdnname primaryname entity entityname \
     company companyname firm party partyname organisation organization nameofindividualorentity firma firmenname \
     legalname businessname organisationname organizationname suppliername customername vesselname englishname \
@@ -95,8 +98,8 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
     Ok(file)
 }
 
-/// A text in UTF-8 without its control characters, which are slips of the publisher and no sign of a damaged download.
-/// None for any other file.
+/// Replaces the control characters of a UTF-8 file by spaces: they are the publisher's slips, not a sign of a damaged
+/// download. `None` for any other file.
 fn without_controls(bytes: &[u8]) -> Option<String> {
     let text = std::str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'))?;
     Some(text.replace(|c: char| c.is_control() && !c.is_whitespace(), " "))
@@ -135,7 +138,7 @@ fn children<'a>(node: &'a Node, ending: &'a str) -> impl Iterator<Item = &'a Nod
     node.children.iter().filter(move |child| child.name.ends_with(ending))
 }
 
-/// The texts of these members of these children.
+/// For each `(child, member)`, the text of that member in every such child.
 fn members<'a>(node: &'a Node, paths: &[(&'a str, &str)]) -> Vec<&'a str> {
     let mut texts = Vec::new();
     for &(child, member) in paths {
@@ -212,6 +215,7 @@ fn read_eu(root: &Node) -> ListFile {
     };
     let entry = |node: &Node| {
         let mut aliases: Vec<&Node> = children(node, "nameAlias").collect();
+        // Weak aliases are dropped, unless the entry has no other name.
         if aliases.iter().any(|alias| text_of(alias, "strong") != "false") {
             aliases.retain(|alias| text_of(alias, "strong") != "false");
         }
@@ -222,11 +226,12 @@ fn read_eu(root: &Node) -> ListFile {
             ("address", "city"),
             ("address", "countryDescription"),
         ];
-        let mut references = ["euReferenceNumber", "logicalId"]
-            .into_iter()
-            .map(|one| text_of(node, one));
+        let reference = match text_of(node, "euReferenceNumber") {
+            "" => text_of(node, "logicalId"),
+            number => number,
+        };
         ListEntry {
-            reference: references.find(|one| !one.is_empty()).unwrap_or_default().to_owned(),
+            reference: reference.to_owned(),
             names: aliases.into_iter().map(name).collect(),
             programme: join_distinct(members(node, &[("regulation", "programme")])),
             details: join_distinct(members(node, &details).into_iter().chain([text_of(node, "remark")])),
@@ -251,15 +256,19 @@ fn read_table(sheets: &[Vec<Vec<Cell>>]) -> Result<ListFile> {
     for rows in sheets {
         let header = find_header(rows);
         let first = rows.first().map_or(&[][..], Vec::as_slice);
-        // OFAC's files have no header. That of addresses has a second number, like that of aliases.
+        // OFAC's files have no header, so the first row tells them apart. In the files of aliases and of addresses,
+        // the second column is a number too.
         let is_number = |row: &[Cell], column: usize| cell(row, column).parse::<u32>().is_ok();
         let is_aliases = is_number(first, 1) && ["aka", "fka", "nka"].contains(&cell(first, 2));
-        let is_main = first.len() == 12 && !is_number(first, 1) && first.iter().any(|one| one.text == OFAC_EMPTY);
+        let is_main =
+            first.len() == OFAC_MAIN_COLUMNS && !is_number(first, 1) && first.iter().any(|one| one.text == OFAC_EMPTY);
         if is_number(first, 0) && (is_main || is_aliases) {
-            (file.format, file.is_aliases) = (SanctionsFormat::Ofac, is_aliases);
+            file.format = SanctionsFormat::Ofac;
+            file.is_aliases = is_aliases;
+            let width = if is_main { OFAC_MAIN_COLUMNS } else { OFAC_ALIAS_COLUMNS };
             for row in rows {
                 // A download that broke off must not replace the whole list.
-                if !is_number(row, 0) || row.len() < if is_main { 12 } else { 4 } {
+                if !is_number(row, 0) || row.len() < width {
                     return Err(ErrorCode::SanctionsRow.with("value", cell(row, 0)));
                 }
                 file.entries.push(ofac_entry(row, is_aliases));
@@ -271,6 +280,8 @@ fn read_table(sheets: &[Vec<Vec<Cell>>]) -> Result<ListFile> {
     Ok(file)
 }
 
+/// A row of the main file has the number in column 0, the name in 1 and the programmes in 3. Type, title, vessel flag
+/// and remarks (2, 4, 9 and 11) become the details. A row of the file of aliases has the name in column 3.
 fn ofac_entry(row: &[Cell], is_alias: bool) -> ListEntry {
     let mut entry = ListEntry {
         reference: cell(row, 0).to_owned(),
@@ -320,8 +331,10 @@ fn table_entries(header: &[Cell], rows: &[Vec<Cell>]) -> Result<Vec<ListEntry>> 
         parts.extend(columns(header, "name"));
         whole.retain(|column| !parts.contains(column));
     }
-    let [aliases, references, programmes, details] =
-        [ALIAS_HEADINGS, REFERENCE_HEADINGS, PROGRAMME_HEADINGS, DETAIL_HEADINGS].map(|one| columns(header, one));
+    let aliases = columns(header, ALIAS_HEADINGS);
+    let references = columns(header, REFERENCE_HEADINGS);
+    let programmes = columns(header, PROGRAMME_HEADINGS);
+    let details = columns(header, DETAIL_HEADINGS);
     let mut entries: Vec<ListEntry> = Vec::new();
     for row in rows {
         let mut names: Vec<String> = cells(row, &whole).into_iter().map(str::to_owned).collect();

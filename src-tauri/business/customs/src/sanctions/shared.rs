@@ -1,4 +1,7 @@
-//! Shares each list with its line of the catalogue as one unit, so that the lists of two computers add up.
+//! Shares the sanctions lists between a firm's computers.
+//!
+//! The local store has one catalogue for all lists. For sharing, each list becomes a unit of its own,
+//! `[catalogue line, entries]`, so that lists imported on different computers add up instead of replacing each other.
 
 use super::query::{CATALOGUE_KEY, Catalogue, LISTS_NAMESPACE, entries_key};
 use base::error::{ErrorCode, Result, UserError};
@@ -20,7 +23,7 @@ fn to_units(mut stored: Entries) -> Result<Entries> {
         if entries.as_array().map(Vec::len) != Some(list.entries as usize) {
             return Err(ErrorCode::SanctionsDamaged.with("value", &list.name));
         }
-        // It is worked out at each reading, and must not count as a change.
+        // `outdated` depends on today's date, and must not make the list look changed.
         list.outdated = false;
         units.insert(list.name.clone(), (Value::Array(vec![json!(list), entries]), time));
     }

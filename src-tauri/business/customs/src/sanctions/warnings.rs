@@ -21,8 +21,8 @@ use workspace::records::compose::PrivateValues;
 use workspace::signing::sanctions;
 use workspace::signing::types::SigningEffect;
 
-/// The firms and documents to which a record promises or moves goods or money. None for any other record, such as one
-/// that ends a deal.
+/// The firms and documents to screen for a record that promises or moves goods or money. `None` for any other record,
+/// such as one that ends a deal, which is not screened.
 fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<Subject>> {
     let is_transfer = private.is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
     let continues = |change: &Change| !matches!(change, Change::Cancel {});
@@ -48,10 +48,11 @@ fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<S
         Payload::Credited(record) => vec![record.invoice.clone()],
         // A deposit or refund.
         Payload::MarketplaceAnnotated(record) if is_transfer => vec![record.about.clone()],
+        // A payment to a supplier, if the annotation holds one.
         Payload::MarketplaceAnnotated(_) => vec![trade::payables::paid_holder(private?)?],
         Payload::ContractOffered(record) => vec![record.order.clone()],
         Payload::ContractAccepted(record) => vec![record.contract.clone()],
-        // The plan names its firms itself.
+        // `add_concerned` takes the firms from the shipment's plan.
         Payload::ShipmentPlanned(_) => Vec::new(),
         Payload::ShipmentAmended(record) if record.lifecycle == Lifecycle::Active => Vec::new(),
         Payload::Packed(record) => vec![record.shipment.clone()],

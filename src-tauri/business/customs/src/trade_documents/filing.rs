@@ -62,7 +62,8 @@ impl DeclarationDocument {
     #[must_use]
     pub fn with_terms(mut self, terms: Option<Terms>) -> Self {
         if let Some(terms) = terms {
-            (self.incoterm, self.costs) = (terms.incoterm, Some(terms.costs));
+            self.incoterm = terms.incoterm;
+            self.costs = Some(terms.costs);
         }
         self
     }
@@ -81,7 +82,8 @@ fn read_line((at, body): (usize, &Value)) -> DeclaredLine {
     let quantity: Option<Quantity> = read_member(body, "quantity");
     let identifiers: Identifiers = read_member(body, "identifiers").unwrap_or_default();
     // Giving other identifiers but no standard number declares that none exists.
-    let none = identifiers.standard.is_none() && (identifiers.merchant.is_some() || identifiers.manufacturer.is_some());
+    let has_no_standard =
+        identifiers.standard.is_none() && (identifiers.merchant.is_some() || identifiers.manufacturer.is_some());
     DeclaredLine {
         number: u32::try_from(at + 1).ok(),
         item: read_member(body, "product"),
@@ -92,7 +94,7 @@ fn read_line((at, body): (usize, &Value)) -> DeclaredLine {
         unit: quantity.map(|quantity| format!("{:?}", quantity.unit)),
         net: grams_as_kilograms(body, "net_grams"),
         gross: grams_as_kilograms(body, "gross_grams"),
-        no_standard: Some(none),
+        no_standard: Some(has_no_standard),
         merchant: identifiers.merchant,
         manufacturer: identifiers.manufacturer,
         standard: identifiers.standard,

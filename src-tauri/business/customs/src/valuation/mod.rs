@@ -1,8 +1,13 @@
-//! Converts an invoice price to the customs value: FOB in China, the value at the border in the EU.
+//! Answers "What is the customs value?": the FOB value in China, and the value at the border in the EU.
 //!
-//! The Incoterm determines which costs the invoice includes. Dutiable costs that the invoice lacks are added;
-//! non-dutiable costs that it includes are subtracted. A cost that the Incoterm implies is never assumed to be zero
-//! when it was not entered.
+//! The calculation starts from the invoice total, whose Incoterm says which costs it includes.
+//!
+//! - A cost that belongs in the customs value but not in the invoice is added, such as the freight of an FOB sale
+//!   that is declared to the EU.
+//! - A cost that is in the invoice but does not belong in the customs value is subtracted, such as the import duties
+//!   of a DDP sale.
+//! - A cost that the Incoterm implies is never assumed to be zero. Until it is entered, there is no customs value.
+//! - The value is divided among the lines in proportion to their prices.
 //!
 //! Sources: Incoterms 2020, articles A9 and B9; Regulation (EU) No 952/2013, Articles 70 to 72; CEB 202205, `goodsValue` and `price`.
 
@@ -88,6 +93,7 @@ impl Basis {
         }
     }
 
+    /// Whether the cost belongs in the customs value. The EU's additions and deductions do not change an FOB value.
     fn includes(self, cost: Cost) -> bool {
         match cost {
             Cost::PreCarriage | Cost::Loading => true,
@@ -113,44 +119,61 @@ const fn seller_pays(incoterm: Incoterm, cost: Cost) -> bool {
     }
 }
 
-fn valuation_steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, digits: u32) -> Vec<Step> {
+/// The costs to add or subtract: those that are in either the invoice or the customs value, but not in both.
+/// `digits` is the currency's number of decimals.
+fn valuation_steps(
+    basis: Basis,
+    incoterm: Incoterm,
+    invoiced_freight: Decimal,
+    costs: &Costs,
+    digits: u32,
+) -> Vec<Step> {
+    let has_invoiced_freight = invoiced_freight > Decimal::ZERO;
     let carriage = [Cost::Freight, Cost::Insurance, Cost::OnCarriage];
+    let is_carriage_entered = carriage.iter().any(|cost| costs.contains_key(cost));
     // An invoice that itemises freight and insurance gives the amount to subtract for FOB, unless the actual costs are
     // entered.
-    let itemised =
-        basis == Basis::Fob && invoiced > Decimal::ZERO && !carriage.iter().any(|cost| costs.contains_key(cost));
-    // Under the E and F terms freight is the buyer's, also where the seller advances it.
-    let advanced = invoiced > Decimal::ZERO && !seller_pays(incoterm, Cost::Freight);
-    let invoiced = (itemised || advanced).then_some(Step {
-        cost: Cost::InvoicedFreight,
-        subtract: true,
-        amount: Some(invoiced),
-        required: true,
-    });
-    let step = |cost: Cost| {
-        let implied = match cost {
+    let uses_invoiced_freight = basis == Basis::Fob && has_invoiced_freight && !is_carriage_entered;
+    // Under the E and F terms the buyer bears the freight, even if the seller advances and invoices it.
+    let is_freight_advanced = has_invoiced_freight && !seller_pays(incoterm, Cost::Freight);
+
+    let mut steps = Vec::new();
+    if uses_invoiced_freight || is_freight_advanced {
+        steps.push(Step {
+            cost: Cost::InvoicedFreight,
+            subtract: true,
+            amount: Some(invoiced_freight),
+            required: true,
+        });
+    }
+    for cost in ENTERED_COSTS {
+        let is_in_invoice = seller_pays(incoterm, cost);
+        if is_in_invoice == basis.includes(cost) {
+            continue;
+        }
+        let must_be_entered = match cost {
+            // No Incoterm implies commissions, royalties and the like.
             Cost::Additions | Cost::Deductions => false,
-            Cost::Freight | Cost::Insurance => !itemised,
+            Cost::Freight | Cost::Insurance => !uses_invoiced_freight,
             // FOB needs no split at the border, and the port of CFR and CIF is usually the place of entry.
             Cost::OnCarriage => basis == Basis::EuBorder && !matches!(incoterm, Incoterm::CFR | Incoterm::CIF),
             _ => true,
         };
         let entered = costs.get(&cost).copied();
-        Step {
+        let is_valid = |amount: &Decimal| *amount >= Decimal::ZERO && amount.rounded(digits) == *amount;
+        steps.push(Step {
             cost,
-            subtract: seller_pays(incoterm, cost),
-            amount: entered.filter(|amount| *amount >= Decimal::ZERO && amount.rounded(digits) == *amount),
-            required: implied || entered.is_some(),
-        }
-    };
-    let differ = ENTERED_COSTS
-        .into_iter()
-        .filter(|cost| seller_pays(incoterm, *cost) != basis.includes(*cost));
-    invoiced.into_iter().chain(differ.map(step)).collect()
+            subtract: is_in_invoice,
+            amount: entered.filter(is_valid),
+            // An invalid amount blocks the value even for an optional cost, so that it is not silently ignored.
+            required: must_be_entered || entered.is_some(),
+        });
+    }
+    steps
 }
 
 impl Valuation {
-    /// None where the regime needs no conversion, or the Incoterm or the price of a line is not known.
+    /// Values a declaration. `None` under H7, or if the Incoterm, the currency or the price of a line is unknown.
     #[must_use]
     pub fn from_declared(declared: &DeclarationDocument) -> Option<Self> {
         let basis = Basis::for_regime(declared.regime?)?;
@@ -172,7 +195,10 @@ impl Valuation {
         };
         let adjusted: Decimal = valuation.adjustments().iter().map(|step| step.amount).sum();
         let value = valuation.goods + invoiced_freight + adjusted;
-        if valuation.missing_costs().next().is_none() && (value > Decimal::ZERO || value == valuation.goods) {
+        let has_all_costs = valuation.missing_costs().next().is_none();
+        // Deductions must leave something. A value of zero is right only for goods that are invoiced at zero.
+        let is_plausible = value > Decimal::ZERO || value == valuation.goods;
+        if has_all_costs && is_plausible {
             valuation.value = Some(value);
             valuation.lines = apportion(value, &prices, digits);
         }
@@ -192,6 +218,7 @@ impl Valuation {
         steps.filter_map(|step| step.amount).reduce(|sum, amount| sum + amount)
     }
 
+    /// The steps that change the value, with a negative amount for a cost that is subtracted.
     fn adjustments(&self) -> Vec<Adjustment> {
         let signed = |step: &Step| {
             let amount = step.amount.filter(|amount| *amount != Decimal::ZERO)?;

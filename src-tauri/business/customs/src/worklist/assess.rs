@@ -1,4 +1,5 @@
-//! Adds to a case's findings what the other cases and the model say of it.
+//! Scores a case by comparing it with the other cases: low prices, a shared MRN, the firm's earlier offences and the
+//! risk model. The reasons are added to the findings of the case's own checks.
 
 use super::cases::Case;
 use super::types::{RiskReason, RiskSource};
@@ -22,18 +23,18 @@ use workspace::read_model;
 
 /// A price below this percentage of the median is a reason.
 const LOW_PERCENT: i64 = 70;
-/// The points of a price just below that; each two percent less add one.
+/// The points for a price just below [`LOW_PERCENT`]. Every further two percent add one point.
 const LOW_POINTS: u32 = 10;
 /// A median of fewer lines gives half the points.
-const FIRM_COUNT: usize = 3;
-/// The points of a malformed number, as of missing data.
+const MIN_RELIABLE_LINES: usize = 3;
+/// A malformed MRN or EORI number weighs as much as a finding of missing data.
 const IDENTIFIER_POINTS: u32 = 8;
 /// The points of each earlier offence, and how many count.
 const OFFENCE_POINTS: u32 = 10;
 const MAX_OFFENCES: u32 = 3;
-/// The model's points that make one of the worklist's, so that a contradiction weighs like seven times the odds.
+/// Converts the model's points to the worklist's. A contradiction (20 points) then weighs like sevenfold odds.
 const MODEL_POINTS_PER_POINT: i64 = 10;
-/// The points of an MRN that two declarations have, as of a contradiction.
+/// An MRN that two firms use weighs as much as a contradiction between documents.
 const SHARED_MRN_POINTS: u32 = 20;
 const NAMED_TERMS: usize = 3;
 /// With fewer rows, the top tenth of a model's trial has fewer than twenty. The page of the model warns at the same number.
@@ -43,19 +44,28 @@ const MIN_TRIAL_ROWS: usize = 200;
 pub(super) struct Assessor<'a> {
     model: Option<&'a Model>,
     prices: Prices,
-    /// By firm, of declarations from tables. A filing has its declarant's holds instead.
+    /// The number of offences by [`firm_key`], in declarations from tables. For filings, the declarant's holds count.
     offences: BTreeMap<String, u32>,
     /// By MRN, the position and firm of each case that has it.
     mrns: BTreeMap<String, Vec<(usize, String)>>,
 }
 
+/// Identifies the firm of a case: by its EORI number, or else by its name.
 fn firm_key(case: &Case) -> String {
     spelling_key(case.shown.eori.as_ref().unwrap_or(&case.shown.firm))
 }
 
+fn is_table_offence(case: &Case) -> bool {
+    case.offence == Some(true) && case.shown.table.is_some()
+}
+
+/// The reason for a price below [`LOW_PERCENT`] of the median.
 fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
     let below = u32::try_from(LOW_PERCENT - 1 - compared.percent.max(0)).ok()?;
-    let points = (LOW_POINTS + below / 2) / if compared.count < FIRM_COUNT { 2 } else { 1 };
+    let mut points = LOW_POINTS + below / 2;
+    if compared.count < MIN_RELIABLE_LINES {
+        points /= 2;
+    }
     let key = if compared.per_kg {
         "risk.reasons.low-per-kg"
     } else {
@@ -83,6 +93,15 @@ fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
     }))
 }
 
+/// The weightiest low price. Failing that, a price that could not be compared gets one point: it may be too low, so it
+/// ranks above a confirmed one.
+fn price_reason(compared: &[PriceComparison], lines: &Declarations) -> Option<RiskReason> {
+    if let Some(low) = compared.iter().filter_map(low_price).max_by_key(|low| low.points) {
+        return Some(low);
+    }
+    let is_unconfirmed = compared.len() < lines.rows.len() && lines.position(Field::Value).is_some();
+    is_unconfirmed.then(|| reason(RiskSource::Price, 1, "risk.reasons.no-comparison", &[]))
+}
 /// A band such as `1250.5–1300` or `≥ 4`, with its unit.
 fn band_text(band: &str, unit: &str, language: Language) -> String {
     let places = if band.contains('.') { 2 } else { 0 };
@@ -91,8 +110,9 @@ fn band_text(band: &str, unit: &str, language: Language) -> String {
     format!("{sign} {} {unit}", edges.join("–")).trim().to_owned()
 }
 
-fn counted(language: Language, key: &str, what: &str, [offences, rows]: [usize; 2]) -> String {
-    let [offences, rows] = [offences, rows].map(|count| figure(&count.to_string(), 0, language));
+fn counted(language: Language, key: &str, what: &str, offences: usize, rows: usize) -> String {
+    let offences = figure(&offences.to_string(), 0, language);
+    let rows = figure(&rows.to_string(), 0, language);
     let values = [("what", what), ("offences", offences.as_str()), ("rows", rows.as_str())];
     translate(language, key, &values)
 }
@@ -115,32 +135,34 @@ fn pattern_text(pattern: &Pattern, language: Language) -> String {
         ),
         _ => named.concat(),
     };
-    let counts = [pattern.offences as usize, pattern.rows as usize];
-    counted(language, "risk.reasons.pattern", &what, counts)
+    let offences = pattern.offences as usize;
+    counted(language, "risk.reasons.pattern", &what, offences, pattern.rows as usize)
 }
 
-/// The model's points above its baseline for the riskiest line, as far as the history's counts bear them out.
+/// The model's reason for the riskiest line. Its points are the score above the baseline, but at most the points of the
+/// line's patterns, so that each point has an explanation.
 fn model_reason(model: &Model, lines: &Declarations) -> Option<RiskReason> {
     let scored = model.score(lines).into_iter().enumerate().map(|(row, score)| {
         let patterns = model.patterns(lines, row);
-        let borne_out: i64 = patterns.iter().map(|pattern| i64::from(pattern.points)).sum();
-        (borne_out.min(score.total - i64::from(model.baseline)), patterns)
+        let explained: i64 = patterns.iter().map(|pattern| i64::from(pattern.points)).sum();
+        (explained.min(score.total - i64::from(model.baseline)), patterns)
     });
     let (points, mut patterns) = scored.max_by_key(|(points, _)| *points)?;
     let points = u32::try_from(points / MODEL_POINTS_PER_POINT).ok();
     let points = points.filter(|points| *points > 0)?;
-    // A model that its trial has not borne out still names its patterns, but does not order the list.
+    // A model that did not beat chance in a large enough trial still names its patterns, but does not order the list.
     let trial = &model.summary.held_out;
     let is_proved = trial.rows >= MIN_TRIAL_ROWS && trial.top_10 > trial.base;
     let points = if is_proved { points } else { 0 };
-    // Equal counts are the same rows again, as of a firm's name and its EORI number.
+    // Patterns with equal counts describe the same rows, such as a firm's name and its EORI number.
     let mut seen = BTreeSet::new();
     patterns.retain(|pattern| seen.insert((pattern.offences, pattern.rows)));
     patterns.truncate(NAMED_TERMS);
     Some(worded(RiskSource::Model, points, |language: Language| {
-        let named: Vec<String> = patterns.iter().map(|one| pattern_text(one, language)).collect();
-        let all = [model.summary.offences, model.summary.rows];
-        counted(language, "risk.reasons.model", &named.join(" · "), all)
+        let named: Vec<String> = patterns.iter().map(|pattern| pattern_text(pattern, language)).collect();
+        let summary = &model.summary;
+        let what = named.join(" · ");
+        counted(language, "risk.reasons.model", &what, summary.offences, summary.rows)
     }))
 }
 
@@ -150,18 +172,15 @@ fn valid_mrn(case: &Case) -> Option<String> {
 
 impl<'a> Assessor<'a> {
     pub(super) fn new(cases: &[Case], model: Option<&'a Model>) -> Self {
-        let trusted = cases
-            .iter()
-            .enumerate()
-            .filter(|(_, case)| case.is_open || (case.offence == Some(false) && case.shown.table.is_some()));
+        // Prices come from open cases and from table declarations without an offence, until `add_closed_filings`.
+        let is_trusted = |case: &Case| case.is_open || (case.offence == Some(false) && case.shown.table.is_some());
+        let trusted = cases.iter().enumerate().filter(|(_, case)| is_trusted(case));
         let lines = trusted.flat_map(|(at, case)| (0..case.lines.rows.len()).map(move |row| (at, &case.lines, row)));
         let mut offences = BTreeMap::new();
-        for case in cases
-            .iter()
-            .filter(|case| case.offence == Some(true) && case.shown.table.is_some())
-        {
+        for case in cases.iter().filter(|case| is_table_offence(case)) {
             *offences.entry(firm_key(case)).or_insert(0) += 1;
         }
+        // Cases that name no firm are not each other's history.
         offences.remove("");
         let mut mrns: BTreeMap<String, Vec<(usize, String)>> = BTreeMap::new();
         for (at, case) in cases.iter().enumerate() {
@@ -212,13 +231,9 @@ impl<'a> Assessor<'a> {
     }
 
     fn shared_mrn(&self, at: usize, case: &Case) -> Option<RiskReason> {
-        let mut others = self
-            .mrns
-            .get(&valid_mrn(case)?)?
-            .iter()
-            .filter(|(other, _)| *other != at);
-        let (_, firm) = others.next()?;
-        // A table may list a filing again.
+        let holders = self.mrns.get(&valid_mrn(case)?)?;
+        let (_, firm) = holders.iter().find(|(other, _)| *other != at)?;
+        // One firm's MRN twice gets no points, since a table may repeat a filing.
         let is_same_firm = spelling_key(firm) == spelling_key(&case.shown.firm);
         let (key, points) = if is_same_firm {
             ("risk.reasons.mrn-twice", 0)
@@ -230,43 +245,30 @@ impl<'a> Assessor<'a> {
 
     /// Completes the reasons and points of the case that was at position `at`.
     pub(super) fn assess(&self, at: usize, case: &mut Case) {
-        let own = u32::from(case.offence == Some(true) && case.shown.table.is_some());
-        let offences = self
-            .offences
-            .get(&firm_key(case))
-            .map_or(0, |count| count.saturating_sub(own));
-        let shared = self.shared_mrn(at, case);
+        // A case's own offence is not part of its history.
+        let own = u32::from(is_table_offence(case));
+        let of_firm = self.offences.get(&firm_key(case)).copied().unwrap_or(0);
+        let offences = of_firm.saturating_sub(own);
+        let shared_mrn = self.shared_mrn(at, case);
         let shown = &mut case.shown;
         let lines = &case.lines;
-        shown.reasons.extend(shared);
-        let compare = |row: usize| {
-            self.prices
-                .compare((at, lines, row), self.model.map(|model| &model.prices))
-        };
+        let medians = self.model.map(|model| &model.prices);
+        let compare = |row: usize| self.prices.compare((at, lines, row), medians);
         shown.prices = (0..lines.rows.len()).filter_map(compare).collect();
-        let low = shown.prices.iter().filter_map(low_price).max_by_key(|low| low.points);
-        // A price that nothing confirms may be too low, so it ranks above a confirmed one.
-        let is_unconfirmed = shown.prices.len() < lines.rows.len() && lines.position(Field::Value).is_some();
-        let unconfirmed = || is_unconfirmed.then(|| reason(RiskSource::Price, 1, "risk.reasons.no-comparison", &[]));
-        shown.reasons.extend(low.or_else(unconfirmed));
-        let malformed = [
-            ("risk.reasons.eori", shown.eori.as_deref().filter(|eori| !is_eori(eori))),
-            (
-                "risk.reasons.mrn",
-                shown.mrn.as_deref().filter(|mrn| parse_mrn(mrn).is_err()),
-            ),
-        ];
-        for (key, value) in malformed {
-            let found = value.map(|value| reason(RiskSource::Identifier, IDENTIFIER_POINTS, key, &[("value", value)]));
-            shown.reasons.extend(found);
+
+        let reasons = &mut shown.reasons;
+        reasons.extend(shared_mrn);
+        reasons.extend(price_reason(&shown.prices, lines));
+        let malformed = |key, value| reason(RiskSource::Identifier, IDENTIFIER_POINTS, key, &[("value", value)]);
+        if let Some(eori) = shown.eori.as_deref().filter(|eori| !is_eori(eori)) {
+            reasons.push(malformed("risk.reasons.eori", eori));
         }
-        shown
-            .reasons
-            .extend(history(offences as usize, offences.min(MAX_OFFENCES) * OFFENCE_POINTS));
-        shown
-            .reasons
-            .extend(self.model.and_then(|model| model_reason(model, lines)));
-        shown.reasons.order_by_key(|reason| std::cmp::Reverse(reason.points));
-        shown.points = (shown.reasons.iter()).fold(0, |sum: u32, reason| sum.saturating_add(reason.points));
+        if let Some(mrn) = shown.mrn.as_deref().filter(|mrn| parse_mrn(mrn).is_err()) {
+            reasons.push(malformed("risk.reasons.mrn", mrn));
+        }
+        reasons.extend(history(offences as usize, offences.min(MAX_OFFENCES) * OFFENCE_POINTS));
+        reasons.extend(self.model.and_then(|model| model_reason(model, lines)));
+        reasons.order_by_key(|reason| std::cmp::Reverse(reason.points));
+        shown.points = reasons.iter().map(|reason| reason.points).fold(0, u32::saturating_add);
     }
 }

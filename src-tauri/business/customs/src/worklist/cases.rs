@@ -1,4 +1,4 @@
-//! Brings filings and declarations from tables into one form.
+//! Loads an officer's cases, which are either filings on the ledger or declarations from imported tables.
 
 use super::tables::{self, Stored};
 use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
@@ -19,6 +19,7 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::customs::records::Decision;
 use systems::customs::view::{FilingDecisionView, FilingView};
+use systems::shared::goods::LocalText;
 use systems::shared::money::{Money, minor_digits};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -33,7 +34,7 @@ pub(super) struct Case {
     pub(super) shown: OfficerCase,
     pub(super) lines: Declarations,
     pub(super) is_open: bool,
-    /// Whether it is open only for what has come up against its released goods.
+    /// Whether the case is open only because a concern, such as a recall, arose after its goods were released.
     is_reopened: bool,
     /// Whether it was found to be wrong; none while it is open, or if it was withdrawn.
     pub(super) offence: Option<bool>,
@@ -84,6 +85,7 @@ impl Case {
     }
 }
 
+/// The sum of the lines' values; `None` if one is missing or the currencies differ.
 fn total_value(lines: &Declarations) -> Option<Money> {
     let currency = lines.text(0, Field::Currency)?;
     let value = |row: usize| {
@@ -101,17 +103,15 @@ fn total_value(lines: &Declarations) -> Option<Money> {
 fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language) -> Result<Case> {
     let workspace = pending.workspace;
     let row = names::row(workspace, &view.subject)?;
-    let declarant = view
-        .owner
-        .parse()
-        .ok()
-        .map(|party| names::party_name(workspace, &party));
-    let declarant = declarant.transpose()?.unwrap_or_default();
-    let noted = |one: &FilingDecisionView| NotedDecision {
-        decision: one.decision,
-        at_fault: one.at_fault,
-        note: in_language(&one.reason, language).to_owned(),
-        at: one.at.time.to_string(),
+    let declarant = match view.owner.parse() {
+        Ok(party) => names::party_name(workspace, &party)?,
+        Err(_) => LocalText::default(),
+    };
+    let noted = |signed: &FilingDecisionView| NotedDecision {
+        decision: signed.decision,
+        at_fault: signed.at_fault,
+        note: in_language(&signed.reason, language).to_owned(),
+        at: signed.at.time.to_string(),
     };
     let lines = filing_lines(&declaration_document(workspace, view)?, any_language(&declarant));
     let decisions = view.decisions.iter().map(noted).collect();
@@ -135,14 +135,12 @@ pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()>
             points: found.points,
             text: found.finding.reason,
         });
-        let holds = checked
-            .holds
-            .iter()
-            .map(|hold| hold.points)
-            .filter(|points| *points > 0);
-        case.shown
-            .reasons
-            .extend(findings.chain(wording::history(holds.clone().count(), holds.sum())));
+        case.shown.reasons.extend(findings);
+        // The declarant's earlier holds are its history.
+        let hold_points = checked.holds.iter().map(|hold| hold.points);
+        let hold_points: Vec<u32> = hold_points.filter(|points| *points > 0).collect();
+        let history = wording::history(hold_points.len(), hold_points.iter().sum());
+        case.shown.reasons.extend(history);
         case.shown.appeals = checked.appeals;
     }
     Ok(())

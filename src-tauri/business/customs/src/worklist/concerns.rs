@@ -1,4 +1,4 @@
-//! Turns what stands against a case's goods into reasons.
+//! Turns the concerns about a case's goods, such as a recall or a revoked certificate, into risk reasons.
 
 use super::types::{OfficerCase, RiskReason, RiskSource};
 use super::wording::{reason, worded};
@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 /// More than any other reason has.
 const RECALL_POINTS: u32 = 200;
-/// As of a contradiction.
+/// Any other concern weighs as much as a contradiction between documents.
 const OTHER_POINTS: u32 = 20;
 /// Lots that a reason names.
 const NAMED_LOTS: usize = 3;
@@ -20,13 +20,15 @@ fn reason_for(same: &[Concern], is_reopened: bool) -> Option<RiskReason> {
     let first = same.first()?;
     let points = match first.kind {
         ConcernKind::Recall | ConcernKind::MaterialRecall => RECALL_POINTS,
-        // The findings of an open case count these.
+        // The checks of an open case already give points for these certificates. A reopened case is not checked.
         ConcernKind::RevokedCertificate | ConcernKind::ExpiredCertificate if !is_reopened => 0,
         _ => OTHER_POINTS,
     };
     let numbers = BTreeSet::from_iter(same.iter().map(|concern| concern.number.as_str()));
     let mut named = Vec::from_iter(numbers.iter().copied().take(NAMED_LOTS));
-    named.extend((numbers.len() > NAMED_LOTS).then_some("…"));
+    if numbers.len() > NAMED_LOTS {
+        named.push("…");
+    }
     let named = named.join(", ");
     Some(worded(RiskSource::Concern, points, |language| {
         let kind = translate(language, &format!("concerns.kinds.{}", first.kind.name()), &[]);
@@ -50,8 +52,8 @@ pub(crate) fn reasons(concerns: &DeskConcerns) -> Vec<RiskReason> {
     reasons
 }
 
-/// Such a case is listed before all others, since its goods may harm people.
+/// Whether a case's goods are recalled. Such a case is listed first, since its goods may harm people.
 pub(super) fn is_recalled(case: &OfficerCase) -> bool {
     let mut reasons = case.reasons.iter();
-    reasons.any(|one| one.source == RiskSource::Concern && one.points == RECALL_POINTS)
+    reasons.any(|reason| reason.source == RiskSource::Concern && reason.points == RECALL_POINTS)
 }

@@ -1,4 +1,4 @@
-//! Lays a later table's lines of a declaration over the earlier ones, so that nothing said before is blanked.
+//! Merges a declaration's lines from a later table into those from earlier tables. An empty cell never erases a value.
 
 use crate::risk::table::{Column, Declarations, Field};
 use formats::decimal::Decimal;
@@ -11,16 +11,17 @@ pub(super) struct ChangedCell {
     pub(super) after: String,
 }
 
-/// For each line from `first` on, the earlier line that it restates: one of the same tariff code, or else the next.
+/// For each later line (from row `first` on), the earlier line that it restates: one with the same tariff code, or else
+/// the next unmatched one. `None` for an additional line.
 fn restated_lines(all: &Declarations, first: usize) -> Vec<Option<usize>> {
-    let mut free: Vec<(usize, Option<String>)> = (0..first).map(|row| (row, all.tariff(row))).collect();
+    let mut unmatched: Vec<(usize, Option<String>)> = (0..first).map(|row| (row, all.tariff(row))).collect();
     let mut found = Vec::new();
     for row in first..all.rows.len() {
         let tariff = all.tariff(row);
-        let same = free.iter().position(|(_, known)| *known == tariff);
-        found.push(same.map(|at| free.remove(at).0));
+        let same = unmatched.iter().position(|(_, known)| *known == tariff);
+        found.push(same.map(|at| unmatched.remove(at).0));
     }
-    let mut rest = free.into_iter().map(|(row, _)| row);
+    let mut rest = unmatched.into_iter().map(|(row, _)| row);
     found.into_iter().map(|same| same.or_else(|| rest.next())).collect()
 }
 
@@ -37,6 +38,7 @@ fn means_the_same(column: &Column, one: &str, other: &str) -> bool {
 
 /// Merges `later` into `lines`. Cells, columns and lines that it lacks stay as they were.
 pub(super) fn merge(lines: &mut Declarations, later: &Declarations) -> Vec<ChangedCell> {
+    // Appending brings the later lines into the same columns. They are split off again before the cells are merged.
     let first = lines.rows.len();
     lines.append(later);
     let restated = restated_lines(lines, first);

@@ -51,7 +51,7 @@ fn source(case: &Case) -> OfficerCaseSource {
     }
 }
 
-/// Assesses the cases at these positions against all.
+/// Gives the cases at `positions` their reasons and points, comparing each with all the others.
 fn assess_cases(workspace: &Workspace, all: &mut [Case], positions: &[usize]) -> Result<()> {
     let model = model::load(workspace)?;
     let mut assessor = Assessor::new(all, model.as_deref());
@@ -74,8 +74,10 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
     let mut closed_filings = Vec::new();
     let mut closed_total = 0;
     if is_wanted(OfficerCaseSource::Ledger) {
+        // The list of open cases needs only the number of closed filings.
         let found = search::matching(workspace, &mut search, if query.closed { count } else { 0 })?;
-        (closed_filings, closed_total) = (found.rows, found.total);
+        closed_filings = found.rows;
+        closed_total = found.total;
     }
     let mut all = cases::load(workspace, closed_filings.into_iter().map(|related| related.subject))?;
     let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
@@ -96,7 +98,9 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
         if is_counted || (is_wanted(source(case)) && search.matches(case)) {
             page.open += usize::from(case.is_open);
             page.closed += usize::from(!case.is_open && !is_counted);
-            listed.extend((case.is_open != query.closed).then_some(at));
+            if case.is_open != query.closed {
+                listed.push(at);
+            }
         }
     }
     if query.closed {
@@ -109,34 +113,36 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
         .enumerate()
         .filter(|(at, _)| listed.binary_search(at).is_ok());
     page.cases = cases.map(|(_, case)| case.shown).collect();
-    let changed = |case: &OfficerCase| {
-        let decided = case.decisions.last().map(|last| last.at.clone());
-        decided.or_else(|| Some(case.row.as_ref()?.at.clone()))
-    };
     if query.closed {
-        page.cases.sort_by_cached_key(|case| Reverse(changed(case)));
+        page.cases.sort_by_cached_key(|case| Reverse(last_change(case)));
     } else {
-        (page.cases).sort_by_cached_key(|case| {
-            let rank = (
-                concerns::is_recalled(case),
-                sanctions::has_open_hit(case),
-                case.points,
-                case.waited,
-            );
-            (Reverse(rank), case.number.clone())
-        });
+        sort_by_urgency(&mut page.cases);
     }
     page.cases.truncate(count as usize);
     Ok(page)
 }
 
+/// The time of a case's last decision, or else that of its filing's row.
+fn last_change(case: &OfficerCase) -> Option<String> {
+    match case.decisions.last() {
+        Some(decision) => Some(decision.at.clone()),
+        None => case.row.as_ref().map(|row| row.at.clone()),
+    }
+}
+
+/// Recalled goods come first, then open sanctions hits, then the most points, then the longest wait.
+fn sort_by_urgency(cases: &mut [OfficerCase]) {
+    cases.sort_by_cached_key(|case| {
+        let is_recalled = concerns::is_recalled(case);
+        let urgency = (is_recalled, sanctions::has_open_hit(case), case.points, case.waited);
+        (Reverse(urgency), case.number.clone())
+    });
+}
+
 /// A page of the cases that match.
 pub(crate) fn page(workspace: &Workspace, query: &WorklistQuery, offset: u32, limit: u32) -> Result<WorklistPage> {
-    let mut page = select(
-        workspace,
-        query,
-        offset.saturating_add(check_limit(limit, MAX_PAGE_CASES)?),
-    )?;
+    let limit = check_limit(limit, MAX_PAGE_CASES)?;
+    let mut page = select(workspace, query, offset.saturating_add(limit))?;
     page.cases.drain(..page.cases.len().min(offset as usize));
     Ok(page)
 }
@@ -188,13 +194,10 @@ fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell>
         .collect();
     let decision = last.map(|last| {
         let name = serde_json::json!(last.decision);
-        translate(
-            language,
-            &format!("risk.decided.{}", name.as_str().unwrap_or_default()),
-            &[],
-        )
+        let key = format!("risk.decided.{}", name.as_str().unwrap_or_default());
+        translate(language, &key, &[])
     });
-    let day = last.map(|last| workspace::query::days::day_of_text(&last.at));
+    let day = last.map(|last| days::day_of_text(&last.at));
     let mut cells = vec![
         Cell::Text(case.number.clone()),
         text(case.mrn.as_ref()),

@@ -20,7 +20,7 @@ const KEY: &str = "model";
 /// The header under which the outcomes of our own cases are trained.
 const OUTCOME: &str = "case-outcome";
 
-/// The stored model once it has been read, since it may have megabytes.
+/// Caches the stored model, which may have megabytes.
 #[derive(Default)]
 struct Loaded(Mutex<Option<Arc<Model>>>);
 
@@ -46,15 +46,18 @@ pub(crate) fn summary(workspace: &Workspace) -> Result<Option<RiskModelSummary>>
 fn closed_cases(workspace: &Workspace) -> Result<Declarations> {
     let mut all = cases::load(workspace, CLOSED.subjects(workspace, "")?)?;
     all.sort_by_cached_key(|case| case.shown.decisions.last().map(|last| last.at.clone()));
+    let outcome = Column {
+        name: OUTCOME.to_owned(),
+        field: None,
+    };
     let mut table = Declarations::default();
-    let name = OUTCOME.to_owned();
-    let field = None;
-    table.columns.push(Column { name, field });
+    table.columns.push(outcome);
     for case in all {
         let Some(offence) = case.offence else { continue };
         let first = table.rows.len();
         table.append(&case.lines);
         for (_, cells) in &mut table.rows[first..] {
+            // The outcome is the first column.
             cells[0] = u8::from(offence).to_string();
         }
     }

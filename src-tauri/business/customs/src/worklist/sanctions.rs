@@ -10,7 +10,7 @@ use formats::spelling::spelling_key;
 use std::collections::BTreeSet;
 use workspace::open_ledger::Workspace;
 
-/// Such a case follows only recalled goods, since releasing such goods may be an offence itself.
+/// An open hit ranks second only to a recall, since releasing a sanctioned firm's goods may itself be an offence.
 const POINTS: u32 = 100;
 
 /// Notes the parties that resemble a listed name, and gives a reason for the closest hit that is not cleared.
@@ -41,5 +41,5 @@ pub(super) fn screen(workspace: &Workspace, case: &mut Case) -> Result<()> {
 
 /// Whether a screened case has a hit that is not cleared.
 pub(super) fn has_open_hit(case: &OfficerCase) -> bool {
-    case.reasons.iter().any(|one| one.source == RiskSource::Sanctions)
+    case.reasons.iter().any(|reason| reason.source == RiskSource::Sanctions)
 }

@@ -12,18 +12,23 @@ use std::collections::btree_map::Entry;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::data_of;
 
-/// A spelling key, and the same with `ae`, `oe` and `ue` read as umlauts.
-struct Key(String, String);
+/// A text prepared for searching.
+struct Key {
+    spelling: String,
+    /// The spelling with `ae`, `oe` and `ue` read as umlauts, so that `Mueller` finds `Müller`.
+    folded: String,
+}
 
 impl Key {
     fn new(text: &str) -> Self {
-        let key = spelling_key(text);
-        let folded = key.replace("ae", "a").replace("oe", "o").replace("ue", "u");
-        Self(key, folded)
+        let spelling = spelling_key(text);
+        let folded = spelling.replace("ae", "a").replace("oe", "o").replace("ue", "u");
+        Self { spelling, folded }
     }
 
     fn is_in(&self, texts: &[Self]) -> bool {
-        (texts.iter()).any(|text| text.0.contains(self.0.as_str()) || text.1.contains(self.1.as_str()))
+        let contains = |text: &Self| text.spelling.contains(&self.spelling) || text.folded.contains(&self.folded);
+        texts.iter().any(contains)
     }
 }
 
@@ -52,7 +57,7 @@ impl Search {
     pub(super) fn new(text: &str) -> Self {
         let words = text.split_whitespace().map(Key::new);
         Self {
-            words: words.filter(|word| !word.0.is_empty()).collect(),
+            words: words.filter(|word| !word.spelling.is_empty()).collect(),
             tariffs: BTreeMap::new(),
         }
     }
@@ -86,7 +91,7 @@ impl Search {
     }
 }
 
-/// The first of those that match, and their total.
+/// The first `limit` closed filings that match the search, and the number of all that match.
 pub(super) fn matching(workspace: &Workspace, search: &mut Search, limit: u32) -> Result<RelatedPage> {
     if search.is_empty() {
         return CLOSED.page(workspace, "", 0, limit);

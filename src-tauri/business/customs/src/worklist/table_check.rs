@@ -8,7 +8,7 @@ use formats::text_table;
 
 /// Problems that one refusal names.
 const NAMED_PROBLEMS: usize = 10;
-/// A row that ends before one of these, where at least half of the rows have it, was cut.
+/// A row counts as cut off if it ends before one of these columns, provided that at least half of the rows fill it.
 const EXPECTED: [Field; 5] = [Field::Tariff, Field::Goods, Field::Net, Field::Value, Field::Currency];
 
 /// The key of the message for a cell that cannot be read.
@@ -25,14 +25,14 @@ fn cell_problem(table: &Declarations, row: usize, field: Field) -> Option<&'stat
     }
 }
 
-/// Each problem as the positions of its row and column, and the key of its message.
+/// Each problem as row, column and message key. A row that names no goods is reported in the column `goods`.
 fn problems(table: &Declarations, goods: usize) -> Vec<(usize, usize, &'static str)> {
     let rows = table.rows.len();
     let width = table.columns.len();
     let is_usual = |at: &usize| (0..rows).filter_map(|row| table.cell(row, *at)).count() * 2 >= rows;
     let expected = EXPECTED.into_iter().filter_map(|field| table.position(field));
     let expected: Vec<usize> = expected.filter(is_usual).collect();
-    // A column for the currency that a header names is filled in every row.
+    // A currency column that was added on reading is filled in every row, so it does not show where a row ends.
     let currency = (table.columns.iter()).position(|column| *column == Column::from(Field::Currency));
     let mut found = Vec::new();
     for row in 0..rows {
@@ -72,7 +72,9 @@ pub fn check(table: &Declarations, language: Language) -> Result<()> {
         let values = [("row", number.as_str()), ("column", column), ("value", value.as_str())];
         named.push(translate(language, key, &values));
     }
-    named.extend((found.len() > NAMED_PROBLEMS).then(|| "…".to_owned()));
+    if found.len() > NAMED_PROBLEMS {
+        named.push("…".to_owned());
+    }
     let error = ErrorCode::RiskRows.at("file").with("number", found.len());
     Err(error.with("problems", named.join(" ")))
 }

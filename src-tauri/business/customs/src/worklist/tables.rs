@@ -40,7 +40,8 @@ struct Writing(Mutex<()>);
 /// A declaration from tables.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Stored {
-    /// The name of each file that had it, with its lines there, oldest first. So each can be taken back.
+    /// Each file that listed the declaration, oldest first, with its lines there. They are kept apart so that a file
+    /// can be removed again.
     pub(super) tables: Vec<(String, Declarations)>,
     pub(super) number: String,
     /// The MRN that the officer recorded.
@@ -54,7 +55,8 @@ pub(super) struct Stored {
 
 fn change_reason(table: &str, change: &ChangedCell) -> RiskReason {
     worded(RiskSource::Finding, 0, |language| {
-        let [before, after] = [&change.before, &change.after].map(|text| cell_text(&change.column, text, language));
+        let before = cell_text(&change.column, &change.before, language);
+        let after = cell_text(&change.column, &change.after, language);
         let values = [
             ("table", table),
             ("column", change.column.name.as_str()),
@@ -66,7 +68,7 @@ fn change_reason(table: &str, change: &ChangedCell) -> RiskReason {
 }
 
 impl Stored {
-    /// Its lines after all tables, and the last cells that one of them changed.
+    /// The lines with all tables merged, and a reason for each of the latest cells that a later table changed.
     pub(super) fn merged(&self) -> (Declarations, Vec<RiskReason>) {
         let mut tables = self.tables.iter();
         let mut lines = tables.next().map(|(_, lines)| lines.clone()).unwrap_or_default();
@@ -99,16 +101,17 @@ fn digest(packs: &Packs) -> String {
     ledger::Hash::of(json!(packs).to_string().as_bytes()).to_string()
 }
 
-/// All of them by key. Open ones are checked again if we, a colleague or an update have changed the rule pack.
+/// All stored declarations by key. Open ones are checked again and saved if the rule pack has changed.
 pub(super) fn current(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
     let writing = workspace.extension::<Writing>();
-    let _turn = writing.0.lock();
+    let _guard = writing.0.lock();
     let mut known = all(workspace)?;
     let packs = crate::cases::packs(workspace)?;
     let rules = digest(&packs);
     let mut checked = Vec::new();
     for (key, stored) in &mut known {
-        if stored.rules != rules && stored.decisions.last().is_none_or(|last| !last.decision.is_final()) {
+        let is_open = stored.decisions.last().is_none_or(|last| !last.decision.is_final());
+        if is_open && stored.rules != rules {
             stored.findings = findings(&stored.merged().0, &packs);
             stored.rules.clone_from(&rules);
             checked.push((key.clone(), json!(stored)));
@@ -121,18 +124,14 @@ pub(super) fn current(workspace: &Workspace) -> Result<BTreeMap<String, Stored>>
 }
 
 fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
-    let entries = workspace.local_store.list(NAMESPACE)?.into_iter();
-    entries
-        .map(|(key, value, _)| {
-            Ok((
-                key,
-                base::json::from_value::<Stored>(value).map_err(UserError::bad_reply)?,
-            ))
-        })
-        .collect()
+    let mut declarations = BTreeMap::new();
+    for (key, value, _) in workspace.local_store.list(NAMESPACE)? {
+        declarations.insert(key, base::json::from_value(value).map_err(UserError::bad_reply)?);
+    }
+    Ok(declarations)
 }
 
-/// The checks of a filing that need no other document.
+/// Runs those checks of a filing that need no other document, treating the lines as an H1 declaration.
 fn findings(lines: &Declarations, packs: &Packs) -> Vec<RiskReason> {
     let line = |row: usize| DeclaredLine {
         tariff: lines.tariff(row),
@@ -194,7 +193,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
         lines.rows.push(table.rows[row].clone());
     }
     let writing = workspace.extension::<Writing>();
-    let _turn = writing.0.lock();
+    let _guard = writing.0.lock();
     let mut known = all(workspace)?;
     if known.len() + found.keys().filter(|key| !known.contains_key(*key)).count() > MAX_DECLARATIONS {
         return Err(ErrorCode::RiskTooMany.at("file").with("most", MAX_DECLARATIONS));
@@ -230,10 +229,11 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
     Ok(opened)
 }
 
-/// Takes back what a table said of declarations that have no decision. Those of other tables too stay, as these had them.
+/// Removes a table's lines from the declarations that have no decision. A declaration that other tables list too stays,
+/// with their lines.
 pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclarations> {
     let writing = workspace.extension::<Writing>();
-    let _turn = writing.0.lock();
+    let _guard = writing.0.lock();
     let mut removed = Vec::new();
     let mut restored = Vec::new();
     let mut decided = 0;
@@ -266,7 +266,7 @@ fn load(workspace: &Workspace, id: &str) -> Result<Stored> {
 
 fn update(workspace: &Workspace, id: &str, change: impl FnOnce(&mut Stored)) -> Result<Done> {
     let writing = workspace.extension::<Writing>();
-    let _turn = writing.0.lock();
+    let _guard = writing.0.lock();
     let mut stored = load(workspace, id)?;
     change(&mut stored);
     workspace.local_store.put(NAMESPACE, id, &json!(stored))?;
@@ -278,6 +278,7 @@ pub(crate) fn decide(workspace: &Workspace, id: &str, decision: Decision, at_fau
     if note.chars().count() > MAX_NOTE_CHARS {
         return Err(ErrorCode::RiskNote.at("note").with("most", MAX_NOTE_CHARS));
     }
+    // An officer who releases goods despite an open sanctions hit must note why.
     if decision == Decision::Release && note.trim().is_empty() {
         let mut case = cases::from_table((id.to_owned(), load(workspace, id)?));
         sanctions::screen(workspace, &mut case)?;

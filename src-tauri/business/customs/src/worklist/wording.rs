@@ -8,8 +8,11 @@ use systems::shared::goods::LocalText;
 
 /// A reason whose text `words` gives for each language.
 pub(super) fn worded(source: RiskSource, points: u32, words: impl Fn(Language) -> String) -> RiskReason {
-    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(words(language)));
-    let text = LocalText { en, zh, de };
+    let text = LocalText {
+        en: Some(words(Language::En)),
+        zh: Some(words(Language::Zh)),
+        de: Some(words(Language::De)),
+    };
     RiskReason { source, points, text }
 }
 
@@ -21,14 +24,8 @@ pub(super) fn reason(source: RiskSource, points: u32, key: &str, values: &[(&str
 /// The reason that a firm's earlier offences give, if it has any.
 pub(super) fn history(count: usize, points: u32) -> Option<RiskReason> {
     let number = count.to_string();
-    (count > 0).then(|| {
-        reason(
-            RiskSource::History,
-            points,
-            "risk.reasons.history",
-            &[("number", &number)],
-        )
-    })
+    let values = [("number", number.as_str())];
+    (count > 0).then(|| reason(RiskSource::History, points, "risk.reasons.history", &values))
 }
 
 /// A plain number with the language's decimal mark and groups of thousands, and at least `places` decimals.

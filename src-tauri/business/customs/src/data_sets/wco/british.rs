@@ -1,8 +1,9 @@
 //! Writes the British layout: names and order of HMRC's profile of the WCO Data Model 3.6, with the EU's codes.
 
 use super::{
-    CONSIGNMENT, DUTY, IMPORTER, INDICATORS, METHOD, NAMESPACE, OFFICES, PARTIES, TERMS, amount, certificates, charges,
-    equipment, group, leaf, list, mass, measured, packaging, product_identifiers, tree,
+    CONSIGNMENT, DUTY, IMPORTER, INDICATORS, IOSS_ROLE, METHOD, NAMESPACE, NO_STANDARD_IDENTIFIER, OFFICES, ORIGINAL,
+    PARTIES, TERMS, amount, certificates, charges, equipment, group, leaf, list, mass, measured, packaging,
+    product_identifiers, tree,
 };
 use crate::data_sets::elements::Values;
 use crate::data_sets::measures;
@@ -24,7 +25,7 @@ pub(crate) fn write(declaration: &Declaration) -> String {
     let body = group(
         "Declaration",
         &[
-            leaf("FunctionCode", "9"),
+            leaf("FunctionCode", ORIGINAL),
             leaf("FunctionalReferenceID", header.get("number")),
             group(
                 "IssueDateTime",
@@ -54,7 +55,7 @@ fn write_shipment(declaration: &Declaration, header: &Values) -> String {
     let items = declaration.items.iter().enumerate();
     let items = items.map(|(at, item)| write_item(at + 1, &Values::new(item), header));
     let ioss = list(header.get("ioss"));
-    let ioss = ioss.map(|id| group("DomesticDutyTaxParty", &[leaf("ID", id), leaf("RoleCode", "FR5")]));
+    let ioss = ioss.map(|id| group("DomesticDutyTaxParty", &[leaf("ID", id), leaf("RoleCode", IOSS_ROLE)]));
     let previous = |kind: &str, id: &str| document("PreviousDocument", header.get(kind), header.get(id));
     let valuation = match declaration.data_set {
         DataSet::H1 => charges(header)
@@ -93,7 +94,7 @@ fn write_item(number: usize, item: &Values, header: &Values) -> String {
         documents += &document("AdditionalDocument", code, reference);
     }
     if item.get("no_standard") == "true" {
-        documents += &document("AdditionalDocument", "Y081", "");
+        documents += &document("AdditionalDocument", NO_STANDARD_IDENTIFIER, "");
     }
     let tariff = item.get("tariff");
     let (nomenclature, taric) = tariff.split_at_checked(8).unwrap_or((tariff, ""));

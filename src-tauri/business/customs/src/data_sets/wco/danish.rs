@@ -1,10 +1,10 @@
 //! Writes Denmark's national profile, DMS H1 2.3 and H7 1.9, and says which elements its schemas demand.
 
 use super::{
-    INDICATORS, METHOD, NAMESPACE, OFFICES, Paths, amount, certificates, charges, equipment, group, leaf, list,
-    packaging, product_identifiers, sequence, tree,
+    INDICATORS, IOSS_ROLE, METHOD, NAMESPACE, NO_ADDITIONAL_PROCEDURE, NO_STANDARD_IDENTIFIER, OFFICES, ORIGINAL,
+    Paths, amount, certificates, charges, equipment, group, leaf, list, packaging, product_identifiers, sequence, tree,
 };
-use crate::data_sets::elements::Values;
+use crate::data_sets::elements::{DIRECT_REPRESENTATION, INDIRECT_REPRESENTATION, Values};
 use crate::data_sets::measures;
 use crate::messages::eu::{DataSet, Declaration};
 use formats::decimal::Decimal;
@@ -36,13 +36,15 @@ pub(super) const TERMS: Paths = &[
     ("TradeTerms/CountryCode", "delivery_country"),
     ("UCR/TraderAssignedReferenceID", "order"),
 ];
-/// Where a location that is one code stands, by its qualifier.
-pub(super) const LOCATIONS: [(&str, &str); 4] = [
-    ("U", "Name"),
-    ("V", "CustomsOffice/identification"),
-    ("X", "EconomicOperator/identification"),
-    ("Y", "authorisationReferenceNumber"),
+/// For each qualifier of a location that is a single code: the code's path, and its maximum length.
+pub(super) const LOCATIONS: [(&str, &str, usize); 4] = [
+    ("U", "Name", 256),
+    ("V", "CustomsOffice/identification", 8),
+    ("X", "EconomicOperator/identification", 17),
+    ("Y", "authorisationReferenceNumber", 35),
 ];
+/// The location qualifier of latitude and longitude.
+const COORDINATES: &str = "W";
 const DECLARANT: &str = "declarant_city declarant_country declarant_address declarant_postcode";
 const IMPORTER: &str = "consignee_city consignee_country consignee.address consignee_postcode";
 
@@ -63,7 +65,7 @@ pub(crate) fn needs(name: &str, header: &Values, items: &[Values]) -> bool {
         "declarant_number" => declarant_number(header).is_empty(),
         "consignee.number" => importer_number(header).is_empty(),
         "representative_status" => has("representative_number"),
-        "representative_number" => header.get("representative_status") == "2",
+        "representative_number" => header.get("representative_status") == DIRECT_REPRESENTATION,
         "addition_code" => header.has_adjustment("additions"),
         "deduction_code" => header.has_adjustment("deductions"),
         "delivery_country" => !has("delivery_locode"),
@@ -79,7 +81,7 @@ pub(crate) fn needs(name: &str, header: &Values, items: &[Values]) -> bool {
 pub(crate) fn location_example(header: &Values) -> Option<&'static str> {
     place(header).is_none().then(|| match header.get("location_qualifier") {
         "V" => "DK003100",
-        "W" => "56.15, 10.21",
+        COORDINATES => "56.15, 10.21",
         "X" => "DK12345678",
         "Y" => "DKTST123456",
         _ => "Havnegade 12, 8000 Aarhus",
@@ -108,7 +110,7 @@ fn importer_number(header: &Values) -> &str {
 /// Under direct representation the importer is the declarant.
 fn declarant_number(header: &Values) -> &str {
     match header.get("declarant_number") {
-        "" if header.get("representative_status") == "2" => importer_number(header),
+        "" if header.get("representative_status") == DIRECT_REPRESENTATION => importer_number(header),
         number => number,
     }
 }
@@ -118,7 +120,7 @@ pub(crate) fn write(declaration: &Declaration) -> String {
     let header = &Values::new(&declaration.elements).on_one_line();
     let is_h1 = declaration.data_set == DataSet::H1;
     let agent = match (header.get("representative_status"), header.get("representative_number")) {
-        ("3", "") => declarant_number(header),
+        (INDIRECT_REPRESENTATION, "") => declarant_number(header),
         (_, number) => number,
     };
     let declarant = declarant_number(header);
@@ -128,7 +130,7 @@ pub(crate) fn write(declaration: &Declaration) -> String {
         DECLARANT
     };
     let body = [
-        leaf("FunctionCode", "9"),
+        leaf("FunctionCode", ORIGINAL),
         leaf("ProcedureCategory", if is_h1 { "H1" } else { "H7" }),
         leaf("FunctionalReferenceID", header.get("number")),
         leaf("TypeCode", &format!("IM{}", header.get("additional_type"))),
@@ -181,19 +183,16 @@ fn party(header: &Values, name: &str, number: &str, seat: &str) -> [String; 3] {
     ]
 }
 
-/// The elements that identify the location of the goods.
+/// The XML that identifies the location of the goods: a code, coordinates, or an address such as "Havnegade 12, 8000
+/// Aarhus". `None` if the text does not fit its qualifier.
 fn place(header: &Values) -> Option<String> {
     let qualifier = header.get("location_qualifier");
     let text = header.get("location");
-    if let Some(((_, path), most)) = LOCATIONS
-        .into_iter()
-        .zip([256, 8, 17, 35])
-        .find(|one| one.0.0 == qualifier)
-    {
+    if let Some((_, path, most)) = LOCATIONS.into_iter().find(|(known, ..)| *known == qualifier) {
         return fits(text, most).then(|| tree(&[(path, "location")], header));
     }
     let (first, last) = text.rsplit_once(',').map(|(first, last)| (first.trim(), last.trim()))?;
-    if qualifier == "W" {
+    if qualifier == COORDINATES {
         return (fits(first, 17) && fits(last, 17)).then(|| leaf("latitude", first) + &leaf("longitude", last));
     }
     let (postcode, city) = last
@@ -219,8 +218,9 @@ fn consignment(header: &Values, is_h1: bool) -> String {
         "Type",
         header.get("transport_document_type"),
     );
-    let costs = ["freight", "insurance"].map(|name| Decimal::parse(header.get(name)).unwrap_or_default());
-    let costs = amount("rate", header.get("currency"), &(costs[0] + costs[1]).to_string());
+    let cost = |name: &str| Decimal::parse(header.get(name)).unwrap_or_default();
+    let carriage = cost("freight") + cost("insurance");
+    let costs = amount("rate", header.get("currency"), &carriage.to_string());
     let parts = [
         tree(TRANSPORT, header),
         group("GoodsLocation", &location),
@@ -258,7 +258,10 @@ fn shipment(declaration: &Declaration, header: &Values, is_h1: bool) -> String {
             group("CustomsValuation", &[sequence("ChargeDeduction", charges(header))]),
         ),
         of_data_set(&[("Destination/CountryCode", "destination")]),
-        sequence("DomesticDutyTaxParty", [coded(header.get("ioss"), "RoleCode", "FR5")]),
+        sequence(
+            "DomesticDutyTaxParty",
+            [coded(header.get("ioss"), "RoleCode", IOSS_ROLE)],
+        ),
         tree(&[("GoodsMeasure/GrossMassMeasure", "gross")], header),
         sequence("GovernmentAgencyGoodsItem", items),
         group(
@@ -302,6 +305,7 @@ fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
     let (requested, previous) = if is_h1 {
         (header.get("requested_procedure"), header.get("previous_procedure"))
     } else {
+        // H7 is always a release for free circulation without a previous procedure.
         ("40", "00")
     };
     let mut additional: Vec<&str> = list(item.get("procedures"))
@@ -310,7 +314,7 @@ fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
     additional.sort_unstable();
     additional.dedup();
     if additional.is_empty() {
-        additional.push("000");
+        additional.push(NO_ADDITIONAL_PROCEDURE);
     }
     let procedure = leaf("CurrentCode", requested) + &leaf("PreviousCode", previous);
     let procedures = [procedure]
@@ -322,7 +326,10 @@ fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
         .into_iter()
         .map(|(code, id)| coded(id, "TypeCode", code));
     // The schema demands an identifier even for the statement that there is none.
-    let no_standard = only_if(item.get("no_standard") == "true", coded("n/a", "TypeCode", "Y081"));
+    let no_standard = only_if(
+        item.get("no_standard") == "true",
+        coded("n/a", "TypeCode", NO_STANDARD_IDENTIFIER),
+    );
     let mut supporting = Vec::from_iter(documents.chain(identifiers));
     let mut references = vec![no_standard];
     for (code, id) in measures::documents(item, header) {

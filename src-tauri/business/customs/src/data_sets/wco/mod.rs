@@ -59,20 +59,31 @@ const TERMS: Paths = &[
     ("TradeTerms/LocationName", "delivery_place"),
     ("UCR/TraderAssignedReferenceID", "order"),
 ];
-/// What we keep once for all items, below an item's `Commodity` and below the item.
+/// WCO XML repeats these three for each item, whereas our header holds them once. `DUTY` is below the item's
+/// `Commodity`, `METHOD` and `INDICATORS` below the item.
 const DUTY: Paths = &[
     ("DutyTaxFee/DutyRegimeCode", "preference"),
     ("DutyTaxFee/Payment/MethodCode", "payment_method"),
 ];
 const METHOD: Paths = &[("CustomsValuation/MethodCode", "valuation_method")];
 const INDICATORS: Paths = &[("ValuationAdjustment/AdditionCode", "valuation_indicators")];
+/// The document code of each product identifier, and its data element.
 const IDENTIFIERS: [(&str, &str); 3] = [("C127", "merchant"), ("C128", "manufacturer"), ("C129", "standard")];
+
+/// The document code which states that a product has no standard identifier.
+const NO_STANDARD_IDENTIFIER: &str = "Y081";
+/// The role code of the party whose number is an IOSS number.
+const IOSS_ROLE: &str = "FR5";
+/// The function code of an original message.
+const ORIGINAL: &str = "9";
+const NO_ADDITIONAL_PROCEDURE: &str = "000";
 
 /// An element with text; nothing if there is none.
 fn leaf(name: &str, text: &str) -> String {
     measured(name, "", text)
 }
 
+/// Like [`leaf`], with an attribute that begins with a space.
 fn measured(name: &str, attribute: &str, text: &str) -> String {
     match text {
         "" => String::new(),
@@ -98,7 +109,8 @@ fn group(name: &str, parts: &[String]) -> String {
     }
 }
 
-/// The elements at these paths. Neighbours share their parents.
+/// Writes each data element at its path. Consecutive paths that begin alike, as `Agent/ID` and `Agent/FunctionCode` do,
+/// share one parent element.
 fn tree(paths: &[(&str, &str)], values: &Values) -> String {
     let mut text = String::new();
     for run in paths.chunk_by(|one, next| one.0.split('/').next() == next.0.split('/').next()) {
@@ -160,8 +172,8 @@ fn equipment(header: &Values) -> String {
 fn charges(header: &Values) -> Vec<String> {
     let sum = |costs: &str| -> Decimal {
         let steps = list(header.get("adjustments")).filter_map(|step| step.split_once(' '));
-        let steps = steps.filter(|step| costs.split(' ').any(|cost| cost == step.0));
-        steps.filter_map(|step| Decimal::parse(step.1).ok()).sum()
+        let steps = steps.filter(|(name, _)| costs.split(' ').any(|cost| cost == *name));
+        steps.filter_map(|(_, amount)| Decimal::parse(amount).ok()).sum()
     };
     let invoiced = Decimal::parse(header.get("freight")).unwrap_or_default();
     let charges = [
@@ -180,7 +192,7 @@ fn charges(header: &Values) -> Vec<String> {
     };
     charges
         .into_iter()
-        .filter(|one| one.1 != Decimal::ZERO)
+        .filter(|(_, value)| *value != Decimal::ZERO)
         .map(charge)
         .collect()
 }

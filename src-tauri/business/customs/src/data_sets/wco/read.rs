@@ -1,8 +1,12 @@
 //! Reads an import declaration in the British or the Danish layout. Their paths do not conflict, so both are tried.
 
-use super::{CONSIGNMENT, DUTY, IDENTIFIERS, IMPORTER, INDICATORS, METHOD, OFFICES, PARTIES, Paths, TERMS, danish};
+use super::{
+    CONSIGNMENT, DUTY, IDENTIFIERS, IMPORTER, INDICATORS, IOSS_ROLE, METHOD, NO_ADDITIONAL_PROCEDURE,
+    NO_STANDARD_IDENTIFIER, OFFICES, PARTIES, Paths, TERMS, danish,
+};
 use crate::data_sets::elements::{QUALITY_CERTIFICATE, element};
 use crate::data_sets::measures::Measure;
+use crate::duty::VAT_PROCEDURES;
 use crate::messages::eu::{DataSet, Declaration, Element};
 use crate::messages::xml;
 use base::error::{Result, UserError};
@@ -39,8 +43,8 @@ fn text<'a>(node: &'a Node, path: &str) -> &'a str {
 fn currency<'a>(node: &'a Node, path: &str) -> &'a str {
     let mut attributes = find(node, path).into_iter().flat_map(|found| &found.attributes);
     attributes
-        .find(|one| one.0 == "currencyID")
-        .map_or("", |one| one.1.as_str())
+        .find(|(name, _)| name == "currencyID")
+        .map_or("", |(_, value)| value.as_str())
 }
 
 /// Collects data elements. Empty values are left out, and the first of a name counts.
@@ -70,6 +74,7 @@ impl Collector {
     }
 }
 
+/// The `Declaration` element at any depth, with its `GoodsShipment`.
 fn find_declaration(node: &Node) -> Option<(&Node, &Node)> {
     match find(node, "GoodsShipment").filter(|_| node.name == "Declaration") {
         Some(shipment) => Some((node, shipment)),
@@ -176,7 +181,7 @@ fn read_danish(shipment: &Node, header: &mut Collector) {
             at("Address/CityName")
         );
         let position = format!("{}, {}", at("latitude"), at("longitude"));
-        let codes = danish::LOCATIONS.map(|(_, path)| at(path));
+        let codes = danish::LOCATIONS.map(|(_, path, _)| at(path));
         for value in codes.into_iter().chain([address.as_str(), position.as_str()]) {
             header.put("location", json!(value.trim_matches([',', ' '])));
         }
@@ -223,7 +228,7 @@ fn read_totals(shipment: &Node, header: &mut Collector) {
 /// The IOSS number and the documents, which other systems state for the shipment or for each item.
 fn read_references(node: &Node, header: &mut Collector) {
     for party in node.children_named("DomesticDutyTaxParty") {
-        if text(party, "RoleCode") == "FR5" {
+        if text(party, "RoleCode") == IOSS_ROLE {
             header.put("ioss", json!(text(party, "ID")));
         }
     }
@@ -238,6 +243,7 @@ fn read_references(node: &Node, header: &mut Collector) {
     }
 }
 
+/// Reads an item's elements. Those that we keep once for all items go into `header`.
 fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
     let mut item = Collector::default();
     item.put_count("number", text(node, "SequenceNumeric"));
@@ -261,14 +267,27 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
             .map_or("", |one| text(one, "ID"))
     };
     item.put("tariff", json!(["TSP", "HS", "CN", "TRC"].map(code).concat()));
+    read_documents(node, &mut item, header);
+    read_procedures(node, &mut item, header);
+    read_references(node, header);
+    header.put_all(commodity, DUTY);
+    header.put_all(Some(node), METHOD);
+    header.put_all(Some(node), INDICATORS);
+    header.put("marks", json!(text(node, "Packaging/MarksNumbersID")));
+    header.put("packaging", json!(text(node, "Packaging/TypeCode")));
+    item.0
+}
+
+/// Sorts an item's documents by their codes into product identifiers, certificates and the codes of measures.
+fn read_documents(node: &Node, item: &mut Collector, header: &mut Collector) {
     let mut certificates = Vec::new();
     let documents = ["AdditionalDocument", "SupportingDocument", "AdditionalReference"];
     for document in documents.into_iter().flat_map(|name| node.children_named(name)) {
         let code = document_code(document);
         let id = text(document, "ID");
-        match IDENTIFIERS.iter().find(|one| one.0 == code) {
+        match IDENTIFIERS.iter().find(|(known, _)| *known == code) {
             Some((_, name)) => item.put(name, json!(id)),
-            None if code == "Y081" => item.put("no_standard", json!(true)),
+            None if code == NO_STANDARD_IDENTIFIER => item.put("no_standard", json!(true)),
             None if code.is_empty() || code == QUALITY_CERTIFICATE => {
                 header.put("certificate_type", json!(code));
                 certificates.push(id);
@@ -282,6 +301,10 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
         }
     }
     item.put("certificates", json!(certificates));
+}
+
+/// A code of two characters is the requested procedure; the others are additional procedures.
+fn read_procedures(node: &Node, item: &mut Collector, header: &mut Collector) {
     let mut procedures = Vec::new();
     for procedure in node.children_named("GovernmentProcedure") {
         match text(procedure, "CurrentCode") {
@@ -289,19 +312,12 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
                 header.put("requested_procedure", json!(code));
                 header.put("previous_procedure", json!(text(procedure, "PreviousCode")));
             }
-            "" | "000" => {}
+            "" | NO_ADDITIONAL_PROCEDURE => {}
             code => procedures.push(code),
         }
     }
-    if procedures.iter().any(|code| matches!(*code, "F48" | "F49" | "F53")) {
+    if procedures.iter().any(|code| VAT_PROCEDURES.contains(code)) {
         header.put("consumer", json!(true));
     }
     item.put("procedures", json!(procedures));
-    read_references(node, header);
-    header.put_all(commodity, DUTY);
-    header.put_all(Some(node), METHOD);
-    header.put_all(Some(node), INDICATORS);
-    header.put("marks", json!(text(node, "Packaging/MarksNumbersID")));
-    header.put("packaging", json!(text(node, "Packaging/TypeCode")));
-    item.0
 }

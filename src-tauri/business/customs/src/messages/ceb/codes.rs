@@ -22,14 +22,17 @@ pub(super) const PACKAGES: &str = "2=CT 3=DR 5=PX";
 /// The standard code for a Chinese customs code.
 pub(super) fn to_standard<'a>(table: &'static str, code: &'a str) -> &'a str {
     code_pairs(table)
-        .find(|pair| pair.0 == code)
-        .map_or(code, |pair| pair.1)
+        .find(|(chinese, _)| *chinese == code)
+        .map_or(code, |(_, standard)| standard)
 }
 
 /// The Chinese customs code for a standard code; numeric codes are taken as already converted.
 pub(super) fn to_chinese<'a>(table: &'static str, code: &'a str) -> Option<&'a str> {
-    let known = code_pairs(table).find(|pair| pair.1 == code).map(|pair| pair.0);
-    known.or_else(|| code.bytes().all(|byte| byte.is_ascii_digit()).then_some(code))
+    match code_pairs(table).find(|(_, standard)| *standard == code) {
+        Some((chinese, _)) => Some(chinese),
+        None if code.bytes().all(|byte| byte.is_ascii_digit()) => Some(code),
+        None => None,
+    }
 }
 
 fn code_pairs(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {

@@ -17,6 +17,9 @@ const MAX_ITEMS: usize = 100;
 /// The longest text that the schema allows.
 const MAX_TEXT_CHARS: usize = 1000;
 
+/// The value of `fFlag` and `iFlag` which says that freight or insurance is a total, not a rate.
+pub(super) const TOTAL_FLAG: &str = "3";
+
 /// How a message encodes a value.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum ValueEncoding {
@@ -170,6 +173,7 @@ pub(super) fn collect_documents(message: &Element, collected: &mut CollectedDocu
         )
     };
     let kind: String = message.name.chars().filter(char::is_ascii_digit).collect();
+    // The message numbers are listed in the table of the parent module.
     match kind.as_str() {
         "303" | "311" => collected.orders.extend(all("Order").map(read_order)),
         "403" => collected
@@ -233,24 +237,27 @@ fn read_declaration(element: &Element, exports: bool) -> DeclarationDocument {
             Some("9710") => Some(Regime::Cn9710),
             Some("9810") => Some(Regime::Cn9810),
             Some("1210") => Some(Regime::Cn1210),
-            // This mode has rules of its own.
+            // Mode 1239 has rules of its own, which none of our regimes covers.
             Some("1239") => None,
             _ => Some(Regime::Cn9610),
         };
     }
     let first = document.lines.first().and_then(|line| line.currency.clone());
     document.currency = first.filter(|first| document.lines.iter().all(|line| line.currency.as_ref() == Some(first)));
-    // The documents hold amounts in one currency, so freight given as a rate or in another currency than the goods is
-    // dropped.
-    let same = |names: [&str; 2], flag: &str| {
-        let code = names.into_iter().find_map(|name| head.child_text(name));
+    // A document has one currency, so a cost that is given as a rate or in another currency than the goods is dropped.
+    let is_total_in_goods_currency = |currency_element: &str, flag_element: &str| {
+        let code = head
+            .child_text(currency_element)
+            .or_else(|| head.child_text("currency"));
         let currency = code.map(|code| codes::to_standard(CURRENCIES, code));
-        currency == document.currency.as_deref() && head.child_text(flag).is_none_or(|flag| flag == "3")
+        currency == document.currency.as_deref() && head.child_text(flag_element).is_none_or(|flag| flag == TOTAL_FLAG)
     };
-    let freight = same(["fCurrency", "currency"], "fFlag");
-    let insurance = same(["iCurrency", "currency"], "iFlag");
-    document.freight = document.freight.filter(|_| freight);
-    document.insurance = document.insurance.filter(|_| insurance);
+    if !is_total_in_goods_currency("fCurrency", "fFlag") {
+        document.freight = None;
+    }
+    if !is_total_in_goods_currency("iCurrency", "iFlag") {
+        document.insurance = None;
+    }
     document
 }
 
@@ -258,8 +265,9 @@ fn read_line(element: &Element, exports: bool) -> DeclaredLine {
     let mut line: DeclaredLine = read_fields(element, DECLARED_LINE_FIELDS);
     let measures = MEASURE_FIELDS.iter().map(|rows| {
         let mut measure: Measure = read_fields(element, rows);
-        // 件 and 条 both map to pieces, but one 件 may hold three 条.
-        let code = element.child_text(rows[1].0);
+        // 件 and 条 both map to pieces, but one 件 may hold three 条. The Chinese code is kept to tell them apart.
+        let [_, (unit_element, ..)] = *rows;
+        let code = element.child_text(unit_element);
         if measure.unit == line.unit && measure.quantity != line.quantity && code != element.child_text("unit") {
             measure.unit = code.map(ToOwned::to_owned);
         }

@@ -50,7 +50,8 @@ pub(super) fn element_name(is_line: bool, name: &str) -> Option<&'static str> {
     } else {
         mapping::DECLARATION_FIELDS
     };
-    rows.iter().find(|row| row.1 == name).map(|row| row.0)
+    let (element, ..) = rows.iter().find(|(_, field, _)| *field == name)?;
+    Some(*element)
 }
 
 /// Collects the documents of a message; returns its deviations from the schema.

@@ -46,21 +46,22 @@ pub(super) fn export_schema() -> &'static Schema {
 /// Empty lines separate the comment and the two schemas.
 fn parse_schemas(text: &'static str) -> [Schema; 2] {
     let lines: Vec<&'static str> = text.lines().collect();
-    let mut forms = lines.split(|line| line.is_empty()).skip(1).map(parse_schema);
-    [(); 2].map(|()| forms.next().unwrap_or_default())
+    let mut schemas = lines.split(|line| line.is_empty()).skip(1).map(parse_schema);
+    [(); 2].map(|()| schemas.next().unwrap_or_default())
 }
 
 fn parse_schema(lines: &[&'static str]) -> Schema {
     let elements = lines.iter().copied().filter_map(|line| line.split_once(' '));
     elements
-        .map(|(name, parts)| (name, parts.split(' ').map(parse_child_rule).collect()))
+        .map(|(name, rules)| (name, rules.split(' ').map(parse_child_rule).collect()))
         .collect()
 }
 
-/// Parses a rule such as `orderNo:0-60?`.
+/// Parses a rule such as `orderNo:0-60?`. After the name, `:` gives the length of a text, `#` marks a number, `%` gives
+/// the digits of an integer and `*` the maximum of occurrences. A final `?` makes the element optional.
 fn parse_child_rule(text: &'static str) -> ChildRule {
     let number = |text: &str| text.parse().unwrap_or(usize::MAX);
-    let (text, needed) = text.strip_suffix('?').map_or((text, true), |text| (text, false));
+    let (text, required) = text.strip_suffix('?').map_or((text, true), |text| (text, false));
     let at = text.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(text.len());
     let (name, rule) = text.split_at(at);
     let (kind, rule) = rule.split_at(rule.len().min(1));
@@ -76,7 +77,7 @@ fn parse_child_rule(text: &'static str) -> ChildRule {
     };
     ChildRule {
         name,
-        required: needed,
+        required,
         max_occurs: most,
         limit,
     }
@@ -122,8 +123,9 @@ pub(super) fn find_deviations(message: &Element) -> Vec<FormatError> {
     let named = |name: &str| {
         SCHEMAS
             .iter()
-            .find_map(|form| form.get_key_value(name).map(|(name, _)| (form, *name)))
+            .find_map(|schema| schema.get_key_value(name).map(|(name, _)| (schema, *name)))
     };
+    // A root that lacks the suffix `Message` is reported, but its children are still checked.
     let whole = format!("{}Message", message.name);
     let known = named(&message.name).or_else(|| named(&whole));
     let attribute = |name: &str| {
@@ -141,47 +143,47 @@ pub(super) fn find_deviations(message: &Element) -> Vec<FormatError> {
         let part = parse_child_rule(text);
         found.extend(part.validate_text(attribute(part.name), &format!("@{}", part.name)));
     }
-    if let Some((form, name)) = known {
-        validate_children(form, name, message, "", &mut found);
+    if let Some((schema, name)) = known {
+        validate_children(schema, name, message, "", &mut found);
     }
     found.truncate(MAX_DEVIATIONS);
     found
 }
 
 /// Validates an element's children recursively; locations are written as in XPath, `Order[2]/OrderHead/freight`.
-fn validate_children(form: &Schema, name: &str, element: &Element, path: &str, found: &mut Vec<FormatError>) {
-    let Some(parts) = form.get(name) else { return };
-    let mut reached = 0;
+fn validate_children(schema: &Schema, name: &str, element: &Element, path: &str, found: &mut Vec<FormatError>) {
+    let Some(rules) = schema.get(name) else { return };
+    let mut last_position = 0;
     for part in &element.children {
         let field = || format!("{path}{}", part.name);
         if found.len() > MAX_DEVIATIONS {
             return;
         }
-        match parts.iter().position(|known| known.name == part.name) {
+        match rules.iter().position(|known| known.name == part.name) {
             None => found.push(FormatError::new("format.unexpected", field())),
-            Some(at) if at < reached => found.push(FormatError::new("format.order", field())),
-            Some(at) => reached = at,
+            Some(at) if at < last_position => found.push(FormatError::new("format.order", field())),
+            Some(at) => last_position = at,
         }
     }
-    for part in parts {
-        let here = element.children_named(part.name).count();
-        if here == 0 && part.required {
+    for part in rules {
+        let occurrences = element.children_named(part.name).count();
+        if occurrences == 0 && part.required {
             found.push(FormatError::new("format.missing", format!("{path}{}", part.name)));
-        } else if here > part.max_occurs {
+        } else if occurrences > part.max_occurs {
             let error = FormatError::new("format.many", format!("{path}{}", part.name));
-            found.push(error.with("most", part.max_occurs).with("found", here));
+            found.push(error.with("most", part.max_occurs).with("found", occurrences));
         }
         for (at, inner) in (1..).zip(element.children_named(part.name)) {
             if found.len() > MAX_DEVIATIONS {
                 return;
             }
-            let field = if here > 1 {
+            let field = if occurrences > 1 {
                 format!("{path}{}[{at}]", part.name)
             } else {
                 format!("{path}{}", part.name)
             };
             found.extend(part.validate_text(&inner.text, &field));
-            validate_children(form, part.name, inner, &format!("{field}/"), found);
+            validate_children(schema, part.name, inner, &format!("{field}/"), found);
         }
     }
 }

@@ -125,13 +125,14 @@ impl StatutoryUnit {
             .iter()
             .find(|unit| unit.code == self.code)
             .and_then(|unit| unit.equals);
-        let same = equals.is_some_and(|unit| line.unit == Some(format!("{unit:?}")));
+        let is_sales_unit = equals.is_some_and(|unit| line.unit == Some(format!("{unit:?}")));
+        // A unit of mass follows from the net mass. Any other unit follows from the quantity sold.
         let quantity = match (equals.and_then(Unit::grams), self.factor) {
             (Some(grams), _) => line
                 .net
                 .map(|net| net.pro_rata(1000.into(), Decimal::from_minor(grams, 0))),
             (None, Some(factor)) if factor > Decimal::ZERO => line.quantity.map(|quantity| quantity.times(factor)),
-            (None, None) if same => line.quantity,
+            (None, None) if is_sales_unit => line.quantity,
             (None, _) => return Err(error("format.unit-factor", "factor")),
         };
         Ok(Measure {

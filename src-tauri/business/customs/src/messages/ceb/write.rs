@@ -3,7 +3,7 @@
 use super::codes::CURRENCIES;
 use super::mapping::{
     DECLARATION_FIELDS, DECLARED_LINE_FIELDS, DESTINATION_FIELD, FieldMapping, MEASURE_FIELDS, ORDER_FIELDS,
-    ORDER_LINE_FIELDS, ValueEncoding, WAYBILL_FIELDS,
+    ORDER_LINE_FIELDS, TOTAL_FLAG, ValueEncoding, WAYBILL_FIELDS,
 };
 use super::units::StatutoryUnits;
 use super::{NAMESPACE, schema};
@@ -23,6 +23,14 @@ use ts_rs::TS;
 const MAX_LINES: usize = 100;
 /// Maximum number of documents per message.
 const MAX_DOCUMENTS: usize = 100;
+
+/// The `appType` of a new document, and of one that replaces an earlier document.
+const APP_TYPE_NEW: &str = "1";
+const APP_TYPE_CHANGE: &str = "2";
+/// The `appStatus` of a document that is declared, not merely saved.
+const APP_STATUS_DECLARED: &str = "2";
+/// The `wrapType` for a kind of package that customs does not list.
+const OTHER_PACKAGE: &str = "7";
 
 /// The types of message that can be written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -120,7 +128,7 @@ pub fn write(
     Ok(part.enclose(&part.text))
 }
 
-/// One consignment's share of a message.
+/// The XML of one consignment's documents, without the enclosing message.
 pub struct Part {
     code: &'static str,
     number: String,
@@ -129,7 +137,7 @@ pub struct Part {
 }
 
 impl Part {
-    /// The message with this part's name and sender.
+    /// Wraps `documents` in a message that has this part's type, number and sender.
     fn enclose(&self, documents: &str) -> Document {
         let code = self.code;
         let body = format!("{documents}{}", self.sender);
@@ -214,6 +222,11 @@ fn literal_candidate(name: &'static str, text: &str) -> Candidate {
     (name, Some(text.to_owned()), String::new())
 }
 
+/// A candidate from the member of the [`Particulars`] at `path`.
+fn particular(name: &'static str, text: &str, path: &str) -> Candidate {
+    (name, Some(text.to_owned()), format!("particulars.{path}"))
+}
+
 struct MessageWriter<'a> {
     documents: Value,
     particulars: &'a Particulars,
@@ -253,13 +266,15 @@ impl MessageWriter<'_> {
         head.extend(self.mapped_values(DECLARATION_FIELDS, path));
         head.extend(self.mapped_values(&[DESTINATION_FIELD], path));
         // Freight and insurance are sums, in the currency of the goods.
-        head.extend([literal_candidate("fFlag", "3"), literal_candidate("iFlag", "3")]);
+        head.extend([
+            literal_candidate("fFlag", TOTAL_FLAG),
+            literal_candidate("iFlag", TOTAL_FLAG),
+        ]);
         head.extend(
             ["fCurrency", "iCurrency"]
                 .map(|name| self.mapped_value(&(name, "currency", ValueEncoding::Code(CURRENCIES)), path)),
         );
-        // Fallback code for a kind of package that customs does not list.
-        head.push(literal_candidate("wrapType", "7"));
+        head.push(literal_candidate("wrapType", OTHER_PACKAGE));
         let zone = (mode == "1210").then(|| particulars.zone.clone().unwrap_or_default());
         if let Some(zone) = &zone {
             head.extend(self.zone_values(zone));
@@ -287,10 +302,11 @@ impl MessageWriter<'_> {
         self.text += "  </ceb:Inventory>\n";
     }
 
-    /// The header values of 1210. The schema makes them optional, so missing ones are reported here, the lines' too.
+    /// The header values for a bonded zone (regime 1210). The schema makes them and the lines' item numbers optional,
+    /// so missing ones are reported here.
     fn zone_values(&mut self, zone: &BondedZone) -> Vec<Candidate> {
         let mut parts = party_values(&zone.operator, "zone.operator", ["iacCode", "iacName"]).to_vec();
-        parts.push(("emsNo", Some(zone.book.clone()), "particulars.zone.book".to_owned()));
+        parts.push(particular("emsNo", &zone.book, "zone.book"));
         let lines = field_at(&self.documents, "declaration.lines").and_then(Value::as_array);
         let items = (0..lines.map_or(0, Vec::len)).map(|at| zone_item(zone, at));
         for (_, text, path) in parts.iter().cloned().chain(items) {
@@ -305,16 +321,13 @@ impl MessageWriter<'_> {
     fn write_transfer(&mut self) {
         let mut parts = party_values(&self.particulars.sender, "sender", ["copCode", "copName"]).to_vec();
         parts.push(literal_candidate("dxpMode", "DXP"));
-        parts.push((
-            "dxpId",
-            Some(self.particulars.exchange.clone()),
-            "particulars.exchange".to_owned(),
-        ));
+        parts.push(particular("dxpId", &self.particulars.exchange, "exchange"));
         self.write_element("BaseTransfer", &parts);
     }
 
     /// The header of each document, declared now.
     fn header_values(&self, path: &str) -> Vec<Candidate> {
+        // Messages state China Standard Time, UTC+8, as `YYYYMMDDhhmmss`.
         let china = self.particulars.at.plus_millis(8 * 3_600_000).to_string();
         let time: String = china.chars().filter(char::is_ascii_digit).take(14).collect();
         let document = field_at(&self.documents, path)
@@ -323,9 +336,9 @@ impl MessageWriter<'_> {
         let guid = content_guid(&format!("{path} {time} {document}"));
         [
             ("guid", guid.as_str()),
-            ("appType", if self.is_change { "2" } else { "1" }),
+            ("appType", if self.is_change { APP_TYPE_CHANGE } else { APP_TYPE_NEW }),
             ("appTime", &time),
-            ("appStatus", "2"),
+            ("appStatus", APP_STATUS_DECLARED),
         ]
         .map(|(name, text)| literal_candidate(name, text))
         .to_vec()
@@ -438,17 +451,9 @@ fn border_values(particulars: &Particulars) -> Vec<Candidate> {
     ));
     parts.extend([
         literal_candidate("ownerCode", "NO"),
-        (
-            "customsCode",
-            Some(particulars.office.clone()),
-            "particulars.office".to_owned(),
-        ),
-        (
-            "portCode",
-            Some(particulars.border.clone()),
-            "particulars.border".to_owned(),
-        ),
-        ("POD", Some(particulars.port.clone()), "particulars.port".to_owned()),
+        particular("customsCode", &particulars.office, "office"),
+        particular("portCode", &particulars.border, "border"),
+        particular("POD", &particulars.port, "port"),
         literal_candidate("ieFlag", "E"),
         (
             "ieDate",

@@ -1,5 +1,8 @@
 //! Finds the listed names that resemble a name. Words are paired in any order, and a rare word weighs more than a
 //! common one.
+//!
+//! Throughout, `ours` refers to the screened name and `theirs` to the listed one. A set of words in a name is a bit
+//! mask of their positions, so a mask that is a power of two is a single word.
 
 use super::words::{self, Class, Script, Word};
 use base::sort::IndirectSort;
@@ -27,7 +30,7 @@ struct Unit {
     word: Word,
     sound: String,
     consonants: String,
-    /// The names that it can lead to.
+    /// The listed names that become candidates if a screened word resembles this unit.
     names: Vec<usize>,
 }
 
@@ -41,7 +44,8 @@ impl Unit {
         }
     }
 
-    /// The keys under which similar units meet. With `tolerant`, also those of a word with one wrong letter.
+    /// The index keys, of which similar units share at least one. With `tolerant`, each spelling with one letter
+    /// deleted is a key too, which finds words with one wrong letter.
     fn keys(&self, tolerant: bool) -> Vec<u64> {
         let mut keys = vec![hash(("consonants", &self.consonants))];
         if let Class::Term(term) = self.word.class {
@@ -176,17 +180,20 @@ impl NameIndex {
         }
         index.scale = (names.len().max(MIN_NAMES) as f32).ln();
         for (number, name) in names.iter().enumerate() {
-            let is_plain = name.iter().all(|word| word.class != Class::Name);
+            let has_only_common_words = name.iter().all(|word| word.class != Class::Name);
             let mut listed = Listed {
                 weights: name.iter().map(|word| index.weight(word)).collect(),
                 spans: Vec::new(),
             };
             for Span { word, places } in spans(name) {
-                let leads = is_plain || word.class == Class::Name;
+                // Legal forms and business terms make a name a candidate only if it has no other word.
+                let is_distinctive = has_only_common_words || word.class == Class::Name;
                 let unit = *known
                     .entry((word, places.is_power_of_two()))
                     .or_insert_with_key(|(word, is_single)| index.add_unit(word.clone(), *is_single));
-                index.units[unit].names.extend(leads.then_some(number));
+                if is_distinctive {
+                    index.units[unit].names.push(number);
+                }
                 listed.spans.push((unit, places));
             }
             index.names.push(listed);
@@ -204,7 +211,7 @@ impl NameIndex {
         number
     }
 
-    /// Up to 1, for a word that no other name has.
+    /// How much a word counts in a score: 1 for a word that only one listed name has, and less for common ones.
     fn weight(&self, word: &Word) -> f32 {
         match word.class {
             Class::Filler => 0.02,
@@ -226,7 +233,8 @@ impl NameIndex {
             let mut units = Vec::new();
             for key in ours.keys(true) {
                 let from = &self.keys[self.keys.partition_point(|(other, _)| *other < key)..];
-                units.extend(from.iter().take_while(|one| one.0 == key).map(|one| one.1));
+                let same_key = from.iter().take_while(|(other, _)| *other == key);
+                units.extend(same_key.map(|(_, unit)| *unit));
             }
             units.sort_unstable();
             units.dedup();
@@ -261,11 +269,11 @@ impl NameIndex {
                         self.units[pair.unit].word.text.clone(),
                     )
                 };
-                let telling = pairs.iter().filter(|pair| spans[pair.span].word.class != Class::Filler);
+                let significant = pairs.iter().filter(|pair| spans[pair.span].word.class != Class::Filler);
                 found.push(Match {
                     name,
                     score: score.round() as u32,
-                    words: telling.map(texts).collect(),
+                    words: significant.map(texts).collect(),
                 });
             }
         }
@@ -275,8 +283,8 @@ impl NameIndex {
 
     /// Whether all that two names share is a few consonants of one word.
     fn is_chance(&self, pairs: &[Pair], spans: &[Span]) -> bool {
-        let mut telling = pairs.iter().filter(|pair| !pair.has_filler);
-        let (Some(only), None) = (telling.next(), telling.next()) else {
+        let mut significant = pairs.iter().filter(|pair| !pair.has_filler);
+        let (Some(only), None) = (significant.next(), significant.next()) else {
             return false;
         };
         let unit = &self.units[only.unit];
@@ -299,13 +307,15 @@ impl NameIndex {
             if word.class != Class::Filler {
                 evidence += weight * pair.similarity.powi(2) * word.text.len().min(8) as f32;
             }
-            (ours, theirs) = (ours | pair.ours, theirs | pair.theirs);
+            ours |= pair.ours;
+            theirs |= pair.theirs;
         }
         let share = |unpaired: f32| agreed / (paired + unpaired).max(f32::EPSILON);
         let of_ours = share(weight_of(weights, !ours));
         let of_theirs = share(weight_of(&listed.weights, !theirs));
         // A short listed name is part of many others by chance.
         let needed = if of_ours >= of_theirs { 5.0 } else { 9.0 };
+        // With enough evidence, the score mostly follows the name that is covered better.
         let lenience = if evidence >= needed { 0.8 } else { 0.3 };
         100.0 * (lenience * of_ours.max(of_theirs) + (1.0 - lenience) * of_ours.min(of_theirs))
     }
@@ -352,7 +362,8 @@ fn pair_words(
     pairs.retain(|pair| {
         let is_free = ours & pair.ours == 0 && theirs & pair.theirs == 0;
         if is_free {
-            (ours, theirs) = (ours | pair.ours, theirs | pair.theirs);
+            ours |= pair.ours;
+            theirs |= pair.theirs;
         }
         is_free
     });

@@ -1,4 +1,4 @@
-//! Splits a name in any script into Latin words, and gives each the keys under which its spellings meet.
+//! Splits a name in any script into Latin words, and derives phonetic keys that different spellings of a word share.
 
 use any_ascii::any_ascii_char;
 use std::collections::HashMap;
@@ -9,8 +9,8 @@ const MAX_WORDS: usize = 32;
 /// Letters of a word that are compared.
 const MAX_LETTERS: usize = 40;
 
-/// What is replaced before transliteration, which goes letter by letter: Greek digraphs, and Chinese characters by
-/// others that are always read as they are in names.
+/// Replacements before transliteration, which goes letter by letter: Greek digraphs, and Chinese characters with
+/// several readings, which give way to a character that has only the reading used in names.
 const READINGS: &str = "ου=ou ού=ou αυ=av αύ=av ευ=ev εύ=ev μπ=b γγ=ng χ=kh ё=е 重庆=崇庆 厦=夏 廈=夏 长=常 長=常 \
     朝鲜=潮鲜 朝阳=潮阳 成都=成督 进出口=进口出口 進出口=进口出口 工贸=工业贸易";
 /// Letters that romanisations write differently, longest first.
@@ -138,7 +138,7 @@ fn transliterate(source: &str, script: Script) -> Word {
 fn push_han(run: &str, words: &mut Vec<Word>) {
     let mut rest = run;
     while let Some(first) = rest.chars().next() {
-        // The characters of this script have three bytes each.
+        // Try words of four characters, then of two. Each character has three bytes.
         let mut starts = [12, 6].into_iter().filter_map(|bytes| rest.get(..bytes));
         let known = starts.find(|start| VOCABULARY.contains_key(*start));
         let (one, after) = rest.split_at(known.map_or(first.len_utf8(), str::len));
@@ -179,6 +179,7 @@ pub(super) fn split(name: &str) -> Vec<Word> {
     // Single letters in a row are an abbreviation, such as `S.A.`.
     for group in runs(name).chunk_by(|one, next| is_letter(one) && is_letter(next)) {
         let run: String = group.iter().map(|(run, _)| run.as_str()).collect();
+        // Arabic script joins the article `al` to its noun, whereas romanisations separate it.
         match (group[0].1, run.strip_prefix("ال")) {
             (Script::Han, _) => push_han(&run, &mut words),
             (script, Some(noun)) => words.extend([transliterate("al", script), transliterate(noun, script)]),
