@@ -11,11 +11,13 @@ use trade::billing::types::{BankTransfer, ForeignAmount, PayableItem, PaymentLin
 use trade::pricing::arithmetic::pro_rata;
 
 impl Allocation {
-    /// What it gets if there is money enough.
+    /// The amount that the item gets if there is enough money: as entered, or else all that is open.
     pub(super) fn wanted(&self) -> i64 {
         self.input.amount.unwrap_or(self.item.open)
     }
 
+    /// The buyer's payment report that this allocation confirms: the chosen one, or else the nearest in amount.
+    /// An empty choice means that it confirms none.
     fn report(&self) -> Option<String> {
         let reports = self.item.reported_transfers().filter(|_| self.amount > 0);
         let nearest = reports.min_by_key(|report| report.amount.abs_diff(self.amount));
@@ -73,8 +75,10 @@ impl CashReceiptDraft {
                 left -= more;
             }
         }
-        for allocation in self.allocations.iter_mut().filter(|_| self.source.is_none()) {
-            allocation.confirms = allocation.report();
+        if self.source.is_none() {
+            for allocation in &mut self.allocations {
+                allocation.confirms = allocation.report();
+            }
         }
         if self.exchange_difference {
             self.difference = wanted - self.value();
@@ -84,6 +88,7 @@ impl CashReceiptDraft {
         self.find_problems(left);
     }
 
+    /// `left` is the money that no allocation has taken. It is negative if they take more than there is.
     fn find_problems(&mut self, left: i64) {
         let currency = self.allocated_currency().to_owned();
         for (at, Allocation { item, amount, .. }) in self.allocations.iter().enumerate() {

@@ -46,6 +46,7 @@ struct Account {
     balance: CustomerBalance,
 }
 
+/// The firm that a merged or linked partner stands for.
 pub(super) fn resolved(workspace: &Workspace, firm: &Subject) -> Result<Subject> {
     Ok(names::subject_of(&names::resolve(workspace, &firm_of(firm)?)?))
 }
@@ -134,6 +135,7 @@ fn cells(name: &str, next_due: Option<&str>, balance: &CustomerBalance) -> Vec<C
     let on_account = balance.on_account.unwrap_or_default();
     let mut amounts = vec![balance.net(), balance.open];
     let in_credit = balance.in_credit.unwrap_or_default();
+    // Credits have a column of their own, so they are taken out of the amount that is not due.
     let [not_due, late @ ..] = balance.ageing;
     amounts.push(not_due + in_credit);
     amounts.extend(late);

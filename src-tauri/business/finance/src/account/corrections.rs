@@ -1,5 +1,5 @@
-//! Keeps received money in place when records are taken back. A payment that only stands in the way is entered again:
-//! on its invoice, on the replacement of that, or on the customer's account.
+//! Keeps received money in place when records are voided. A payment that is voided only to make way for a correction is
+//! entered again: on its invoice, on the invoice that replaces it, or on the customer's account.
 
 use super::money;
 use super::parts::{Part, holder_of, read_complete, receipt_of, record_of};
@@ -96,6 +96,7 @@ fn holders<'a>(correction: &Plan, steps: impl IntoIterator<Item = &'a Step>) -> 
     resolved.collect()
 }
 
+/// Voids a payment and queues it for [`enter_again`], unless it is the record that the user corrects.
 fn set_aside(correction: &mut Plan, record: Hash) -> Result<()> {
     correction.take_back(&record)?;
     if correction.target != Some(record) && !correction.displaced_payments.contains(&record) {
@@ -126,13 +127,15 @@ fn closes(payload: &Payload) -> bool {
     matches!(payload, Payload::PaymentConfirmed(payment) if payment.whole)
 }
 
+/// Sets aside the payment that settled the invoice, if there is one.
 fn reopen(correction: &mut Plan, invoice: &Subject) -> Result<()> {
     let history = correction.after().pending().history(invoice)?;
     let closing = history.iter().find(|decoded| closes(&decoded.payload));
     closing.map_or(Ok(()), |closing| set_aside(correction, closing.stored.record.id()))
 }
 
-/// A credit note on an invoice that was paid already leaves nothing open, unless its money has been paid out.
+/// Reopens the invoice of a credit note that is voided. An invoice that was settled before the note stays settled,
+/// unless the credit has been paid out.
 fn reopen_for_credit(correction: &mut Plan, invoice: &Subject, note: Hash) -> Result<()> {
     let pending = correction.after().pending();
     let history = pending.history(invoice)?;
@@ -144,7 +147,7 @@ fn reopen_for_credit(correction: &mut Plan, invoice: &Subject, note: Hash) -> Re
     }
 }
 
-/// The new invoice that a part of a void one pays: of several, the one with the most orders in common.
+/// The new invoice to which a payment of a voided invoice goes. Of several, it is the one that shares the most orders.
 fn replacement(correction: &Plan, part: &Part, voided: &Step) -> Result<Option<Subject>> {
     let is_invoice = |step: &&Step| matches!(step.payload, Payload::Invoiced(_));
     let workspace = correction.after();
@@ -190,9 +193,8 @@ pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
             match replacement(correction, &part, voided)?.filter(|_| part.line.gross() >= 0) {
                 Some(invoice) => {
                     // Refunds go on account, and so does the money that they paid back.
-                    let left = net
-                        .entry(std::mem::replace(&mut part.subject, invoice.to_string()))
-                        .or_default();
+                    let left = net.entry(part.subject).or_default();
+                    part.subject = invoice.to_string();
                     refunded = part.split_off(*left);
                     *left -= part.line.gross();
                 }
@@ -206,6 +208,7 @@ pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
     Ok(())
 }
 
+/// Settles an invoice of which nothing is open, unless it is pledged to a lender.
 pub(super) fn close_if_paid(correction: &mut Plan, subject: &Subject) -> Result<()> {
     if subject.is_a(SubjectType::Invoice) {
         let sheet = read_invoice(&correction.after().pending(), subject)?;

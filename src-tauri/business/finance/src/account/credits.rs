@@ -8,7 +8,8 @@ use trade::accounts::supplier_payment::PaymentPlan;
 use trade::billing::types::{BankTransfer, PayableItem};
 use trade::payables;
 
-/// Chooses those that were entered, that the reference names, or without which the money fits no invoices.
+/// Marks the credits to deduct. Unless the user has chosen credits or allocations, these are the credits that the
+/// bank reference names, or all in the currency if the amount matches open invoices only after deducting them.
 pub(super) fn choose(
     credits: Vec<PayableItem>,
     input: &CashReceiptInput,
@@ -69,6 +70,8 @@ impl CashReceiptDraft {
     }
 }
 
+/// Moves each deducted credit to the invoices that it pays, under an id of its own. The plan's id is restored for the
+/// payment that follows.
 pub(super) fn add_moves(plan: &mut PaymentPlan, draft: &CashReceiptDraft) -> Result<()> {
     let payment = plan.id.clone();
     for SupplierCredit { item, uses, .. } in &draft.credits {

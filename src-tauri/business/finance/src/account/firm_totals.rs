@@ -19,7 +19,7 @@ pub struct FirmTotals {
 }
 
 impl FirmTotals {
-    /// None if the account is incomplete, since a part would be taken for the whole.
+    /// Empty if the account is incomplete, since a partial sum would be taken for the whole.
     fn amounts(&self, part: impl Fn(&CustomerBalance) -> i64) -> Vec<Money> {
         let amounts = self.by_currency.values().map(|balance| Money {
             amount: part(balance),

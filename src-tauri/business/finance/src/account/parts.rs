@@ -30,11 +30,11 @@ pub(super) struct Part {
     pub(super) currency: String,
     /// Its `record` is empty until it is signed.
     pub(super) line: PaymentLine,
-    /// The most that it waives of its invoice.
+    /// The largest unpaid rest of the invoice that this part may write off.
     pub(super) waives: i64,
-    /// What it is meant to leave unpaid of it.
+    /// The amount of the invoice that this part is meant to leave unpaid.
     pub(super) shortfall: i64,
-    /// The buyer's report.
+    /// The buyer's payment report that this part confirms.
     pub(super) confirms: Option<Hash>,
 }
 
@@ -54,7 +54,7 @@ pub(super) fn record_of(line: &PaymentLine) -> Result<Hash> {
     line.record.parse().map_err(|_| ErrorCode::BadRecord.into())
 }
 
-/// Like [`MoneyHolder::read`], for a change that would lose what this device cannot read.
+/// Like [`MoneyHolder::read`], but fails if this device lacks an amount, which a change would lose.
 pub(super) fn read_complete(workspace: &Workspace, subject: &Subject) -> Result<MoneyHolder> {
     let holder = MoneyHolder::read(&workspace.pending(), subject)?;
     if holder.is_incomplete {
@@ -135,7 +135,8 @@ impl Part {
         rest.line.amount -= self.line.amount;
         if let Some(difference) = kept.difference {
             let share = pro_rata(difference.abs(), self.line.amount, all_net) * difference.signum();
-            (kept.difference, left.difference) = (Some(share), Some(difference - share));
+            kept.difference = Some(share);
+            left.difference = Some(difference - share);
         }
         if let (Some(first), Some(second)) = (&mut kept.foreign, &mut left.foreign) {
             first.amount = pro_rata(first.amount, self.line.amount, all_net);
@@ -164,7 +165,8 @@ impl Part {
         share.min(most).max(0)
     }
 
-    /// Its records on the present state. What an invoice does not take goes on account.
+    /// The records that enter this part, given the present state. Money beyond the invoice's open amount goes on
+    /// account.
     pub(super) fn into_changes(mut self, pending: &PendingView<'_>) -> Result<Vec<Change>> {
         let subject = parse_subject(&self.subject)?;
         if !subject.is_a(SubjectType::Invoice) || self.line.gross() < 0 {

@@ -9,7 +9,8 @@ use trade::billing::query::read_invoice;
 use trade::billing::types::PayableItem;
 use workspace::query::pending::PendingView;
 
-/// Only a member's invoice can have one; its id begins with its subject.
+/// The lender to whom an item is pledged. Only a member's invoice can be pledged, and the first line of its id is the
+/// invoice's subject.
 fn lender_of(pending: &PendingView<'_>, item: &PayableItem) -> Result<Option<String>> {
     match item
         .subject
@@ -22,7 +23,7 @@ fn lender_of(pending: &PendingView<'_>, item: &PayableItem) -> Result<Option<Str
     }
 }
 
-/// Leaves out the proposed items whose payee is not that of `about`, or without one the supplier.
+/// Keeps only the proposed items that have the same payee as `about`. Without `about`, the payee is the supplier.
 pub(super) fn narrow(
     pending: &PendingView<'_>,
     about: Option<&PayableItem>,
@@ -43,7 +44,9 @@ pub(super) fn check(pending: &PendingView<'_>, draft: &mut CashReceiptDraft) -> 
     let mut numbers = Vec::new();
     for Allocation { item, .. } in draft.allocations.iter().filter(|allocation| allocation.amount > 0) {
         let lender = lender_of(pending, item)?;
-        numbers.extend(lender.as_ref().map(|_| item.number.clone()));
+        if lender.is_some() {
+            numbers.push(item.number.clone());
+        }
         payees.insert(lender);
     }
     if numbers.is_empty() {

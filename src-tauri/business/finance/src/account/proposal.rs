@@ -11,7 +11,7 @@ use trade::billing::types::{AccountSide, PayableItem, PaymentLine, REFERENCE_DAY
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{self, data_of};
 
-/// The oldest items, of which every combination is tried.
+/// Every combination of this many of the oldest items is tried.
 const MAX_COMBINED: usize = 14;
 
 /// A customer's open invoices by their due dates, and then its orders.
@@ -26,7 +26,7 @@ pub(super) fn open_items(workspace: &Workspace, aliases: &[Subject]) -> Result<V
     Ok(items)
 }
 
-/// Whether a text holds a number, and not just the beginning or end of another.
+/// Whether a text contains a document number as a whole: "INV-12" does not mention "INV-1".
 pub(super) fn mentions(text: &str, number: &str) -> bool {
     let text = text.to_lowercase();
     let number = number.to_lowercase();
@@ -82,7 +82,8 @@ pub(super) fn complete(
     // Where the payer has said what it pays, an excess is no part payment of something else.
     let is_named = !chosen.is_empty();
     for item in others {
-        if left > 0 && (!is_named || left >= item.open - item.open / 10) {
+        let pays_nearly_all = left >= item.open - item.open / 10;
+        if left > 0 && (!is_named || pays_nearly_all) {
             left -= item.open;
             chosen.push(item.clone());
         }

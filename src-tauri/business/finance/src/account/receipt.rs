@@ -1,4 +1,11 @@
-//! Drafts and reviews money from a customer or to a supplier, and money that is moved within the accounts.
+//! What does a bank transfer pay? Drafts and reviews a *receipt*: money from a customer, money to a supplier, or money
+//! that is moved within the accounts. On the supplier side, `customer` names the supplier.
+//!
+//! - Allocations that the user has entered are kept. Otherwise the money pays the document on which the form was
+//!   opened, then the items that the bank reference names, then those that fit the amount, or else the oldest.
+//! - Money that no item takes stays on the firm's account.
+//! - A transfer that the bank has returned pays nothing: it is entered on account and reversed.
+//! - A correction is drafted as if the replaced receipt did not exist, and inherits the inputs that are left empty.
 
 use super::parts::{Part, receipt_of};
 use super::types::{Allocation, AllocationInput, CashReceiptDraft, CashReceiptInput};
@@ -25,12 +32,13 @@ use workspace::query::{days, names, voided};
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
 
-/// With the withdrawals of moved money they fit in one review.
+/// This many allocations fit in one review, even if each needs a second record that withdraws moved money.
 const MAX_ALLOCATIONS: usize = 400;
 /// Further open items in a draft; the others are found by their number.
 const MAX_LISTED: usize = 50;
 const MAX_CREDITS: usize = 5;
-/// Hardly anybody pays, or enters a payment, more days than these before it is due.
+const MAX_REFERENCE_LENGTH: usize = 140;
+/// Hardly anybody pays, or enters a payment, more than this many days before it is due.
 const MAX_DAYS_EARLY: i64 = 180;
 
 fn read_holder(pending: &PendingView<'_>, side: AccountSide, subject: &str) -> Result<MoneyHolder> {
@@ -40,7 +48,8 @@ fn read_holder(pending: &PendingView<'_>, side: AccountSide, subject: &str) -> R
     }
 }
 
-/// They take no money here, and would count it twice once the lender confirms what we pass on.
+/// The numbers of the customer's invoices that are pledged to a lender. A receipt cannot pay them: the money would
+/// count twice once the lender confirms what we pass on.
 fn pledged_invoices(workspace: &Workspace, aliases: &[Subject]) -> Result<Option<String>> {
     let mut invoices = Vec::new();
     for alias in aliases {
@@ -49,7 +58,8 @@ fn pledged_invoices(workspace: &Workspace, aliases: &[Subject]) -> Result<Option
     Ok((!invoices.is_empty()).then(|| formats::table::join_names(invoices.iter().map(names::number_of))))
 }
 
-/// The largest credits that a customer may have deducted. Waiving that gap would grant them twice.
+/// The invoices with the largest balances in the customer's favour. The customer may have deducted such a credit from
+/// its payment, and waiving the shortfall would then grant the credit twice.
 fn invoices_in_credit(workspace: &Workspace, aliases: &[Subject], currency: &str) -> Result<Vec<(Subject, i64)>> {
     let mut found = Vec::new();
     for alias in aliases {
@@ -117,9 +127,9 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
         // Two invoices that it paid may have been replaced by one.
         allocations.dedup_by(|next, kept| {
             let is_same = next.subject == kept.subject;
-            kept.amount = kept
-                .amount
-                .map(|amount| amount + next.amount.filter(|_| is_same).unwrap_or_default());
+            if is_same && let Some(amount) = &mut kept.amount {
+                *amount += next.amount.unwrap_or_default();
+            }
             is_same
         });
         input.allocations = Some(allocations);
@@ -147,6 +157,7 @@ struct Basis<'a> {
     pending: PendingView<'a>,
     side: AccountSide,
     input: CashReceiptInput,
+    /// The invoice, order or firm on which the form was opened. Moved money is taken from it.
     about: MoneyHolder,
     /// The subjects of the customer, the one for new records first.
     aliases: Vec<Subject>,
@@ -168,14 +179,17 @@ impl Basis<'_> {
         let subject = holder.item.as_ref().map_or(subject, |item| item.subject.as_str());
         let parts = self.replaced.iter().filter(|part| part.subject == subject);
         let freed: i64 = parts.map(|part| part.line.gross().max(0) + part.waives).sum();
-        let item = holder.item.clone().filter(|_| self.is_customers(&holder));
-        Ok(item.map(|item| PayableItem {
+        if !self.is_customers(&holder) {
+            return Ok(None);
+        }
+        Ok(holder.item.map(|item| PayableItem {
             open: item.open + freed,
             most: item.most + freed,
             ..item
         }))
     }
 
+    /// The items that the money may pay, including those that the replaced receipt paid.
     fn open_items(&self) -> Result<Vec<PayableItem>> {
         let mut items = match self.side {
             AccountSide::Customer => proposal::open_items(self.pending.workspace, &self.aliases)?,
@@ -189,7 +203,8 @@ impl Basis<'_> {
         Ok(items)
     }
 
-    /// As entered, or else that of what is paid or held. `None` for a firm with nothing open.
+    /// The currency that was entered, or else that of the moved money or of the item that is paid. `None` for a firm
+    /// with nothing open.
     fn currency(&self, items: &[PayableItem]) -> Result<Option<String>> {
         let held = self
             .about
@@ -219,13 +234,13 @@ impl Basis<'_> {
         }
     }
 
-    /// What can be moved.
+    /// The amount that can be moved: what the source holds, plus what the replaced receipt withdrew.
     fn available(&self, currency: &str) -> i64 {
         let parts = self.replaced.iter().filter(|part| part.currency == currency);
         (self.about.free_in(currency) - parts.map(|part| part.line.gross().min(0)).sum::<i64>()).max(0)
     }
 
-    /// The same by the day on which it passed the bank. The oldest money was used first.
+    /// The available amount, divided by the day on which it passed the bank. The oldest money counts as spent first.
     fn funds(&self, currency: &str) -> Vec<(String, i64)> {
         let mut funds = Vec::new();
         for (paid_in, line) in &self.about.lines {
@@ -242,6 +257,7 @@ impl Basis<'_> {
         funds
     }
 
+    /// Checks the user's allocations: each names an item of this firm, only once, and confirms only a known report.
     fn entered(&self, entered: &[AllocationInput]) -> Result<Vec<Allocation>> {
         let mut allocations = Vec::<Allocation>::new();
         for (at, input) in entered.iter().enumerate() {
@@ -276,7 +292,8 @@ impl Basis<'_> {
         Ok(allocations)
     }
 
-    /// The invoices in this currency, or else in that of the first, that `pays_invoices` asks for.
+    /// The open invoices of the purchase, if `pays_invoices` asks for them. Only those in `currency` are kept, or,
+    /// if there are none, those in the currency of the invoice that is due first.
     fn purchase_invoices(&self, currency: &str) -> Result<Vec<PayableItem>> {
         let is_asked = self.input.pays_invoices == Some(true) && self.side == AccountSide::Supplier;
         if !is_asked || self.moves() || !self.is_customers(&self.about) {
@@ -289,28 +306,27 @@ impl Basis<'_> {
         Ok(items)
     }
 
+    /// Proposes the items that `gross` pays. If there are `preferred` items, the choice is made among them first.
     fn proposed(
         &self,
         items: &[PayableItem],
-        first: &[PayableItem],
+        preferred: &[PayableItem],
         draft: &CashReceiptDraft,
         gross: i64,
     ) -> Vec<Allocation> {
         let mut chosen = Vec::new();
-        if !first.is_empty() {
-            proposal::complete(&mut chosen, first, &draft.reference, &draft.currency, gross);
+        if !preferred.is_empty() {
+            proposal::complete(&mut chosen, preferred, &draft.reference, &draft.currency, gross);
             // Money in another currency fits no amount.
             if chosen.is_empty() {
-                chosen = first.to_vec();
+                chosen = preferred.to_vec();
             }
-        } else if let Some(about) = self
-            .about
-            .item
-            .as_ref()
-            .filter(|_| !self.moves() && self.is_customers(&self.about))
+        } else if let Some(about) = &self.about.item
+            && !self.moves()
+            && self.is_customers(&self.about)
         {
             chosen.push(about.clone());
-            // A deposit that comes after the invoice pays that.
+            // A deposit that arrives after its order was invoiced pays the order's invoices.
             if about.due.is_none() && gross > about.most {
                 let is_its_invoice = |item: &&PayableItem| {
                     self.about
@@ -360,6 +376,7 @@ impl Basis<'_> {
         (gross > 0).then(|| pro_rata(value, draft.amount + draft.charges, gross))
     }
 
+    /// Fills in the amount, the supplier's credits that are deducted, and the allocations.
     fn add_money(&self, draft: &mut CashReceiptDraft, items: &[PayableItem]) -> Result<()> {
         let is_sent = self.side == AccountSide::Supplier;
         if is_sent && draft.charges > 0 {
@@ -388,10 +405,12 @@ impl Basis<'_> {
             payees::narrow(&self.pending, about, draft)?;
         }
         let deducted = draft.deduct_credits();
-        let expected = match input.allocations.is_none() && self.about.item.is_some() {
-            _ if draft.allocated_currency() != draft.currency => 0,
-            true => gross - deducted,
-            false => draft.allocations.iter().map(Allocation::wanted).sum(),
+        let expected = if draft.allocated_currency() != draft.currency {
+            0
+        } else if input.allocations.is_none() && self.about.item.is_some() {
+            gross - deducted
+        } else {
+            draft.allocations.iter().map(Allocation::wanted).sum()
         };
         // Banks take their charges out of the amount that was sent.
         draft.amount = amount.unwrap_or((expected - draft.charges).max(0));
@@ -414,6 +433,7 @@ impl Basis<'_> {
         Ok(())
     }
 
+    /// Fills in the day on which the bank returned the transfer, which must lie between the payment and today.
     fn add_return(&self, draft: &mut CashReceiptDraft, paid: NaiveDate, today: NaiveDate) -> Result<()> {
         let Some(returned) = &self.input.returned else {
             return Ok(());
@@ -438,7 +458,7 @@ impl Basis<'_> {
     fn draft(&self) -> Result<CashReceiptDraft> {
         let workspace = self.pending.workspace;
         let input = &self.input;
-        let mut items = self.open_items()?;
+        let items = self.open_items()?;
         let today = days::today(workspace);
         let day = input
             .day
@@ -465,7 +485,12 @@ impl Basis<'_> {
         if currency.is_none() && input.amount.is_some() {
             draft.problems.push(ErrorCode::BillingCurrencyNeeded.at("currency"));
         }
-        match check_text(reference.map_or("", String::as_str), 0, 140, "reference") {
+        match check_text(
+            reference.map_or("", String::as_str),
+            0,
+            MAX_REFERENCE_LENGTH,
+            "reference",
+        ) {
             Ok(reference) => draft.reference = reference,
             Err(problem) => draft.problems.push(problem),
         }
@@ -490,7 +515,13 @@ impl Basis<'_> {
             let replaced = self.replaced.first().map(|part| part.line.receipt());
             draft.repeats = proposal::repeated(workspace, &self.aliases, &draft, day, replaced)?;
         }
-        let search = input.search.as_deref().unwrap_or_default().trim().to_lowercase();
+        self.list_other_items(&mut draft, items);
+        Ok(draft)
+    }
+
+    /// Offers the open items that the draft does not pay, narrowed by the user's search.
+    fn list_other_items(&self, draft: &mut CashReceiptDraft, mut items: Vec<PayableItem>) {
+        let search = self.input.search.as_deref().unwrap_or_default().trim().to_lowercase();
         items.retain(|item| {
             item.number.to_lowercase().contains(&search)
                 && draft
@@ -500,7 +531,6 @@ impl Basis<'_> {
         });
         draft.more = saturating_u32(items.len().saturating_sub(MAX_LISTED) as u64);
         draft.others = items.into_iter().take(MAX_LISTED).collect();
-        Ok(draft)
     }
 }
 
@@ -560,28 +590,26 @@ fn is_day_doubtful(workspace: &Workspace, draft: &CashReceiptDraft) -> Result<bo
     Ok((expected - days::parse_day(&draft.day, "day")?).num_days() > MAX_DAYS_EARLY)
 }
 
+/// Adds the receipt's warnings and amounts to the review.
 fn explain(correction: &mut Plan, draft: &CashReceiptDraft) -> Result<()> {
-    let (repeated, transferred, loss) = match draft.side.unwrap_or_default() {
-        AccountSide::Customer => (
-            "consequence.receipt-repeated",
-            "consequence.receipt-arrived",
-            draft.difference,
-        ),
-        AccountSide::Supplier => (
-            "consequence.supplier-repeated",
-            "consequence.supplier-paid",
-            -draft.difference,
-        ),
+    let side = draft.side.unwrap_or_default();
+    let (transferred, loss) = match side {
+        AccountSide::Customer => ("consequence.receipt-arrived", draft.difference),
+        AccountSide::Supplier => ("consequence.supplier-paid", -draft.difference),
     };
     if let Some(numbers) = &draft.pledged {
-        let code = match draft.side.unwrap_or_default() {
+        let code = match side {
             AccountSide::Customer => "consequence.receipt-pledged",
             AccountSide::Supplier => "consequence.supplier-pledged",
         };
         correction.explain(effect_message(code, []).with_value("numbers", numbers));
     }
     if let Some(day) = &draft.repeats {
-        correction.explain(effect_message(repeated, []).with_value("day", day));
+        let code = match side {
+            AccountSide::Customer => "consequence.receipt-repeated",
+            AccountSide::Supplier => "consequence.supplier-repeated",
+        };
+        correction.explain(effect_message(code, []).with_value("day", day));
     }
     if draft.source.is_none() && draft.returned.is_none() && is_day_doubtful(correction.after(), draft)? {
         correction.explain(effect_message("consequence.receipt-early", []).with_value("day", &draft.day));
@@ -617,7 +645,9 @@ fn explain(correction: &mut Plan, draft: &CashReceiptDraft) -> Result<()> {
 pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: Option<&Correcting>) -> Result<Review> {
     let is_confirmed = input.not_pledged == Some(true);
     let mut draft = draft(workspace, input, corrects)?;
-    draft.pledged.take_if(|_| is_confirmed);
+    if is_confirmed {
+        draft.pledged = None;
+    }
     if let Some(problem) = draft.problems.first() {
         return Err(problem.clone());
     }

@@ -33,6 +33,9 @@ const COLUMNS: [Column; 6] = [
     right_column(1.2),
 ];
 
+/// The greatest width and height of the logo, in points.
+const LOGO_BOUNDS: [u16; 2] = [150, 50];
+
 fn text(text: impl Into<String>) -> Cell {
     Cell::new(Style::Compact, text)
 }
@@ -92,6 +95,7 @@ impl Tables<'_> {
     /// What has happened, with the number of a credit note or the particulars of a transfer.
     fn description(&self, entry: &StatementEntry) -> Result<Cell> {
         let is_any = |kinds: &[EntryKind]| kinds.iter().any(|kind| kind.name() == entry.kind);
+        // An imported credit note is a negative invoice.
         let is_opening_credit = is_any(&[EntryKind::Invoice]) && entry.amount < 0;
         let kind = if is_opening_credit {
             EntryKind::CreditNote.name()
@@ -99,7 +103,8 @@ impl Tables<'_> {
             entry.kind.as_str()
         };
         let mut words = vec![self.translate(kind), numbers_of(entry).1.to_owned()];
-        if let Some(id) = entry.record.filter(|_| is_any(&[EntryKind::CreditNote]))
+        if is_any(&[EntryKind::CreditNote])
+            && let Some(id) = entry.record
             && let Some(Payload::Credited(note)) = find_record(self.workspace, &id)?.as_ref().and_then(parse_payload)
         {
             words.push(note.number);
@@ -113,7 +118,8 @@ impl Tables<'_> {
             EntryKind::Reversal,
             EntryKind::Move,
         ];
-        if let Some(id) = entry.record.filter(|_| is_any(&transfers))
+        if is_any(&transfers)
+            && let Some(id) = entry.record
             && let Some(transfer) = read_private_field::<BankTransfer>(self.workspace, &id, TRANSFER_FIELD)?
         {
             words.extend(
@@ -123,7 +129,9 @@ impl Tables<'_> {
             );
             words.push(transfer.reference);
         }
-        if let Some(sent) = entry.transferred.as_ref().filter(|_| is_any(&transfers)) {
+        if is_any(&transfers)
+            && let Some(sent) = &entry.transferred
+        {
             let amount = self.f.money(sent.amount, &sent.currency);
             words.push(self.f.translate("account.transferred", &[("amount", amount.as_str())]));
         }
@@ -207,7 +215,7 @@ fn build_sheet(workspace: &Workspace, statement: &Statement, f: LocaleFormat) ->
     let stationery = stationery(workspace)?;
     let mut sheet = Sheet::form(&title, &statement.to.to_string(), Paper::Portrait);
     let seller = letterhead(workspace, &PartyRef::Party(workspace.party()))?.to_cell(&f);
-    let logo = Cell::default().with_picture(stationery.logo.as_ref(), [150, 50]);
+    let logo = Cell::default().with_picture(stationery.logo.as_ref(), LOGO_BOUNDS);
     sheet.add_parties([
         seller.with_line(Style::Muted, stationery.contact),
         logo.aligned(print::page::Align::Right),

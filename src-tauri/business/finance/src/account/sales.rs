@@ -22,6 +22,7 @@ use workspace::read_model;
 
 const MAX_MONTHS: i32 = 120;
 
+/// The months of the report, as month numbers. The default is the twelve months that end with the last one.
 fn period(workspace: &Workspace, query: &SalesQuery) -> Result<RangeInclusive<i32>> {
     let problem = |field: &str| ErrorCode::AccountPeriod.at(field).with("most", MAX_MONTHS);
     let parse = |month: Option<&String>, field: &str, default: i32| match month {

@@ -24,7 +24,7 @@ pub struct Document {
     id: String,
     /// Empty for money on account.
     pub number: String,
-    /// What its rest is: an invoice, a credit note, a deposit or money on account.
+    /// How its remaining balance is listed: as an invoice, a credit note, a deposit or money on account.
     pub kind: EntryKind,
 }
 
@@ -44,11 +44,11 @@ pub struct StatementEntry {
     pub due: NaiveDate,
     pub currency: String,
     pub amount: i64,
-    /// Of a customer: the record that has its particulars.
+    /// Only in a customer's account: the record that holds the entry's details.
     pub record: Option<Hash>,
-    /// Of a supplier: the bank's reference, or the number of a credit note.
+    /// Only in a supplier's account: the bank's reference, or the number of a credit note.
     pub reference: String,
-    /// All that passed the bank, if the entry is only a part of it or, of a supplier, in another currency.
+    /// The whole bank transfer, if the entry is only a part of it or a supplier was paid in another currency.
     pub transferred: Option<Money>,
 }
 
@@ -135,7 +135,7 @@ impl CurrencyAccount {
     }
 }
 
-/// All that has arrived with a receipt of several parts, by the record of each.
+/// Maps each record of a receipt with several parts to the total of that receipt.
 fn divided_receipts(workspace: &Workspace, aliases: &[Subject]) -> Result<BTreeMap<String, Money>> {
     let mut receipts = BTreeMap::<String, (Money, Vec<String>)>::new();
     for alias in aliases {

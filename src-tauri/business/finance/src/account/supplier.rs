@@ -91,7 +91,8 @@ pub(super) fn documents_of(workspace: &Workspace, allocations: &[Allocation]) ->
     Ok(documents.into_iter().collect())
 }
 
-/// The rest of an invoice that we deduct. More than is open is money that the supplier has booked already.
+/// The unpaid rest of an invoice that we deduct as a discount. A payment above the open amount includes money that the
+/// supplier has already booked, so it is compared with the most that the invoice can take.
 fn discount_of(
     Allocation {
         item, input, amount, ..
@@ -101,7 +102,7 @@ fn discount_of(
     (input.write_off == Some(true) && item.due.is_some() && owed > *amount).then_some(owed - amount)
 }
 
-/// Adds the parts of a draft without problems.
+/// Adds the parts of a draft that has no problems. The first part that pays money carries the whole bank fee.
 pub(super) fn add_parts(plan: &mut PaymentPlan, draft: &CashReceiptDraft) -> Result<()> {
     let mut fee = draft.fee;
     for part in draft.parts(&plan.id)? {

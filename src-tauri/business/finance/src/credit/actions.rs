@@ -1,4 +1,5 @@
-//! The available actions, awaited answers and home page notes of inquiries, guarantees and invoice financing.
+//! The available actions, awaited answers and Home notes of inquiries, guarantees and invoice financing. Each action
+//! comes with the code of the rule that refuses it at present, if any.
 
 use super::lending::has_reported_payment;
 use base::convert::parse_party;
@@ -38,12 +39,16 @@ pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<Av
         .as_deref()
         .and_then(State::invoice)
         .is_some_and(|facts| facts.paid);
-    let refused = match view.standing {
-        _ if view.order.is_none() => Some("marketplace.invoice-no-order"),
-        _ if view.pledged.is_some() => Some("credit.invoice-pledged"),
-        InvoiceStatus::Owed if !view.overdue && !is_reduced => None,
-        InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),
-        _ => Some("credit.invoice-over"),
+    let refused = if view.order.is_none() {
+        Some("marketplace.invoice-no-order")
+    } else if view.pledged.is_some() {
+        Some("credit.invoice-pledged")
+    } else {
+        match view.standing {
+            InvoiceStatus::Owed if !view.overdue && !is_reduced => None,
+            InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),
+            _ => Some("credit.invoice-over"),
+        }
     };
     vec![(KindId::FinanceAsked, refused)]
 }
@@ -65,11 +70,13 @@ pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<Availab
     let us = us.to_string();
     let over = view.over.then_some("credit.over");
     let ended = (KindId::GuaranteeReleased, None);
-    match (view.stage, view.creditor == us, view.guarantor == us) {
-        (GuaranteeStage::Offered, true, _) => vec![(KindId::GuaranteeAccepted, over), ended],
-        (GuaranteeStage::Offered, _, true) => vec![ended],
-        (GuaranteeStage::Standing, true, _) => vec![(KindId::GuaranteeCalled, over), ended],
-        (GuaranteeStage::Standing, _, true) if !view.over => {
+    let is_creditor = view.creditor == us;
+    let is_guarantor = view.guarantor == us;
+    match view.stage {
+        GuaranteeStage::Offered if is_creditor => vec![(KindId::GuaranteeAccepted, over), ended],
+        GuaranteeStage::Offered if is_guarantor => vec![ended],
+        GuaranteeStage::Standing if is_creditor => vec![(KindId::GuaranteeCalled, over), ended],
+        GuaranteeStage::Standing if is_guarantor && !view.over => {
             vec![(KindId::GuaranteeReleased, Some("credit.not-guaranteed"))]
         }
         _ => Vec::new(),
@@ -86,21 +93,22 @@ pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<Av
     let lapsed = ["credit.invoice-pledged", "credit.invoice-over"]
         .into_iter()
         .find(|rule| view.obstacle.as_deref() == Some(*rule));
-    let kinds = match (view.stage, view.seller == us) {
-        (Asked, true) => {
+    let is_seller = view.seller == us;
+    let is_lender = accepted_lender(view) == Some(&us);
+    let kinds = match view.stage {
+        Asked if is_seller => {
             let open = view.offers.iter().any(|offer| !offer.over);
             let none = (!open).then_some("credit.offer-gone");
             return vec![(KindId::FinanceAccepted, lapsed.or(none)), (ended, None)];
         }
-        (Asked, false) if view.lenders.contains(&us) && !view.declined.contains(&us) => {
+        Asked if view.lenders.contains(&us) && !view.declined.contains(&us) => {
             return vec![(KindId::FinanceOffered, lapsed), (KindId::FinanceDeclined, None)];
         }
-        (Pledged, true) => vec![drawn, ended],
-        (Sent, true) => vec![drawn],
-        (Drawn, true) => return vec![(repaid, Some("credit.loan-sides"))],
-        (Pledged, false) if accepted_lender(view) == Some(&us) => vec![drawn, ended],
-        (Sent, false) if accepted_lender(view) == Some(&us) => vec![repaid, ended],
-        (Drawn, false) if accepted_lender(view) == Some(&us) => vec![repaid],
+        Pledged if is_seller || is_lender => vec![drawn, ended],
+        Sent if is_seller => vec![drawn],
+        Drawn if is_seller => return vec![(repaid, Some("credit.loan-sides"))],
+        Sent if is_lender => vec![repaid, ended],
+        Drawn if is_lender => vec![repaid],
         _ => Vec::new(),
     };
     let is_early = || {
@@ -180,19 +188,21 @@ pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<HomeNote> {
         InquiryStage::Proved => "credit-proof-came",
         _ => return Vec::new(),
     };
-    let note = home_note(code, HomeColumn::Now, &view.about, view.answered.as_ref());
-    note.into_iter().filter(|_| view.by == us.to_string()).collect()
+    if view.by != us.to_string() {
+        return Vec::new();
+    }
+    Vec::from_iter(home_note(code, HomeColumn::Now, &view.about, view.answered.as_ref()))
 }
 
 /// Notes an overdue advance, and to the seller each lender that has declined its open request.
 pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<HomeNote> {
     let us = us.to_string();
     let lender = accepted_lender(view).filter(|_| view.arrears > 0);
-    let entry = lender.and_then(|lender| match (view.seller == us, *lender == us) {
-        (true, _) => home_note("loan-overdue", HomeColumn::Now, lender, view.due.as_ref()),
-        (_, true) => home_note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
+    let entry = match lender {
+        Some(lender) if view.seller == us => home_note("loan-overdue", HomeColumn::Now, lender, view.due.as_ref()),
+        Some(lender) if *lender == us => home_note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
         _ => None,
-    });
+    };
     let is_waiting = view.seller == us && view.stage == FinanceStage::Asked && view.obstacle.is_none();
     let declined = view.declined.iter().filter(|_| is_waiting);
     let declined = declined.filter_map(|lender| home_note("finance-declined", HomeColumn::Watch, lender, None));

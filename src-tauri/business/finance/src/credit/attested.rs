@@ -36,7 +36,8 @@ pub(super) fn is_required(workspace: &Workspace) -> Result<bool> {
     Ok(workspace.node.is_light()?)
 }
 
-/// The attested report, or the last one if the validators give none now.
+/// The validators' report, or the stored one if they give none at present. Without the firm's consent, the stored
+/// report is deleted.
 pub(super) fn attested_page(workspace: &Workspace, question: &CreditQuestion) -> Result<CreditPage> {
     let node = &workspace.node;
     let store = &workspace.local_store;
@@ -46,15 +47,19 @@ pub(super) fn attested_page(workspace: &Workspace, question: &CreditQuestion) ->
         CreditQuestion::Inquiry(inquiry) => inquiry.to_string(),
     };
     let stored = store.get(NAMESPACE, &key)?;
-    let mut stored = stored.and_then(|value| base::json::from_value::<StoredReport>(value).ok());
+    let stored = stored.and_then(|value| base::json::from_value::<StoredReport>(value).ok());
     // An inquiry's report never changes.
-    if let Some(stored) = stored.take_if(|_| matches!(question, CreditQuestion::Inquiry(_))) {
+    if matches!(question, CreditQuestion::Inquiry(_))
+        && let Some(stored) = stored
+    {
         return Ok(stored.into_page(true));
     }
     let is_known_consent = node.has_credit_consent(&us, question)?;
     let has_consent = match node.attested_credit_report(question) {
         Ok((report, signers)) => {
-            if let (CreditQuestion::Firm(party), false) = (question, is_known_consent) {
+            if let CreditQuestion::Firm(party) = question
+                && !is_known_consent
+            {
                 // The grant is newer than our last sync, or older than this desktop.
                 workspace.request_subjects(vec![grant_subject(party, &us)])?;
             }

@@ -52,6 +52,7 @@ pub(super) fn early_repayment_error(workspace: &Workspace, finance: &Subject) ->
     Ok(has_reported_payment(workspace, &view)?.then(|| ErrorCode::LendingPaymentReported.into()))
 }
 
+/// A private field of the record under review.
 fn entered<T: DeserializeOwned>(signing: &SigningContext<'_>, name: &str) -> Option<T> {
     base::json::from_value(signing.private?.get(name)?.clone()).ok()
 }
@@ -149,13 +150,16 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
         effects.extend(payout_limit_effects(signing, &record.loan)?);
     }
     if record.step == LoanStep::RepaymentConfirmed {
+        // Warn of a repayment above both the borrower's report and the arrears plus the next instalment.
         let coming = schedule.lines.iter().filter(|line| line.days_late == 0);
         let next = coming.map(|line| line.amount() - line.paid).find(|open| *open > 0);
         let expected = sheet.overdue + next.unwrap_or_default();
         if sheet.open.saturating_sub(left) > expected.max(sheet.reported) {
             effects.push(effect("consequence.loan-prepaid", expected));
         }
-        effects.extend((!state.is_one_sided()).then(|| effect_message("consequence.loan-needs-consent", [])));
+        if !state.is_one_sided() {
+            effects.push(effect_message("consequence.loan-needs-consent", []));
+        }
     }
     Ok(effects)
 }
@@ -198,7 +202,8 @@ fn repayment_effects(workspace: &Workspace, finance: &Subject) -> Result<Vec<Sig
     closing_effects(workspace, finance, balance, Some(0), "consequence.loan-repaid")
 }
 
-/// The balance with which a financing closes after a last payment. `if_short` says that the seller owes it.
+/// States the balance with which a financing closes after the last payment `paid`. `if_short` is the code of the
+/// message for a balance that the seller owes.
 fn closing_effects(
     workspace: &Workspace,
     finance: &Subject,
@@ -233,7 +238,7 @@ fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Resul
     limit_effects(workspace, &firms, found.amount, offer.advance)
 }
 
-/// What is paid out has counted since it was agreed, so only a limit that is exceeded already is warned of.
+/// Warns only of limits that are already exceeded, because the payout has counted as exposure since it was agreed.
 fn payout_limit_effects(signing: &SigningContext<'_>, position: &Subject) -> Result<Vec<SigningEffect>> {
     // The read model does not know the planned steps of a correction.
     if !signing.workspace.node.planned().is_empty() {

@@ -59,7 +59,7 @@ fn build_report_pdf(
         Ok(party) => views::confirmed_view(workspace, &credit_file(&party))?,
         Err(_) => None,
     };
-    // The file is as of now, the report may be older.
+    // The credit file is current, so its first trade may be later than the report.
     let since: Option<Time> = match file {
         Some(View::Credit(file)) => file.since.and_then(|since| since.parse().ok()),
         _ => None,

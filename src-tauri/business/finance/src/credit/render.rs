@@ -11,7 +11,6 @@ use systems::credit::records::Purpose;
 use systems::credit::score::{CreditFacts, ScoreSummary};
 use systems::shared::goods::LocalText;
 
-/// A credit report.
 #[derive(Clone, Debug)]
 pub struct CreditReport {
     /// The rated firm.
@@ -29,7 +28,6 @@ pub struct CreditReport {
 /// A score with its reasons.
 #[derive(Clone, Debug)]
 pub struct Score {
-    /// The role it is scored in.
     pub role: ScoredRole,
     /// 200 to 1,000.
     pub points: i32,
@@ -58,7 +56,6 @@ pub enum ScoredRole {
 /// A reason for some of the points.
 #[derive(Clone, Debug)]
 pub struct Reason {
-    /// The explanation.
     pub text: LocalText,
     /// Its points; negative if it counts against the firm.
     pub points: i32,
@@ -113,7 +110,8 @@ impl CreditReport {
 }
 
 impl Score {
-    /// A firm that has never traded has none. Those of the partners that count stand apart where they differ.
+    /// Adds the statistics of a firm that has traded. Those of only the partners that count towards the score are
+    /// shown too, if they differ.
     fn add_statistics(&self, f: &LocaleFormat, sheet: &mut Sheet) {
         if self.facts.orders == 0 {
             return;

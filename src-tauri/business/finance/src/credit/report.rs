@@ -46,11 +46,16 @@ pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<
     let received = received.and_then(|mut private| private.remove("report"));
     let mut page = build_credit_page(workspace, &CreditQuestion::Inquiry(view.subject.clone()))?;
     let expected = json!(page.report.clone().citing_at_most(MAX_CITED_IN_REPORT));
-    page.answer = received.map(|received| match (received == expected, page.missing) {
-        _ if view.as_of != Some(as_of.height) => ReportCheck::OtherBlock,
-        (true, _) => ReportCheck::Same,
-        (false, 0) => ReportCheck::Differs,
-        (false, _) => ReportCheck::Unsure,
+    page.answer = received.map(|received| {
+        if view.as_of != Some(as_of.height) {
+            ReportCheck::OtherBlock
+        } else if received == expected {
+            ReportCheck::Same
+        } else if page.missing == 0 {
+            ReportCheck::Differs
+        } else {
+            ReportCheck::Unsure
+        }
     });
     Ok(page)
 }
@@ -69,7 +74,6 @@ fn build_credit_page(workspace: &Workspace, question: &CreditQuestion) -> Result
     })
 }
 
-/// The newest block.
 fn latest_block(workspace: &Workspace) -> AsOf {
     let head = workspace.node.head();
     AsOf {

@@ -94,7 +94,7 @@ fn guarantee_values(
     ])
 }
 
-/// Before a guarantee is accepted there is nothing to give up.
+/// Warns that releasing a guarantee gives it up. One that was never accepted needs no warning.
 fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>> {
     match (workspace.pending().view(guarantee)?, guarantee.owner()) {
         (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
@@ -136,7 +136,8 @@ fn open_requests(workspace: &Workspace, invoice: &Subject, code: &str) -> Result
 /// The effect of a lender's offer.
 fn offer_effects(workspace: &Workspace, record: &FinanceOffered) -> Result<Vec<SigningEffect>> {
     with_amount(workspace, &record.finance, |amount| {
-        let [advance, fee] = [record.advance, record.fee].map(|share| values::share_of_value(share, Some(amount)));
+        let advance = values::share_of_value(record.advance, Some(amount));
+        let fee = values::share_of_value(record.fee, Some(amount));
         effect_message("consequence.loan-offered", [("amount", advance), ("fee", fee)])
     })
 }
@@ -176,7 +177,8 @@ fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result
         return Ok(Vec::new());
     };
     let party = names::display_name(workspace, &PartyRef::Party(record.lender))?;
-    let [advance, fee] = [offer.advance, offer.fee].map(|share| values::share_of_value(share, Some(&amount)));
+    let advance = values::share_of_value(offer.advance, Some(&amount));
+    let fee = values::share_of_value(offer.fee, Some(&amount));
     let values = [("party", party.clone()), ("amount", advance), ("fee", fee)];
     let mut lines = vec![effect_message("consequence.loan-taken", values)];
     if let Ok(due) = invoice.due.parse::<Time>() {

@@ -1,4 +1,4 @@
-//! Words what stands beside a score, for documents and the terminal.
+//! Writes the remarks that accompany a credit score in documents and the terminal.
 
 use base::i18n::{Language, translate};
 use systems::credit::score::{ScoreSummary, Unrated};

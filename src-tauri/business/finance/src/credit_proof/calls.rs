@@ -52,7 +52,8 @@ calls!(
         /// What we require of it.
         terms: CreditProofTerms,
     ) -> Result<CreditProofCheck> {
-        let (open, files) = (host.workspace().ok(), (file.as_str(), anchor.as_deref()));
+        let open = host.workspace().ok();
+        let files = (file.as_str(), anchor.as_deref());
         super::check_file(&host.trust_store(), open.as_deref(), files, terms)
     }
 );

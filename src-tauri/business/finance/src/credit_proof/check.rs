@@ -101,7 +101,11 @@ fn claim_of(proof: &CreditProof) -> CreditProofClaim {
     let head = &proof.block.head;
     let name = |language: &str| statement.name.get(language).cloned();
     let set = block.validators(head.height);
-    let signers = proof.attestation.signatures.iter().filter_map(|one| set.get(&one.key));
+    let signers = proof
+        .attestation
+        .signatures
+        .iter()
+        .filter_map(|signature| set.get(&signature.key));
     CreditProofClaim {
         firm: statement.firm.to_string(),
         name: LocalText {

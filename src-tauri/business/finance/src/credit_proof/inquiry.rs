@@ -44,9 +44,10 @@ pub(crate) fn review_answer(
     if terms.firm != Some(workspace.party().to_string()) {
         return Err(UserError::relayed("credit.not-asked"));
     }
-    (terms.at_least, terms.role) = (Some(at_least), role);
+    terms.at_least = Some(at_least);
+    terms.role = role;
     let (bytes, checked) = prove(workspace, &terms)?;
-    // An inquiry is answered only once.
+    // An inquiry is answered only once, so a proof that would fail its check is not sent.
     if let Some(refusal) = checked.refusal {
         return Err(UserError::relayed(&format!("proof.refusal.{refusal}")));
     }

@@ -39,8 +39,10 @@ fn parse_threshold(points: u32) -> Result<u16> {
 fn parse_text(text: &str, field: &str) -> Result<String> {
     let text = text.trim();
     let fits = text.chars().count() <= CREDIT_PROOF_TEXT && ledger::canonical::to_bytes(&text).is_ok();
-    let error = || ErrorCode::ProofText.at(field).with("expected", CREDIT_PROOF_TEXT);
-    fits.then(|| text.to_owned()).ok_or_else(error)
+    if !fits {
+        return Err(ErrorCode::ProofText.at(field).with("expected", CREDIT_PROOF_TEXT));
+    }
+    Ok(text.to_owned())
 }
 
 /// Makes a proof. Returns its bytes and what its verifier will find.

@@ -73,24 +73,28 @@ impl CorrectionHooks for LendingCorrections {
 
     fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let Some(subject) = corrected_loan(correction) else {
-            let pledges = |step: &&Step| matches!(step.payload, Payload::FinanceRepaid(_));
+            if correction.is_replaced {
+                return Ok(Vec::new());
+            }
+            // Voiding the repayment of a financing pledges its invoice again.
             let repaid = correction
                 .voided
                 .iter()
-                .filter(pledges)
-                .filter(|_| !correction.is_replaced);
+                .filter(|step| matches!(step.payload, Payload::FinanceRepaid(_)));
             return Ok(repaid
                 .map(|_| effect_message("consequence.pledged-again", []))
                 .collect());
         };
         let sheet = loan::read(&correction.after().pending(), subject)?.sheet;
-        Ok(Vec::from_iter(sheet.schedule.as_ref().map(|schedule| {
-            let [paid, open] = [sheet.paid, sheet.open].map(|amount| {
-                let currency = schedule.amount.currency.clone();
-                values::money(&Money { amount, currency })
-            });
-            effect_message("consequence.loan-corrected", [("paid", paid), ("open", open)])
-        })))
+        let Some(schedule) = &sheet.schedule else {
+            return Ok(Vec::new());
+        };
+        let money = |amount| {
+            let currency = schedule.amount.currency.clone();
+            values::money(&Money { amount, currency })
+        };
+        let amounts = [("paid", money(sheet.paid)), ("open", money(sheet.open))];
+        Ok(vec![effect_message("consequence.loan-corrected", amounts)])
     }
 }
 
@@ -109,6 +113,7 @@ fn later_records(workspace: &Workspace, original: &Step) -> Result<Vec<DecodedRe
     Ok(history.into_iter().rev().take_while(is_later).collect())
 }
 
+/// Voids a step. If a later record prevents that, the error names the newest one.
 fn add_void(correction: &mut Plan, original: &Step) -> Result<()> {
     let mut void = void_with_figures(correction.after(), &original.record)?;
     if let Payload::FinanceRepaid(repaid) = &original.payload
@@ -128,7 +133,7 @@ fn add_void(correction: &mut Plan, original: &Step) -> Result<()> {
     }
 }
 
-/// Enters a step again, or with `sign` -1 its opposite, which is how rule set 2 takes a repayment back.
+/// Enters a voided step again, so that its cumulative share is calculated from the corrected loan.
 fn enter(correction: &mut Plan, step: &Step, record: &LoanUpdated) -> Result<()> {
     let input = LoanStepInput {
         loan: record.loan.clone(),

@@ -34,7 +34,7 @@ impl DerivationHooks for Lending {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        // It may be a position of ours, which the book must not pass over.
+        // An unreadable subject may be a position of ours, so the book must not skip it.
         if derivation.view().is_err() && derivation.is_open() {
             derivation.relate(IN_BOOK, "");
             derivation.relate(UNREADABLE_POSITION, "");
@@ -143,7 +143,8 @@ fn add_exposure(derivation: &Derivation<'_>, obligors: &[(&'static str, PartyRef
     }
 }
 
-/// How many instalments have fallen due, and the next. One large repayment is not a long record of punctual ones.
+/// The number of instalments that have fallen due, plus the next one. Only these enter the payment record, so that one
+/// large prepayment does not count as many punctual payments.
 fn instalments_begun(derivation: &Derivation<'_>, figures: &Figures) -> usize {
     let schedule = figures.loan.as_ref().and_then(|loan| loan.sheet.schedule.as_ref());
     let lines = schedule.into_iter().flat_map(|schedule| &schedule.lines);
@@ -168,7 +169,7 @@ fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, repaid: &[u3
     }
 }
 
-/// Arrears, calls, concerns and contests have tasks of their own.
+/// Adds a task for a return, a dispute or a recall. The other alerts, and all those of a loan, have tasks of their own.
 fn add_alerts(derivation: &Derivation<'_>, view: &View, borrower: &PartyRef) -> Result<()> {
     if matches!(view, View::Loan(_)) {
         return Ok(());

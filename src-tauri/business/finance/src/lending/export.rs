@@ -98,7 +98,8 @@ fn book_sheet(workspace: &Workspace, language: Language) -> Result<Sheet> {
     let row = |position: &LendingPosition| {
         let currency = position.outstanding.as_ref().map(|money| &money.currency);
         let mut exposures = book.exposures.iter();
-        let exposure = exposures.find(|one| one.firm.id == position.borrower.id && Some(&one.currency) == currency);
+        let exposure =
+            exposures.find(|exposure| exposure.firm.id == position.borrower.id && Some(&exposure.currency) == currency);
         cells(position, exposure.and_then(|exposure| exposure.limit), language)
     };
     Ok(Sheet {
@@ -139,7 +140,8 @@ fn schedule_sheet(workspace: &Workspace, subject: &Subject, language: Language) 
     })
 }
 
-/// Adds a last column that marks the rows with these numbers, and a row for a position that the mistake has closed.
+/// Adds a last column that marks the positions under correction. A position that the mistake has closed gets a row
+/// with only its number.
 fn mark_corrections(sheet: &mut Sheet, number_column: usize, numbers: &[String], language: Language) {
     if numbers.is_empty() {
         return;
@@ -177,6 +179,8 @@ pub(crate) fn export(
         let number = names::number_of(loan);
         numbers.retain(|other| *other == number);
     }
-    mark_corrections(&mut sheet, usize::from(loan.is_none()), &numbers, language);
+    // A schedule begins with the number, and the book with the type.
+    let number_column = usize::from(loan.is_none());
+    mark_corrections(&mut sheet, number_column, &numbers, language);
     sheet_file(workspace, &sheet, format, language)
 }

@@ -1,5 +1,5 @@
-//! Tells a lender what stands against the goods that it finances, a seller what its lenders cannot read, and both
-//! what a closed financing leaves to pay.
+//! Adds the Home tasks of a financing. A lender hears of concerns about the goods, and the seller of shipments that its
+//! lenders cannot read or of a lapsed request. Both hear of the balance that a closed financing leaves.
 
 use super::query::visibility::{Sharing, open_lenders};
 use super::types::FinanceBalance;
@@ -63,12 +63,16 @@ pub(super) fn note_balance(derivation: &Derivation<'_>, view: &FinanceView, bala
     let (Some(amount), Some(offer)) = (due, view.offers.first()) else {
         return Ok(());
     };
-    let (code, other) = match (view.seller == us, offer.lender == us) {
-        (true, _) => ("finance-balance-due", &offer.lender),
-        (_, true) => ("finance-balance-owed", &view.seller),
-        _ => return Ok(()),
+    let (code, other) = if view.seller == us {
+        ("finance-balance-due", &offer.lender)
+    } else if offer.lender == us {
+        ("finance-balance-owed", &view.seller)
+    } else {
+        return Ok(());
     };
-    if let Some(other) = parse_party(other).filter(|_| !derivation.is_dormant()) {
+    if let Some(other) = parse_party(other)
+        && !derivation.is_dormant()
+    {
         let mut entry = entry_with_party(
             code,
             derivation.row,

@@ -1,4 +1,5 @@
-//! Warns on Home of exposures above our limits. They sum many positions, so they are no stored tasks.
+//! Warns on Home of exposures above our limits. An exposure sums many positions, so the warning cannot be stored as the
+//! task of a single subject.
 
 use super::query::exposure::Exposures;
 use super::roles::IN_BOOK;

@@ -60,6 +60,7 @@ fn loan_lines(derivation: &Derivation<'_>, loan: &Loan) -> Vec<Line> {
     let can = |step: LoanStep| sheet.steps.contains(&step);
     let principal = sheet.schedule.as_ref().map_or(0, |schedule| schedule.amount.amount);
     let is_offered = state.stage == LoanStage::Proposed && state.until.is_some_and(|until| !derivation.is_past(until));
+    // The borrower is not reminded of what it has reported as paid.
     let unpaid = if lends {
         sheet.overdue
     } else {
@@ -70,6 +71,7 @@ fn loan_lines(derivation: &Derivation<'_>, loan: &Loan) -> Vec<Line> {
         derivation.is_day_past(due - TimeDelta::days(NOTICE_DAYS + 1)) && !derivation.is_day_past(due)
     });
     let next = next_amount(sheet) - sheet.reported;
+    // Each row is the condition under which a line is shown, followed by the line.
     let lines = [
         (can(LoanStep::Accepted) && lends, "loan-asked-of-us", Now, principal),
         (can(LoanStep::Accepted) && !lends, "loan-offered-to-us", Now, principal),
@@ -109,7 +111,7 @@ fn loan_lines(derivation: &Derivation<'_>, loan: &Loan) -> Vec<Line> {
         (can(LoanStep::Contested), "loan-default-declared", Now, 0),
         (lends && state.contested, "loan-default-contested", Now, 0),
     ];
-    let lines = lines.into_iter().filter(|line| line.0);
+    let lines = lines.into_iter().filter(|(applies, ..)| *applies);
     lines.map(|(_, code, column, amount)| (code, column, amount)).collect()
 }
 

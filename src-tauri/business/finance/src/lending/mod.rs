@@ -113,7 +113,8 @@ pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Rev
     review_changes(workspace, changes)
 }
 
-/// Gives a repayment or settlement its share, and returns its amount, if it has one.
+/// Checks a repayment or settlement, sets the share that is repaid in all, and returns the amount unless it is zero.
+/// A negative amount takes back the borrower's unconfirmed report, or a repayment of a one-sided loan.
 fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Option<Money>> {
     let sheet = &loan.sheet;
     let schedule = sheet.schedule.as_ref().ok_or(ErrorCode::LendingTermsUnread)?;

@@ -10,7 +10,7 @@ pub(super) const IN_BOOK: Role = Role::new("in-lending-book", TYPES);
 pub(super) const UNREADABLE_POSITION: Role = Role::new("unreadable-position", TYPES);
 /// Each instalment and advance that was repaid to us, by each firm that owed it, ranked by its days late.
 pub(super) const REPAID_BY: Role = Role::new("repaid-by", TYPES);
-/// Each that is overdue, ranked by its due day, which counts from the start of the common era.
+/// Each overdue instalment and advance, by each firm that owes it, ranked by its due day (days of the common era).
 pub(super) const ARREARS_OF: Role = Role::new("arrears-of", TYPES);
 
 /// The account of what we have at risk with a borrower, or with a firm that we guarantee for.

@@ -21,7 +21,8 @@ fn grant(subject: Subject, reader: Party, until: Time) -> Payload {
     Payload::GrantGiven(GrantGiven { subject, reader, until })
 }
 
-/// A grant that lasts longer already is left as it is.
+/// The grants that the lenders need to read the invoice's shipments and filings. A grant that already lasts long enough
+/// is not repeated.
 fn missing_grants(pending: &PendingView<'_>, invoice: &Subject, lenders: &[Party]) -> Result<Vec<Payload>> {
     let state = pending.state(invoice)?;
     let Some(facts) = state.as_deref().and_then(State::invoice) else {

@@ -23,6 +23,7 @@ use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
+/// The private fields of a call: the contract's value, which the guarantor cannot read from the order.
 pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Result<PrivateValues> {
     let guarantee = if_here(super::query::guarantee::read(&workspace.pending(), &call.guarantee))?;
     let value = guarantee.and_then(|guarantee| guarantee.sheet.own_value);
@@ -83,7 +84,8 @@ fn check_amount(debt: &GuaranteeDebt, input: &GuaranteePaymentInput) -> Result<(
     }
 }
 
-/// The debtor would owe the guarantor what it has paid by set-off, and be overdue in credit reports.
+/// Refuses to confirm from the guarantor what the debtor has already paid by set-off. The debtor would otherwise owe
+/// that amount to the guarantor, and be overdue in credit reports.
 fn check_set_offs(workspace: &Workspace, contract: &Subject, input: &GuaranteePaymentInput) -> Result<()> {
     match set_off::left_for_guarantor(&workspace.pending(), contract, input.clause)? {
         Some(left) if input.amount.amount > left.amount => {
@@ -94,7 +96,8 @@ fn check_set_offs(workspace: &Workspace, contract: &Subject, input: &GuaranteePa
     }
 }
 
-/// Rounded down, so that only the last payment closes the debt. A debt of unknown amount is paid as a whole.
+/// The share of the contract's value that a payment covers. It is rounded down, so that only the last payment closes
+/// the debt. A debt of unknown amount is paid as a whole.
 fn share_of(debt: &GuaranteeDebt, paid: &Money) -> Bps {
     let open = debt.open.as_ref().unwrap_or(paid).amount.max(1);
     let share = i128::from(debt.share.0) * i128::from(paid.amount) / i128::from(open);

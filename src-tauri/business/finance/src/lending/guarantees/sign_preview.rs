@@ -73,7 +73,8 @@ fn payment_effects(signing: &SigningContext<'_>, record: &GuaranteePayment) -> R
     Ok(effects)
 }
 
-/// A set-off is sealed, so neither the rules nor the guarantor know of it.
+/// Warns if a set-off covers some of the clause. A set-off is sealed, so neither the rules nor the guarantor know of
+/// it.
 fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> Result<Vec<SigningEffect>> {
     let state = workspace.pending().state(guarantee)?;
     let Some(State::Guarantee(state)) = state.as_deref() else {

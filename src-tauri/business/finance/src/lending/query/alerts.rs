@@ -17,33 +17,25 @@ use workspace::query::{names, views};
 
 /// The alerts of a position other than arrears and limits.
 pub(crate) fn find(pending: &PendingView<'_>, finder: &mut Finder<'_>, view: &View) -> Result<Vec<LendingAlert>> {
-    let flags = match view {
+    let mut alerts = Vec::new();
+    match view {
         View::Finance(finance) => {
             let concerns = finder.of(&finance.subject)?;
             return of_invoice(pending, &finance.invoice, &concerns);
         }
-        View::Loan(loan) => vec![(LendingAlert::Dispute, loan.contested)],
+        View::Loan(loan) if loan.contested => alerts.push(LendingAlert::Dispute),
         View::Guarantee(guarantee) => {
             let contract = names::row(pending.workspace, &guarantee.contract)?;
-            vec![
-                (LendingAlert::Dispute, contract.has_status(RowStatus::Disputed)),
-                (
-                    LendingAlert::Called,
-                    guarantee.calls.iter().any(|call| call.open > Bps(0)),
-                ),
-            ]
+            if contract.has_status(RowStatus::Disputed) {
+                alerts.push(LendingAlert::Dispute);
+            }
+            if guarantee.calls.iter().any(|call| call.open > Bps(0)) {
+                alerts.push(LendingAlert::Called);
+            }
         }
-        _ => Vec::new(),
-    };
-    Ok(raised(flags))
-}
-
-fn raised(flags: Vec<(LendingAlert, bool)>) -> Vec<LendingAlert> {
-    flags
-        .into_iter()
-        .filter(|(_, holds)| *holds)
-        .map(|(alert, _)| alert)
-        .collect()
+        _ => {}
+    }
+    Ok(alerts)
 }
 
 fn of_invoice(pending: &PendingView<'_>, invoice: &Subject, concerns: &Concerns) -> Result<Vec<LendingAlert>> {
@@ -76,23 +68,27 @@ fn of_invoiced_order(pending: &PendingView<'_>, invoice: &Subject, subject: &Sub
         return Ok(Vec::new());
     };
     let mut invoices = order.invoices.iter();
-    let is_denied = invoices.any(|one| one.subject == *invoice && one.standing == InvoiceStatus::Disputed);
+    let is_denied = invoices.any(|billed| billed.subject == *invoice && billed.standing == InvoiceStatus::Disputed);
     let mut is_recalled = false;
     for line in &order.lines {
         let product = names::row(pending.workspace, &line.product)?;
         is_recalled |= product.recalled || product.recalled_lots.is_some_and(|lots| lots > 0);
     }
-    Ok(raised(vec![
-        (
-            LendingAlert::Return,
-            order.returns.iter().any(|one| one.standing != ReturnStatus::Ended),
-        ),
-        (LendingAlert::Dispute, is_denied || has_disputed_claim(&found.records)),
-        (LendingAlert::Recall, is_recalled),
-    ]))
+    let mut alerts = Vec::new();
+    if order.returns.iter().any(|case| case.standing != ReturnStatus::Ended) {
+        alerts.push(LendingAlert::Return);
+    }
+    if is_denied || has_disputed_claim(&found.records) {
+        alerts.push(LendingAlert::Dispute);
+    }
+    if is_recalled {
+        alerts.push(LendingAlert::Recall);
+    }
+    Ok(alerts)
 }
 
-/// A lender does not read the contract, but the contract's records are also the order's.
+/// Whether a disputed claim has been neither awarded nor settled. A lender cannot read the contract, so this looks at
+/// the contract's records in the order's history.
 fn has_disputed_claim(records: &[DecodedRecord]) -> bool {
     let find = |id: &ledger::Hash| records.iter().find(|one| one.stored.record.id() == *id);
     let mut open = BTreeSet::new();
@@ -108,7 +104,7 @@ fn has_disputed_claim(records: &[DecodedRecord]) -> bool {
                 Some(Payload::SettlementOffered(offer)) => {
                     open.remove(&offer.claim);
                 }
-                // The offer may be in the contract alone.
+                // The offer may be missing from the order's history. It has settled some claim, so one is dropped.
                 _ => {
                     open.pop_first();
                 }

@@ -21,11 +21,10 @@ use workspace::read_model;
 /// The assessment of a financing or loan; empty unless we are its lender.
 pub(crate) fn assess(workspace: &Workspace, subject: &Subject) -> Result<LendingAssessment> {
     let pending = workspace.pending();
-    let found = figures::read(&pending, subject)?;
-    let sides = found
-        .as_ref()
-        .and_then(|found| book::obligors(&found.view, &workspace.party()));
-    let (Some(found), Some((borrower, debtor))) = (found, sides) else {
+    let Some(found) = figures::read(&pending, subject)? else {
+        return Ok(LendingAssessment::default());
+    };
+    let Some((borrower, debtor)) = book::obligors(&found.view, &workspace.party()) else {
         return Ok(LendingAssessment::default());
     };
     let is_undecided = match &found.view {
@@ -39,7 +38,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &Subject) -> Result<Lending
         let firm = firm(workspace, &who)?;
         let mut exposures = all.select(|exposure| exposure.firm.id == firm.id)?;
         if let Some(asked) = &found.amount
-            && exposures.iter().all(|one| one.currency != asked.currency)
+            && exposures.iter().all(|exposure| exposure.currency != asked.currency)
         {
             exposures.insert(0, no_exposure(&firm, &asked.currency));
         }
@@ -66,6 +65,7 @@ fn payment_record(workspace: &Workspace, firm: &PartyRef) -> Result<PaymentRecor
     let firm = subjects_of_firm(workspace, firm)?;
     let mut record = PaymentRecord::default();
     let mut worst_days = 0;
+    // The rank of a paid item is its days late, and that of an overdue item is its due day.
     for (paid, overdue) in [(PAID_BY, OVERDUE_FROM), (REPAID_BY, ARREARS_OF)] {
         let model = read_model::current(workspace, paid.types)?;
         let today = i64::from(days::today(workspace).num_days_from_ce());

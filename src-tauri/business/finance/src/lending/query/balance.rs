@@ -1,6 +1,8 @@
-//! What seller and lender owe each other under a financing: what the lender has received, less advance and fee.
+//! What do seller and lender owe each other under a financing? The seller is due what the lender has received from the
+//! buyer and as repayment, less the advance and the fee. A negative balance is the seller's debt.
 //!
-//! A lender does not read the invoice's sheet, so this adds up the confirmations that reached the financing.
+//! A lender cannot read the invoice's sheet, so the buyer's payments are summed from the confirmations in the
+//! financing's history. If one amount is unreadable, the balance is unknown.
 
 use super::amount_of;
 use crate::lending::types::FinanceBalance;
@@ -44,6 +46,7 @@ pub(super) fn build(
     };
     let is_repayment = |decoded: &DecodedRecord| matches!(decoded.payload, Payload::FinanceRepaid(_));
     if records.iter().any(is_repayment) {
+        // A repayment counts as all that the seller still owed.
         balance.repaid = balance.after_payment(0).map(|to_seller| (-to_seller).max(0));
     }
     balance.to_seller = balance.after_payment(0);
@@ -79,8 +82,10 @@ fn received(workspace: &Workspace, records: &[DecodedRecord], invoiced: &Money) 
     Ok(Some(total))
 }
 
-/// What a confirmation is for, after `before` was received. As on the invoice, one that states no amount is for what the
-/// buyer reported, or for all that is open if it settles the invoice. If it says both and they differ, nobody knows.
+/// The amount that a confirmation adds to the `before` already received, or `None` if that is unknown.
+///
+/// If it states no amount, it confirms the buyer's report, or all that is open if it settles the invoice. If it does
+/// both and the two amounts differ, the amount is unknown.
 pub(crate) fn confirmed_amount(
     workspace: &Workspace,
     confirmed: &PaymentConfirmed,

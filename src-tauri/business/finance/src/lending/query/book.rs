@@ -20,7 +20,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 
-/// The days in arrears up to which each bucket but the last reaches.
+/// The upper bounds of the ageing buckets, in days late. A last bucket takes the rest.
 const BUCKET_DAYS: [u32; 4] = [0, 30, 60, 90];
 
 /// The borrower and the debtor of a financing, loan or guarantee, if we are its lender or guarantor.
@@ -32,7 +32,10 @@ pub(crate) fn obligors(view: &View, us: &Party) -> Option<(PartyRef, Option<Part
                 FinanceStage::Asked => finance.lenders.contains(&key) && !finance.declined.contains(&key),
                 _ => finance.offers.iter().any(|offer| offer.lender == key),
             };
-            Some((parse_party(&finance.seller).filter(|_| is_ours)?, finance.payer.clone()))
+            if !is_ours {
+                return None;
+            }
+            Some((parse_party(&finance.seller)?, finance.payer.clone()))
         }
         View::Loan(loan) if loan.lender == PartyRef::Party(*us) => Some((loan.borrower.clone(), None)),
         View::Guarantee(guarantee) if guarantee.guarantor == key => Some((parse_party(&guarantee.debtor)?, None)),
@@ -63,6 +66,7 @@ pub(crate) fn open_offer(
     (workspace.clock.now() <= until.parse::<Time>().ok()?).then(|| (amount, until.clone()))
 }
 
+/// Our open positions, the most overdue first, and our open offers by deadline.
 fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPosition>, Vec<LendingOffer>)> {
     let workspace = pending.workspace;
     let mut found = Vec::new();
@@ -92,7 +96,10 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
         if !figures.is_open {
             continue;
         }
-        let mut alerts = Vec::from_iter((figures.days_late > 0).then_some(LendingAlert::Arrears));
+        let mut alerts = Vec::new();
+        if figures.days_late > 0 {
+            alerts.push(LendingAlert::Arrears);
+        }
         alerts.extend(alerts::find(pending, &mut finder, &figures.view)?);
         let mut calls = figures.guarantee.iter().flat_map(|guarantee| &guarantee.sheet.calls);
         if calls.any(|call| call.recourse.as_ref().is_some_and(GuaranteeDebt::is_open)) {

@@ -28,10 +28,11 @@ pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceCh
         return Ok(FinanceChecks { checks, unshared });
     };
     let mut receipt = check_receipt(&pending, invoice)?;
+    // A receipt passes only if nothing is known against the goods, and no hold or shipment is hidden from the lender.
     if receipt.passed {
         let concerns = goods::concerns::of(workspace, subject)?;
         let is_hidden = subject.owner() != Some(workspace.party())
-            && unshared.iter().any(|one| one.r#type == SubjectType::Shipment);
+            && unshared.iter().any(|hidden| hidden.r#type == SubjectType::Shipment);
         receipt.passed = concerns.found.is_empty() && !concerns.unknown.contains(&ConcernKind::Hold) && !is_hidden;
     }
     let pledge = match facts.pledged {
@@ -43,6 +44,7 @@ pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceCh
     Ok(FinanceChecks { checks, unshared })
 }
 
+/// A check whose finding rests on no signed record.
 const fn unsigned(finding: InvoiceFinding) -> InvoiceCheck {
     use InvoiceFinding::{Accepted, NotPledged, PledgedHere, Received};
     InvoiceCheck {

@@ -20,7 +20,8 @@ fn amount(workspace: &Workspace, confirmed: &PaymentConfirmed, stated: Option<Mo
     }
 }
 
-/// Warns of a payment that may be confirmed already, and of settling the invoice on another day than its last money came.
+/// Warns if the payment may have been confirmed before, or if it settles the invoice with a date other than that of the
+/// last money received.
 pub(crate) fn warnings(
     pending: &PendingView<'_>,
     new: &PaymentConfirmed,
@@ -47,13 +48,15 @@ pub(crate) fn warnings(
             repeated = Some(day_of_event(&earlier.at));
         }
     }
-    let found = [
-        ("consequence.finance-repeated", repeated),
-        (
-            "consequence.finance-paid-on",
-            paid_on.filter(|paid_on| new.whole && *paid_on != day),
-        ),
-    ];
-    let warnings = found.map(|(code, day)| day.map(|day| effect_message(code, []).with_value("day", day)));
-    Ok(warnings.into_iter().flatten().collect())
+    let mut warnings = Vec::new();
+    if let Some(earlier_day) = repeated {
+        warnings.push(effect_message("consequence.finance-repeated", []).with_value("day", earlier_day));
+    }
+    if let Some(paid_on) = paid_on
+        && new.whole
+        && paid_on != day
+    {
+        warnings.push(effect_message("consequence.finance-paid-on", []).with_value("day", paid_on));
+    }
+    Ok(warnings)
 }

@@ -56,7 +56,7 @@ pub(super) fn no_exposure(firm: &LendingFirm, currency: &str) -> LendingExposure
 /// The exposures for each firm and currency with a position or a limit.
 pub(crate) struct Exposures<'a> {
     workspace: &'a Workspace,
-    /// Without names, which are read only for those that are shown.
+    /// By firm and currency. The firms' names are empty until [`Self::select`] reads them.
     all: BTreeMap<(PartyRef, String), LendingExposure>,
     /// The firms with a position whose amount is not known here.
     pub(super) unknown: BTreeSet<PartyRef>,
@@ -80,6 +80,7 @@ impl<'a> Exposures<'a> {
             found.entry(resolve(workspace, &firm)?, &limit.currency).limit = Some(limit.amount);
         }
         let model = read_model::current(workspace, TYPES)?;
+        // An unreadable position may be with any firm, so no limit can be checked.
         if UNREADABLE_POSITION.first(workspace, "")?.is_some() {
             found.unknown.extend(found.all.keys().map(|(firm, _)| firm.clone()));
         }
@@ -101,7 +102,7 @@ impl<'a> Exposures<'a> {
         Ok(found)
     }
 
-    /// The exposure to a firm whose link is resolved; it is added if there is none.
+    /// The exposure to a firm, added if there is none. The caller has already resolved merged and linked partners.
     pub(super) fn entry(&mut self, id: PartyRef, currency: &str) -> &mut LendingExposure {
         let entry = self.all.entry((id.clone(), currency.to_owned()));
         let name = LocalText::default();
@@ -132,8 +133,8 @@ impl<'a> Exposures<'a> {
         }
     }
 
-    /// The exposures to these firms against which a further amount in this currency is judged: the one in that
-    /// currency if it has a limit, and otherwise those with a limit in another.
+    /// The limits against which a new amount is checked. For each firm, that is its limit in `currency`, or else all of
+    /// its limits in other currencies.
     pub(crate) fn limited(&self, firms: &[PartyRef], currency: &str) -> Result<Vec<LendingExposure>> {
         let firms: Vec<PartyRef> = firms
             .iter()

@@ -27,10 +27,10 @@ pub struct Figures {
     pub is_open: bool,
     /// Whether the lender has yet to pay out what is agreed.
     pub awaits_payout: bool,
-    /// What it has at risk while that is so.
+    /// What the lender or guarantor has at risk while the position is open.
     pub outstanding: Option<Money>,
     pub days_late: u32,
-    /// The days late of each payment that was made.
+    /// For each payment that was made, how many days late it was.
     pub repaid: Vec<u32>,
     /// The due days of the payments that are owed, the earliest first.
     pub unpaid: Vec<NaiveDate>,
@@ -93,11 +93,13 @@ pub(crate) fn build(
         View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
     }
-    figures.outstanding = figures.outstanding.take().filter(|_| figures.is_open);
+    if !figures.is_open {
+        figures.outstanding = None;
+    }
     Ok(Some(figures))
 }
 
-/// Parts may have been confirmed out of order.
+/// The latest day of any confirmed payment. Part payments may have been confirmed out of order.
 fn last_payment_day(records: &[DecodedRecord]) -> Option<NaiveDate> {
     let days = records.iter().filter_map(|decoded| match &decoded.payload {
         Payload::PaymentConfirmed(record) => Some(days::day_of_event(&record.at)),
@@ -107,6 +109,7 @@ fn last_payment_day(records: &[DecodedRecord]) -> Option<NaiveDate> {
 }
 
 impl Figures {
+    /// At risk is the advance, less what the buyer has paid to the lender.
     fn add_finance(&mut self, workspace: &Workspace, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
         self.awaits_payout = view.stage == FinanceStage::Pledged;
@@ -172,8 +175,8 @@ impl Figures {
     }
 }
 
-/// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.
-/// It has lapsed once its invoice is paid, due or pledged under another request.
+/// Sets the status of a request for finance. A lender sees only its own answer, and the seller sees whether any offer
+/// is open. A request has lapsed once its invoice is paid, due or pledged under another request.
 pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     if !row.is_a(SubjectType::Finance) {
         return Ok(());

@@ -38,8 +38,10 @@ pub(crate) fn build(pending: &PendingView<'_>, subject: &Subject, found: &Pendin
         Some(facts) => order_total(pending, facts.order)?,
         None => None,
     };
-    // A guarantor does not read the order's prices.
-    if let Some(offer) = found.records.first().filter(|_| own_value.is_none()) {
+    // A guarantor cannot read the order's prices, so it uses the value stated in the offer.
+    if own_value.is_none()
+        && let Some(offer) = found.records.first()
+    {
         own_value = amount_of(pending.workspace, &offer.stored.record.id())?.filter(|money| money.amount > 0);
     }
     let reader = CallReader {
@@ -57,7 +59,8 @@ pub(crate) fn build(pending: &PendingView<'_>, subject: &Subject, found: &Pendin
     })
 }
 
-/// An order's sheet would read its products too, and make them inputs of the guarantee's derivation.
+/// The order's total, read from its prices. Building the order's sheet would read its products too, and a change to any
+/// of them would then make the guarantee's row stale.
 fn order_total(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Money>> {
     let Some(View::Order(order)) = pending.view(order)? else {
         return Ok(None);
@@ -111,7 +114,7 @@ impl CallReader<'_> {
         })
     }
 
-    /// The part of a call that the contract has as met, without naming a guarantor.
+    /// The share of a call that the contract records as met by the debtor itself.
     fn met_otherwise(&self, call: &GuaranteeCall) -> Bps {
         let term = match self.contract {
             Some(State::Contract(contract)) => contract.terms.get(usize::from(call.clause)),
@@ -155,6 +158,7 @@ impl CallReader<'_> {
         self.state.author_of(self.subject, step) == Some(self.workspace.party())
     }
 
+    /// The step that we can take on a debt: its payer reports a payment, and its payee confirms one.
     fn our_step(
         &self,
         debt: &GuaranteeDebt,

@@ -22,7 +22,8 @@ pub(super) struct Payments {
 }
 
 impl Payments {
-    /// `value` is the contract's.
+    /// Sums the payments. If a record has no readable amount in the debt's currency, its share of the contract's
+    /// `value` serves as an estimate.
     pub(super) fn read(
         workspace: &Workspace,
         records: &[(Hash, &GuaranteePayment)],
@@ -33,9 +34,11 @@ impl Payments {
             ..Self::default()
         };
         for (id, record) in records {
-            let stated = amount_of(workspace, id)?.filter(|money| {
-                money.amount > 0 && *payments.currency.get_or_insert_with(|| money.currency.clone()) == money.currency
-            });
+            let stated = amount_of(workspace, id)?.filter(|money| money.amount > 0);
+            if payments.currency.is_none() {
+                payments.currency = stated.as_ref().map(|money| money.currency.clone());
+            }
+            let stated = stated.filter(|money| payments.currency.as_ref() == Some(&money.currency));
             payments.is_estimate |= stated.is_none();
             let estimate = value.map(|value| record.share.of(value.amount));
             if let Some(amount) = stated.map(|money| money.amount).or(estimate) {
@@ -45,6 +48,7 @@ impl Payments {
         Ok(payments)
     }
 
+    /// Counts a payment once although both sides record it: a report that follows its confirmation is dropped.
     fn add(&mut self, record: &GuaranteePayment, amount: i64) {
         let day = days::day_of_event(&record.at);
         let is_same = |&(known, received): &(i64, NaiveDate)| known == amount && day <= received;

@@ -52,7 +52,10 @@ pub(super) fn build(workspace: &Workspace, subject: &Subject, found: &PendingSub
         sheet.schedule = Some(schedule);
     }
     let state = LoanState::clone(state);
-    let agreed: Option<NaiveDate> = sheet.schedule.as_ref().and_then(|one| one.terms.start.parse().ok());
+    let agreed: Option<NaiveDate> = sheet
+        .schedule
+        .as_ref()
+        .and_then(|schedule| schedule.terms.start.parse().ok());
     let paid_out = found.records.iter().filter_map(payout_day).chain(agreed).min();
     Ok(Loan { state, sheet, paid_out })
 }
@@ -66,7 +69,8 @@ fn payout_day(decoded: &DecodedRecord) -> Option<NaiveDate> {
     }
 }
 
-/// The schedule of the private terms, if the ledger has the same: the rules judge a default by that.
+/// The schedule that the private terms give. It counts only if its instalments equal those on the ledger, because the
+/// rules judge a default by the ledger's.
 fn agreed_schedule(workspace: &Workspace, proposal: &Hash, state: &LoanState) -> Result<Option<LoanSchedule>> {
     let terms: Option<LoanTerms> = read_private_field(workspace, proposal, TERMS_FIELD)?;
     let stated = amount_of(workspace, proposal)?.zip(terms);
@@ -74,6 +78,7 @@ fn agreed_schedule(workspace: &Workspace, proposal: &Hash, state: &LoanState) ->
     Ok(built.filter(|built| schedule::instalments(built) == state.instalments))
 }
 
+/// Lists the steps that our side may take, and the reason for each that is blocked at present.
 fn add_steps(workspace: &Workspace, sheet: &mut LoanSheet, subject: &Subject, state: &LoanState) {
     let us = workspace.party();
     let now = workspace.clock.now();

@@ -12,6 +12,7 @@ use workspace::query::days::parse_day;
 
 const MAX_TERM_YEARS: u32 = 30;
 const MAX_INTERVAL_MONTHS: u8 = 12;
+/// 100 % in basis points.
 const WHOLE: i64 = 10_000;
 
 impl LoanLine {
@@ -57,7 +58,7 @@ fn periods(terms: &LoanTerms) -> Result<Vec<(NaiveDate, i64)>> {
     Ok(from.zip(&days).map(period).collect())
 }
 
-/// The instalments if each repays the principal that `part` gives for its interest. The last takes the rest.
+/// Builds the instalments. `part` gives an instalment's principal from its interest, and the last repays the rest.
 fn amortise(amount: i64, rate: Bps, periods: &[(NaiveDate, i64)], part: impl Fn(i64) -> i64) -> Vec<LoanLine> {
     let mut balance = amount;
     let mut lines = Vec::new();

@@ -10,7 +10,8 @@ use workspace::query::names::{number_of, resolve};
 use workspace::query::pending::PendingView;
 use workspace::signing::consent::UNDER_CORRECTION;
 
-/// Their numbers, if there are any: of all, or of those that a firm owes. The mistake may have closed a position.
+/// The numbers of the positions under correction, or with `firm` only of those that the firm owes. Closed positions
+/// are included, because the mistake may be what closed them.
 pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Result<Option<Vec<String>>> {
     let workspace = pending.workspace;
     let mut positions = BTreeSet::new();
@@ -21,7 +22,11 @@ pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Res
             .known_record(&id.parse().map_err(|_| ErrorCode::BadRecord)?)?
         {
             let subjects = record.subjects().iter();
-            positions.extend(subjects.filter(|one| TYPES.contains(&one.subject_type())).cloned());
+            positions.extend(
+                subjects
+                    .filter(|subject| TYPES.contains(&subject.subject_type()))
+                    .cloned(),
+            );
         }
     }
     for position in &positions {

@@ -20,7 +20,7 @@ pub(crate) struct Sharing<'a> {
     pending: &'a PendingView<'a>,
     /// Each with the firms whose grants count.
     subjects: BTreeMap<Subject, BTreeSet<Party>>,
-    /// The last moments of the grants that were looked at.
+    /// When the grants that [`Self::hidden_from`] has looked at expire.
     pub(crate) expiries: Vec<Time>,
 }
 
@@ -64,7 +64,7 @@ impl<'a> Sharing<'a> {
         Ok(())
     }
 
-    /// What a lender may not read at a time, each with whether we can grant it.
+    /// The subjects that a lender cannot read at `time`, each with whether we can grant access to it.
     pub(crate) fn hidden_from(&mut self, lender: &Party, time: Time) -> Result<Vec<(Subject, bool)>> {
         let us = self.pending.workspace.party();
         let mut hidden = Vec::new();
@@ -104,7 +104,7 @@ pub(crate) fn open_lenders(view: &FinanceView) -> Vec<Party> {
         .collect()
 }
 
-/// For the seller what any of its lenders cannot read, and for a lender what it cannot.
+/// The subjects that lenders cannot read. The seller is told of all its lenders, and a lender only of itself.
 pub(super) fn unshared(pending: &PendingView<'_>, view: &FinanceView) -> Result<Vec<UnsharedSubject>> {
     let workspace = pending.workspace;
     let us = workspace.party();
