@@ -18,7 +18,7 @@ use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
-/// Details about a notice: the goods that may be used in spite of it. What it reaches later is blocked.
+/// The goods that may be used in spite of a notice. Goods that the notice reaches later are still blocked.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Released(BTreeSet<Subject>);
 
@@ -35,7 +35,7 @@ fn reached(workspace: &Workspace, notice: &Notice) -> Result<Matches> {
     Ok(matches)
 }
 
-/// Those of them that nobody has released.
+/// The goods that a notice reaches and that nobody has released.
 pub(super) fn unreleased(workspace: &Workspace, notice: &Notice) -> Result<Matches> {
     let stored = details::read::<Released>(workspace, &foreign_key(workspace, &notice.id)?);
     let Released(released) = if_here(stored)?.flatten().unwrap_or_default();
@@ -58,7 +58,11 @@ pub(super) fn release(workspace: &Workspace, id: &str, is_released: bool) -> Res
     } else {
         Matches::default()
     };
-    if goods.same.iter().any(|one| one.owner() != Some(workspace.party())) {
+    if goods
+        .same
+        .iter()
+        .any(|subject| subject.owner() != Some(workspace.party()))
+    {
         return Err(ErrorCode::RecallReleaseNotOurs.into());
     }
     let change = details::change(
@@ -85,10 +89,10 @@ pub fn recalled_by_suppliers(workspace: &Workspace) -> Result<Vec<(Subject, Time
         let goods = match case.map(Case::status) {
             None => unreleased(workspace, &notice)?.same,
             Some(RecallStatus::Withdrawn) => continue,
-            // Our own recall does not name what has come since.
+            // Our own recall does not cover goods that the supplier has added to its notice since.
             Some(_) => notice.goods,
         };
-        found.extend(goods.into_iter().map(|one| (one, notice.since)));
+        found.extend(goods.into_iter().map(|subject| (subject, notice.since)));
     }
     Ok(found)
 }

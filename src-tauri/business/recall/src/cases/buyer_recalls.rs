@@ -59,7 +59,7 @@ impl Details for Report {
 }
 
 impl Report {
-    /// It changes with the terms and the goods, so that a wider recall is decided anew.
+    /// The id changes with the terms and the carton numbers, so that a wider recall needs a new decision.
     pub(super) fn id(&self) -> String {
         let recall = &self.recall;
         Hash::of(
@@ -81,16 +81,20 @@ impl Details for Declined {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
-/// The suppliers of the lots that a new recall names. One that passes on a supplier's `notice` answers that instead.
+/// The suppliers to tell of a new recall, each with its lots. A recall that passes on a supplier's `notice` tells none,
+/// because it answers that notice instead.
 pub(super) fn suppliers_of(
     workspace: &Workspace,
     impact: &RecallImpact,
     notice: Option<&str>,
 ) -> Result<Vec<(PartyRef, BTreeSet<Subject>)>> {
+    if notice.is_some() {
+        return Ok(Vec::new());
+    }
     let pending = workspace.pending();
     let us = PartyRef::Party(workspace.party());
     let mut found = BTreeMap::<PartyRef, BTreeSet<Subject>>::new();
-    let named = impact.lots.iter().filter(|lot| lot.tier == 0 && notice.is_none());
+    let named = impact.lots.iter().filter(|lot| lot.tier == 0);
     for lot in named.filter_map(|lot| lot.goods.lot.clone()) {
         let supplier = match lot.owner().map(PartyRef::Party).filter(|owner| *owner != us) {
             None => LotRecords::read(&pending, &lot)?.and_then(|records| records.maker),
@@ -98,7 +102,9 @@ pub(super) fn suppliers_of(
         };
         if let Some(supplier) = supplier.filter(|supplier| *supplier != us) {
             let lots = found.entry(supplier).or_default();
-            lots.extend(Some(lot).filter(|_| lots.len() < MAX_LOTS));
+            if lots.len() < MAX_LOTS {
+                lots.insert(lot);
+            }
         }
     }
     Ok(Vec::from_iter(found))
@@ -114,6 +120,9 @@ pub fn stated_to(workspace: &Workspace, case: &Case, supplier: &PartyRef) -> Res
             lots.extend(supplied.iter().cloned());
         }
     }
+    if lots.is_empty() {
+        return Ok(None);
+    }
     let cartons = lots.iter().map(|lot| carton_number(&pending, lot));
     let recall = BuyerRecall {
         recall: case.details.id.clone(),
@@ -123,9 +132,10 @@ pub fn stated_to(workspace: &Workspace, case: &Case, supplier: &PartyRef) -> Res
         cartons: cartons.collect::<Result<_>>()?,
         lots,
     };
-    Ok(Some(recall).filter(|recall| !recall.lots.is_empty()))
+    Ok(Some(recall))
 }
 
+/// Every version of these details in our register of recalls that this computer can read.
 pub(super) fn stored<T: Details>(workspace: &Workspace) -> Result<Vec<T>> {
     let records = DetailsReader::new(workspace)?.versions::<T>(&recall_cases::register(workspace)?)?;
     let values = records
@@ -138,17 +148,20 @@ pub(super) fn stored<T: Details>(workspace: &Workspace) -> Result<Vec<T>> {
 pub fn reports(workspace: &Workspace) -> Result<Vec<Report>> {
     let mut all = stored::<Report>(workspace)?;
     for mail in node::read_mail(&workspace.local_store, TOPIC)? {
-        let recall = BuyerRecall::deserialize(&mail.body).ok();
-        all.extend(recall.filter(|_| mail.from != workspace.party()).map(|recall| Report {
-            buyer: PartyRef::Party(mail.from),
-            as_of: mail.sent,
-            recall,
-        }));
+        if mail.from != workspace.party()
+            && let Ok(recall) = BuyerRecall::deserialize(&mail.body)
+        {
+            all.push(Report {
+                buyer: PartyRef::Party(mail.from),
+                as_of: mail.sent,
+                recall,
+            });
+        }
     }
     all.sort_by_key(|report| report.as_of);
     let keyed = all
         .into_iter()
-        .map(|one| ((one.buyer.clone(), one.recall.recall.clone()), one));
+        .map(|report| ((report.buyer.clone(), report.recall.recall.clone()), report));
     Ok(BTreeMap::from_iter(keyed).into_values().collect())
 }
 
@@ -167,7 +180,7 @@ pub(super) fn lots_named(workspace: &Workspace, report: &Report) -> Result<BTree
     Ok(named)
 }
 
-/// Those of the named lots that the buyer got from us. Anybody can name a lot.
+/// The named lots that we really delivered to the buyer. A report alone proves nothing, since anybody can name a lot.
 pub(super) fn lots_sold(workspace: &Workspace, report: &Report) -> Result<BTreeSet<Subject>> {
     let named = lots_named(workspace, report)?;
     let mut sold = BTreeSet::new();
@@ -195,7 +208,7 @@ fn standing(workspace: &Workspace, mut reports: Vec<Report>) -> Result<Vec<Repor
     reports.retain(|report| report.recall.status != RecallStatus::Withdrawn);
     if !reports.is_empty() {
         let declined = stored::<Declined>(workspace)?;
-        reports.retain(|report| declined.iter().all(|one| one.0 != report.id()));
+        reports.retain(|report| declined.iter().all(|Declined(id)| *id != report.id()));
     }
     Ok(reports)
 }

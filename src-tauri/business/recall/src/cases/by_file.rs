@@ -17,7 +17,7 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-/// A shorter lot number may be any figure of the text.
+/// Shorter words are not hidden, because a short lot number could match any figure in the text.
 const MIN_HIDDEN_BYTES: usize = 4;
 
 /// The imported notices that concern lots of ours.
@@ -59,7 +59,8 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
     Ok(notices)
 }
 
-/// Takes the supplier's name and contact, and the numbers of lots that no customer got, out of unedited terms.
+/// Hides our source when we pass on a notice that came by file. Removes the supplier's name and contact, and the
+/// numbers of lots that no customer got, from every text that the user has left as the supplier wrote it.
 pub(super) fn hide_supplier(
     workspace: &Workspace,
     id: &str,
@@ -84,7 +85,7 @@ pub(super) fn hide_supplier(
     let pending = workspace.pending();
     let mut shown = BTreeSet::new();
     for lot in &notice.recall.lots {
-        let carton = notice.recall.cartons.iter().find(|one| one.lot == *lot);
+        let carton = notice.recall.cartons.iter().find(|carton| carton.lot == *lot);
         let number = carton.map_or_else(|| names::number_of(lot), |carton| carton.number.clone());
         for ours in supplier_recalls::deliveries_of(workspace, &notice, lot)?.same {
             if (sold.is_empty() || sold.contains(&ours)) && carton_number(&pending, &ours)?.starts_with(&number) {
@@ -94,6 +95,7 @@ pub(super) fn hide_supplier(
         hidden.push(number);
     }
     hidden.retain(|word| word.len() >= MIN_HIDDEN_BYTES && !shown.contains(word));
+    // The longest first, since one word may contain another.
     hidden.order_by_key(|word| std::cmp::Reverse(word.len()));
     if terms.contact == theirs.contact {
         terms.contact.clear();
@@ -103,7 +105,7 @@ pub(super) fn hide_supplier(
         (&mut terms.instruction, &theirs.instruction),
     ] {
         for text in [&mut ours.en, &mut ours.zh, &mut ours.de].into_iter().flatten() {
-            if original.texts().any(|one| one == text.as_str()) {
+            if original.texts().any(|unedited| unedited == text.as_str()) {
                 *text = hidden
                     .iter()
                     .fold(text.clone(), |text, word| text.replace(word.as_str(), "…"));
@@ -117,7 +119,7 @@ pub(super) fn hide_supplier(
 pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Result<Option<StatedRecall>> {
     let holdings = page::read(workspace, &case.details.id)?.holdings;
     let member = names::id_of(&names::resolve(workspace, &PartyRef::Partner(customer.clone()))?);
-    let find = |id: &str| holdings.customers.iter().find(|one| one.id == id);
+    let find = |id: &str| holdings.customers.iter().find(|holder| holder.id == id);
     let Some(holder) = find(customer.as_str()).or_else(|| find(&member)) else {
         return Ok(None);
     };

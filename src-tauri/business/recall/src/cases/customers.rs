@@ -28,12 +28,12 @@ pub(super) type Deliveries = BTreeMap<String, u32>;
 struct Traced {
     customers: Deliveries,
     products: BTreeSet<Subject>,
-    /// The [`other_sources`]; none if they may have changed during the trace.
+    /// The hash of [`other_sources`], or `None` if the ledger changed during the trace.
     sources: Option<Hash>,
     /// The lots, shipments and partners that the trace found.
     subjects: BTreeSet<Subject>,
     height: u64,
-    /// The unconfirmed records about them.
+    /// The records in the outbox about `subjects`.
     waiting: Vec<Hash>,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn ids(holdings: &RecallHoldings) -> Vec<String> {
     holdings.addressees().map(|customer| customer.id.clone()).collect()
 }
 
-/// A sum, so that those of merged partners add up.
+/// Sums a hash of each delivery, so that the checksums of merged partners can be added.
 fn checksum(lines: &[ImpactLine]) -> u32 {
     let parts = lines.iter().map(|line| {
         let number = line.shipment.as_ref().map(|shipment| &shipment.number);
@@ -88,13 +88,13 @@ fn other_sources(
             sales
                 .shipped
                 .iter()
-                .map(|one| json!([one.subject, one.holder, one.at, one.sent])),
+                .map(|sale| json!([sale.subject, sale.holder, sale.at, sale.sent])),
         );
         facts.extend(
             sales
                 .sold
                 .iter()
-                .map(|one| json!([one.subject, one.holder, one.days, one.quantity])),
+                .map(|sale| json!([sale.subject, sale.holder, sale.days, sale.quantity])),
         );
     }
     Ok(Hash::of(json!(facts).to_string().as_bytes()))
@@ -136,7 +136,8 @@ pub(super) fn remember(
     let id = &case.details.id;
     let is_closed = case.status() == RecallStatus::Closed;
     let customers = deliveries(&holdings);
-    // A late entry takes from our stock, so a closed recall need not watch its thousands of parcels.
+    // A closed recall need not watch a shop's thousands of parcels: a parcel that is entered late also changes our
+    // stock, which is watched.
     let lines = holdings
         .customers
         .iter()

@@ -23,7 +23,8 @@ use workspace::signing::plan::Plan;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::SigningEffect;
 
-/// Whether a `recalled` record was signed for a case: at its start, or later on its terms unless it started another.
+/// Whether a `recalled` record was signed for a case. Records name no case, so this compares reason and time: the
+/// record was signed when the case began, or later with the same instruction at a time when no other case began.
 pub(super) fn belongs_to(workspace: &Workspace, id: &Hash, case: &Case, all: &[Case]) -> Result<bool> {
     let Some(record) = find_record(workspace, id)? else {
         return Ok(false);
@@ -38,6 +39,7 @@ pub(super) fn belongs_to(workspace: &Workspace, id: &Hash, case: &Case, all: &[C
     Ok(recall.reason == terms.reason && (signed == case.since || is_extension))
 }
 
+/// Whether the goods already carry an open recall record of this case.
 fn is_marked(workspace: &Workspace, goods: &Subject, case: &Case, all: &[Case]) -> Result<bool> {
     for record in open_recalls(workspace, goods)? {
         if belongs_to(workspace, &record, case, all)? {
@@ -51,7 +53,9 @@ fn is_marked(workspace: &Workspace, goods: &Subject, case: &Case, all: &[Case]) 
 pub(super) fn unmarked(workspace: &Workspace, impact: &RecallImpact) -> Result<Vec<ImpactGap>> {
     let mut faulty = Vec::new();
     for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole && lot.tier == 0) {
-        faulty.extend(lot.goods.lot.as_ref().zip(Some(&lot.goods.number)));
+        if let Some(subject) = &lot.goods.lot {
+            faulty.push((subject, &lot.goods.number));
+        }
     }
     Ok(workspace.node.with_outbox(|tables| {
         let mut gaps = Vec::new();
@@ -80,16 +84,16 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: &[Subject]) -> R
     case.details.scope.subjects = named.into_iter().collect();
     let impact = impact(workspace, &page::scope_of(&case, &mail::notices(workspace)?))?;
     let mut goods = Vec::new();
-    for one in goods_to_name(&impact) {
-        if !is_marked(workspace, &one, &case, &all)? {
-            goods.push(one);
+    for subject in goods_to_name(&impact) {
+        if !is_marked(workspace, &subject, &case, &all)? {
+            goods.push(subject);
         }
     }
     let records = goods
         .chunks(GOODS_PER_RECORD)
         .map(|about| recalled(about, &case.details.terms));
     let mut changes = Vec::from_iter(records.map(|payload| (payload, PrivateValues::new())));
-    // Their holders have yet to be told.
+    // A closed recall opens again, because the holders of the added goods have yet to be told.
     case.details.closing = None;
     changes.push(recall_cases::change(workspace, &case.details)?);
     let mut holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);

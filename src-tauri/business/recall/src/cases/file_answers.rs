@@ -12,7 +12,8 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-/// The partner that takes our answer by file. A notice read from plain evidence has a hash for the recall's id.
+/// The partner to which we answer a notice by file. A notice read from plain evidence cannot be answered: it has only a
+/// hash in place of the recall's id.
 pub(super) fn addressee(workspace: &Workspace, notice: &Notice) -> Result<Option<Subject>> {
     Ok(match names::survivor(workspace, &notice.from)? {
         PartyRef::Partner(partner) if notice.recall.parse::<Hash>().is_err() => Some(partner),

@@ -87,13 +87,10 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
             text(&serials.join(", ")),
         ]
     };
-    let none = line.serials.is_empty().then_some(line.serials.as_slice());
-    line.serials
-        .chunks(SERIALS_PER_ROW)
-        .chain(none)
-        .enumerate()
-        .map(row)
-        .collect()
+    if line.serials.is_empty() {
+        return vec![row((0, &[]))];
+    }
+    line.serials.chunks(SERIALS_PER_ROW).enumerate().map(row).collect()
 }
 
 fn workbook(rows: Vec<Vec<Cell>>, language: Language) -> Result<Vec<u8>> {
@@ -215,6 +212,7 @@ fn archive(number: &str, files: Vec<(String, Vec<u8>)>) -> Result<(String, Vec<u
     Ok((file_name("recall-letters", number, "zip"), content))
 }
 
+/// One customer's letter: the PDF alone, or a ZIP file if a spreadsheet goes with it.
 fn single_letter(
     workspace: &Workspace,
     papers: &RecallPapers<'_>,

@@ -39,7 +39,7 @@ pub(super) fn holder_ref(id: &str) -> Option<PartyRef> {
 /// The language of a customer's documents, or else the one of its country.
 fn language_of(workspace: &Workspace, id: &str, country: &str) -> Result<String> {
     let terms = match holder_ref(id).map_or(Ok(None), |who| trade::orders::query::customer_terms(workspace, &who)) {
-        // A warehouse's device does not read them.
+        // A warehouse's device cannot read a customer's terms.
         Err(error) if error.code == ErrorCode::DetailsNotHere => None,
         terms => terms?,
     };
@@ -57,15 +57,25 @@ pub(super) fn amounts_held(holder: &RecallHolding) -> Vec<RecallAmount> {
     let mut held = amounts(&holder.lines, HolderRole::Customer);
     for amount in &mut held {
         let unit = amount.affected.unit;
-        let returned = std::mem::replace(&mut amount.recovered, Quantity::from_millionths(0, unit));
-        let left = amount.affected.millionths_in(unit) - returned.millionths_in(unit);
+        let left = amount.affected.millionths_in(unit) - amount.recovered.millionths_in(unit);
+        amount.recovered = Quantity::from_millionths(0, unit);
         amount.affected = Quantity::from_millionths(left, unit);
     }
     held
 }
 
+/// A holder's quantities of one product, in millionths of the unit.
+#[derive(Default)]
+struct Sums {
+    held: i64,
+    returned: i64,
+    /// Returns that are in our own stock.
+    taken_back: i64,
+}
+
+/// Sums a holder's lines by product and unit.
 fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
-    let mut sums: BTreeMap<(&String, &Subject, Unit), (&ImpactLine, [i64; 3])> = BTreeMap::new();
+    let mut by_product: BTreeMap<(&String, &Subject, Unit), (&ImpactLine, Sums)> = BTreeMap::new();
     let is_own = role == HolderRole::Own;
     for line in lines
         .iter()
@@ -76,7 +86,16 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
         let Some(product) = goods.product_or_lot() else {
             continue;
         };
-        let (_, [held, returned, taken_back]) = sums.entry((&goods.article, product, unit)).or_insert((line, [0; 3]));
+        let (
+            _,
+            Sums {
+                held,
+                returned,
+                taken_back,
+            },
+        ) = by_product
+            .entry((&goods.article, product, unit))
+            .or_insert((line, Sums::default()));
         if is_own && line.is_return {
             *taken_back = taken_back.saturating_add(line.quantity.millionths_in(unit));
             continue;
@@ -84,25 +103,26 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
         *held = held.saturating_add(line.quantity.millionths_in(unit));
         *returned = returned.saturating_add(line.returned.millionths_in(unit) - line.reused);
     }
-    let all = sums.into_iter().map(
-        |((article, product, unit), (line, [held, returned, taken_back]))| RecallAmount {
+    let mut amounts = Vec::new();
+    for ((article, product, unit), (line, sums)) in by_product {
+        amounts.push(RecallAmount {
             product: product.clone(),
             article: article.clone(),
             name: line.goods.name.clone(),
-            affected: Quantity::from_millionths(held.saturating_add(returned), unit),
-            recovered: Quantity::from_millionths(returned, unit),
-            taken_back: (taken_back > 0).then(|| Quantity::from_millionths(taken_back, unit)),
+            affected: Quantity::from_millionths(sums.held.saturating_add(sums.returned), unit),
+            recovered: Quantity::from_millionths(sums.returned, unit),
+            taken_back: (sums.taken_back > 0).then(|| Quantity::from_millionths(sums.taken_back, unit)),
             possible: None,
-        },
-    );
-    all.collect()
+        });
+    }
+    amounts
 }
 
 fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding> {
     let country = holder.country.unwrap_or_default();
     // A notice counts only for a shipment of the ledger, so a delivery in EPCIS events needs a letter.
     let mut shipments = holder.lines.iter().filter_map(|line| line.shipment.as_ref());
-    let is_on_ledger = shipments.all(|one| one.subject.is_a(SubjectType::Shipment));
+    let is_on_ledger = shipments.all(|shipment| shipment.subject.is_a(SubjectType::Shipment));
     let shop = match holder_ref(&holder.id) {
         Some(PartyRef::Partner(partner)) => if_here(consumers::shop(workspace, &partner))?.flatten(),
         _ => None,
@@ -221,7 +241,7 @@ pub(super) fn answer(entered: Option<&RecallProgress>, reported: Option<&RecallT
         .unwrap_or_default()
 }
 
-/// Adds a holder's progress.
+/// Adds a holder's answer and note. An entered quantity counts only if it exceeds the returns on the ledger.
 pub(super) fn add_progress(
     holder: &mut RecallHolding,
     entered: Option<&RecallProgress>,

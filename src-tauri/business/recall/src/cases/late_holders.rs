@@ -18,7 +18,8 @@ fn firm_id(workspace: &Workspace, holder: &str) -> Result<String> {
     }
 }
 
-/// The checksums of the deliveries of which each firm was told. None where an earlier version stored none.
+/// For each firm, the checksums of the deliveries of which it was told. A checksum is `None` in a case that an earlier
+/// version stored.
 fn notified_checksums(workspace: &Workspace, case: &Case) -> Result<BTreeMap<String, Vec<Option<u32>>>> {
     let is_closed = case.status() == RecallStatus::Closed;
     let mut by_firm = BTreeMap::<String, Vec<Option<u32>>>::new();
@@ -26,7 +27,7 @@ fn notified_checksums(workspace: &Workspace, case: &Case) -> Result<BTreeMap<Str
         for (at, holder) in case.details.customers.iter().enumerate() {
             let checksum = case.details.deliveries.get(at).copied();
             let known = by_firm.entry(firm_id(workspace, holder)?).or_default();
-            // Partners may have been merged since.
+            // Partners may have been merged since, so the sum of their checksums is accepted too.
             let before = known.last().copied().unwrap_or(Some(0));
             known.extend([checksum, before.zip(checksum).map(|(sum, next)| sum.wrapping_add(next))]);
         }
@@ -42,7 +43,7 @@ fn notified_checksums(workspace: &Workspace, case: &Case) -> Result<BTreeMap<Str
     Ok(by_firm)
 }
 
-/// Their ids, until each has answered or its progress is entered.
+/// The ids of the late holders. A holder stays late until it answers or its progress is entered.
 pub(super) fn of_case(
     workspace: &Workspace,
     case: &Case,
@@ -57,7 +58,7 @@ pub(super) fn of_case(
     for (holder, checksum) in page::present_customers(workspace, case, notices)? {
         let is_late = match notified.get(&firm_id(workspace, &holder)?) {
             Some(known) => known.iter().any(Option::is_some) && !known.contains(&Some(checksum)),
-            // An open recall counts it as awaited.
+            // In an open recall, a new holder is simply awaited like the others.
             None => {
                 case.status() == RecallStatus::Closed && answers.of(workspace, &case.details.id, &holder)?.is_none()
             }

@@ -27,7 +27,7 @@ use workspace::signing::types::SignResult;
 
 const NOTICE_TOPIC: &str = "supply-chain.recall-notice";
 const ANSWER_TOPIC: &str = "supply-chain.recall-answer";
-/// Local store namespace of the hash of what this device last had to say, by topic, recipient and recall.
+/// Local store namespace of the hash of the last mail that this device sent, by topic, recipient and recall.
 const SENT_NAMESPACE: &str = "recall-mail-sent";
 /// With the longest texts, this many still fit in one mail.
 const LINES_PER_MAIL: usize = 80;
@@ -35,6 +35,8 @@ const LINES_PER_MAIL: usize = 80;
 const MAX_ID_BYTES: usize = 64;
 /// The least pause between two rounds in the background.
 const ROUND_PAUSE: Duration = Duration::from_secs(1);
+/// The pause is at least this many times as long as the round before it.
+const PAUSE_FACTOR: u32 = 20;
 
 /// The mail to a customer.
 #[derive(Serialize, Deserialize)]
@@ -118,22 +120,24 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         };
         let mut goods = BTreeSet::new();
         let mut unlocated = BTreeSet::new();
-        for (one, shipment) in body.lines {
-            let ours = super::met::bought_in(workspace, &mail.from, (&one, &shipment), &mut unlocated)?;
+        for (subject, shipment) in body.lines {
+            let ours = super::met::bought_in(workspace, &mail.from, (&subject, &shipment), &mut unlocated)?;
             goods.extend(ours.goods);
             if ours.has_delivery {
                 continue;
             }
-            let is_known = matches!(one.subject_type(), SubjectType::Lot | SubjectType::Item)
-                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.confirmed_state(&one)?.is_some());
+            let is_known = matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item)
+                && (workspace.node.disclosed_goods(&subject)?.is_some()
+                    || workspace.confirmed_state(&subject)?.is_some());
             if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
-                goods.insert(one);
+                goods.insert(subject);
             }
         }
         let id = Hash::of(format!("{} {}", mail.from, body.recall).as_bytes()).to_string();
         match notices.iter_mut().find(|notice| notice.id == id) {
             Some(notice) => {
-                (notice.status, notice.terms) = (body.status, body.terms);
+                notice.status = body.status;
+                notice.terms = body.terms;
                 notice.goods.extend(goods);
                 notice.unlocated.extend(unlocated);
             }
@@ -194,7 +198,8 @@ pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Result<Option<Par
     })
 }
 
-/// What we report to the supplier.
+/// What we report to the supplier: our own figures, plus those that our customers have reported of the firms beyond
+/// them.
 pub fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
     let customers = &holdings.customers;
     let beyond = || customers.iter().filter_map(|customer| customer.reported.as_ref());
@@ -204,23 +209,26 @@ pub fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
             .fold(saturating_u32(direct as u64), u32::saturating_add)
     };
     // Our own shop stands for its consumers and is no company.
-    let firms = || customers.iter().filter(|one| one.is_shop.is_none());
-    let answered = firms().filter(|one| one.answer != RecallAnswer::Awaited);
+    let firms = || customers.iter().filter(|customer| customer.is_shop.is_none());
+    let answered = firms().filter(|customer| customer.answer != RecallAnswer::Awaited);
     // What a customer reports includes what we have entered for it.
-    let entered = customers
-        .iter()
-        .filter(|one| one.reported.as_ref().is_none_or(|all| all.recovered.is_empty()));
-    let entered = entered.chain([&holdings.own]).flat_map(|one| &one.amounts);
+    let entered = customers.iter().filter(|customer| {
+        customer
+            .reported
+            .as_ref()
+            .is_none_or(|totals| totals.recovered.is_empty())
+    });
+    let entered = entered.chain([&holdings.own]).flat_map(|holder| &holder.amounts);
     let recovered = entered
         .map(|amount| &amount.recovered)
-        .chain(beyond().flat_map(|one| &one.recovered));
+        .chain(beyond().flat_map(|totals| &totals.recovered));
     let sent_on: Vec<_> = customers.iter().flat_map(holdings::amounts_held).collect();
     RecallTotals {
         closed,
         in_stock: holdings::by_unit(holdings.own.lines.iter().map(|line| &line.quantity)),
         sent_on: holdings::by_unit(sent_on.iter().map(|amount| &amount.affected)),
-        firms: sum(firms().count(), |one| one.firms),
-        acknowledged: sum(answered.count(), |one| one.acknowledged),
+        firms: sum(firms().count(), |totals| totals.firms),
+        acknowledged: sum(answered.count(), |totals| totals.acknowledged),
         recovered: holdings::by_unit(recovered),
     }
 }
@@ -249,7 +257,7 @@ fn notice_lines(
         let Some(shipment) = line
             .shipment
             .as_ref()
-            .filter(|one| one.subject.is_a(SubjectType::Shipment))
+            .filter(|shipment| shipment.subject.is_a(SubjectType::Shipment))
         else {
             continue;
         };
@@ -312,7 +320,7 @@ fn fingerprint(workspace: &Workspace, case: &Case, notices: &[Notice], answers: 
     let met = twins::members_met(workspace)?;
     let is_mailed = notices
         .iter()
-        .any(|one| one.as_of.is_none() && Some(&one.id) == details.notice.as_ref());
+        .any(|notice| notice.as_of.is_none() && Some(&notice.id) == details.notice.as_ref());
     let facts = json!([details.closing, case.progress, reported, late, met, is_mailed]);
     Ok(json!(Hash::of(facts.to_string().as_bytes())))
 }
@@ -343,7 +351,7 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
             let bodies = notice_bodies(&case, &notice_lines(workspace, &page, &customers)?);
             send_if_changed((workspace, network), (NOTICE_TOPIC, party, id), bodies)?;
         }
-        if let Some(notice) = notices.iter().find(|one| Some(&one.id) == case.details.notice.as_ref())
+        if let Some(notice) = page::notice_of(&case, &notices)
             && let PartyRef::Party(supplier) = notice.from
         {
             let body = json!(AnswerBody {
@@ -382,7 +390,7 @@ pub fn on_signed(workspace: &Workspace, signed: &SignResult) {
         .and_then(|(id, _)| find_record(workspace, &id.parse().ok()?).transpose());
     // A record that cannot be read may call for a notice.
     if last.is_some_and(|read| read.as_ref().map_or(true, recall_cases::is_stored_by)) {
-        // Notices name every holder, so they wait for the sales. The background thread does, instead of the signer.
+        // Notices need the sales to be derived. If that takes long, the background thread sends them instead.
         if crate::impact::are_sales_far_behind(workspace) == Ok(true) {
             return;
         }
@@ -398,10 +406,13 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
     let next = workspace.extension::<NextRound>();
     let mut next = next.0.lock();
     let started = Instant::now();
-    let Some(network) = workspace.network().filter(|_| next.is_none_or(|due| started >= due)) else {
+    let Some(network) = workspace.network() else {
         return Ok(());
     };
+    if next.is_some_and(|due| started < due) {
+        return Ok(());
+    }
     let sent = send_changes(workspace, network);
-    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * 20));
+    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * PAUSE_FACTOR));
     sent
 }

@@ -1,4 +1,5 @@
-//! Applies a member's notices to the goods that we took from its files, and joins them with those that came by file.
+//! Handles a supplier that sent us files before it joined our alliance: applies its notices by mail to the lots that we
+//! entered ourselves, and joins a mailed notice with the same notice from a file.
 
 use super::mail::Notice;
 use base::error::Result;
@@ -14,15 +15,16 @@ use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties, twins};
 
-/// What we have entered ourselves of a line of a notice.
+/// Our own lots or items that stand for the goods of one line of a notice.
 #[derive(Default)]
 pub(super) struct BoughtIn {
     pub(super) goods: BTreeSet<Subject>,
-    /// They hold this delivery. Otherwise we have the supplier's goods themselves.
+    /// Whether `goods` include the line's delivery. If not, we hold that delivery under the supplier's own subjects.
     pub(super) has_delivery: bool,
 }
 
-/// Looks under each partner that stands for the member. A shipment that names our party has no bought-in lots.
+/// Searches the lots of every partner that stands for the member `from`. A shipment that is consigned to our party
+/// delivers the supplier's own subjects, so it has no bought-in lots.
 pub(super) fn bought_in(
     workspace: &Workspace,
     from: &Party,
@@ -32,9 +34,12 @@ pub(super) fn bought_in(
     let us = PartyRef::Party(workspace.party());
     let mut found = BoughtIn::default();
     let is_direct = matches!(workspace.confirmed_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
+    if is_direct {
+        return Ok(found);
+    }
     let named = match goods.subject_type() {
-        SubjectType::Lot if !is_direct => Some((goods.clone(), Vec::new())),
-        SubjectType::Item if !is_direct => unit_of(workspace, goods)?.map(|(lot, serial)| (lot, vec![serial])),
+        SubjectType::Lot => Some((goods.clone(), Vec::new())),
+        SubjectType::Item => unit_of(workspace, goods)?.map(|(lot, serial)| (lot, vec![serial])),
         _ => None,
     };
     let Some((lot, serials)) = named else { return Ok(found) };
@@ -69,12 +74,14 @@ pub(super) fn add_filed(workspace: &Workspace, notices: &mut Vec<Notice>, filed:
     let is_plain = filed.recall.parse::<ledger::Hash>().is_ok();
     let is_alike =
         |mailed: &Notice| mailed.terms.reason == filed.terms.reason && !mailed.goods.is_disjoint(&filed.goods);
-    let mut all = notices.iter_mut().filter(|one| one.as_of.is_none() && one.from == from);
-    let Some(mailed) = all.find(|one| one.recall == filed.recall || (is_plain && is_alike(one))) else {
+    let mut all = notices
+        .iter_mut()
+        .filter(|notice| notice.as_of.is_none() && notice.from == from);
+    let Some(mailed) = all.find(|notice| notice.recall == filed.recall || (is_plain && is_alike(notice))) else {
         notices.push(filed);
         return Ok(());
     };
-    // It keeps the id under which it was acknowledged.
+    // The joined notice keeps the mail's id only if we have acknowledged it under that id.
     if recall_cases::find(workspace, &mailed.id)?.is_none() {
         mailed.id = filed.id;
     }

@@ -81,35 +81,31 @@ fn one_line(text: &str, field: &str, most: usize) -> Result<String> {
 fn goods_to_name(impact: &RecallImpact) -> Vec<Subject> {
     let mut named: BTreeSet<&Subject> = impact.about.iter().collect();
     for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole) {
-        if lot.used != lot.quantity
-            && lot
-                .goods
-                .product
-                .as_ref()
-                .is_none_or(|product| !named.contains(product))
-        {
+        let is_product_named = lot
+            .goods
+            .product
+            .as_ref()
+            .is_some_and(|product| named.contains(product));
+        if lot.used != lot.quantity && !is_product_named {
             named.extend(&lot.goods.lot);
         }
     }
     named.into_iter().cloned().collect()
 }
 
-/// The scope as the lots that meet it now, since later lots of a supplier or site are not recalled.
+/// Replaces a scope's conditions by the lots that meet them at present, so that later lots of the same supplier or site
+/// are not recalled.
 fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
-    if [&scope.supplier, &scope.site, &scope.from, &scope.to]
-        .iter()
-        .all(|given| given.is_none())
-    {
+    let has_conditions = scope.supplier.is_some() || scope.site.is_some() || scope.from.is_some() || scope.to.is_some();
+    if !has_conditions {
         // Every delivery is named, so that none leaves the recall by getting another number.
         let mut fixed = scope.clone();
-        let mut named: BTreeSet<&str> = scope.subjects.iter().map(|one| one.as_str()).collect();
+        let mut named: BTreeSet<&str> = scope.subjects.iter().map(String::as_str).collect();
         for lot in impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole) {
+            let product = lot.goods.product.as_ref();
+            let is_product_named = product.is_some_and(|product| named.contains(product.as_str()));
             if let Some(subject) = &lot.goods.lot
-                && lot
-                    .goods
-                    .product
-                    .as_ref()
-                    .is_none_or(|product| !named.contains(product.as_str()))
+                && !is_product_named
                 && named.insert(subject.as_str())
             {
                 fixed.subjects.push(subject.to_string());
@@ -123,7 +119,13 @@ fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
     let lots = impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole);
     let mut subjects: Vec<String> = lots.flat_map(|lot| &lot.goods.lot).map(Subject::to_string).collect();
     let count = subjects.len();
-    subjects.extend(scope.subjects.iter().filter(|one| one.is_a(SubjectType::Item)).cloned());
+    subjects.extend(
+        scope
+            .subjects
+            .iter()
+            .filter(|subject| subject.is_a(SubjectType::Item))
+            .cloned(),
+    );
     // The conditions still choose among single items.
     let conditions = (subjects.len() > count).then(|| scope.clone());
     RecallScope {
@@ -181,7 +183,7 @@ pub(crate) fn review(
     };
     let goods = goods_to_name(&impact);
     let scope = fixed_scope(scope, &impact);
-    // A notice of which we may have nothing can be acknowledged all the same.
+    // If the trace has gaps, a notice can be acknowledged although none of its goods were found.
     let is_doubtful = notice.is_some() && !impact.gaps.is_empty();
     if impact.lots.is_empty() && goods.is_empty() && !is_doubtful {
         return Err(ErrorCode::RecallNothing.at("subjects"));
@@ -201,13 +203,13 @@ pub(crate) fn review(
         }
         None => refuse_repeat(workspace, &scope, &terms)?,
     }
-    // Rule set 1 knows neither these members nor the sealed details that hold a case.
+    // Rule set 1 has no remedies, no contact and no sealed details in which to store a case.
     let has_case = workspace.node.rule_status().current > RuleSet::One;
     if !has_case {
         terms.remedies.clear();
         terms.contact.clear();
     }
-    // A dealer has no goods of its own to name, and its texts must meet the same rules.
+    // A dealer may sign no `recalled` record, so the texts are checked on a record about a made-up lot.
     let us = workspace.party();
     let example = SubjectType::Lot
         .subject(&us, "1")
@@ -282,7 +284,7 @@ pub(crate) fn save_progress(
     Ok(signed)
 }
 
-/// The open recalls that goods name themselves.
+/// The open recall records that name these goods directly, without those that the goods inherit.
 fn open_recalls(workspace: &Workspace, goods: &Subject) -> Result<Vec<Hash>> {
     let state = workspace.pending().entry(goods)?.map(|entry| entry.state);
     let open = match state.as_deref() {

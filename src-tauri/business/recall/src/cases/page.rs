@@ -38,7 +38,7 @@ pub(super) fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a No
         .find(|notice| Some(&notice.id) == case.details.notice.as_ref())
 }
 
-/// The supplier may have found more since we passed its notice on.
+/// The scope of a case, with all goods of the notice that it passes on. The supplier may have added goods since.
 pub(super) fn scope_of(case: &Case, notices: &[Notice]) -> RecallScope {
     let scope = &case.details.scope;
     notice_of(case, notices).map_or_else(|| scope.clone(), |notice| notice_scope(notice, &scope.subjects))
@@ -47,10 +47,11 @@ pub(super) fn scope_of(case: &Case, notices: &[Notice]) -> RecallScope {
 /// The subjects of [`scope_of`].
 pub(super) fn named_goods(case: &Case, notices: &[Notice]) -> BTreeSet<Subject> {
     let subjects = scope_of(case, notices).subjects;
-    subjects.iter().filter_map(|one| one.parse().ok()).collect()
+    subjects.iter().filter_map(|subject| subject.parse().ok()).collect()
 }
 
-/// The impact of a scope, with the lots that a notice may mean. If it has only such lots, the scope is empty.
+/// Runs `trace`, and adds a gap for each lot that only may hold the notice's goods. A notice with only such lots has an
+/// empty scope, which is not traced.
 pub(super) fn impact_with_notice(
     workspace: &Workspace,
     scope: &RecallScope,
@@ -71,7 +72,7 @@ pub(super) fn impact_with_notice(
         let is_included = impact
             .lots
             .iter()
-            .any(|one| one.whole && one.goods.lot.as_ref() == Some(lot));
+            .any(|affected| affected.whole && affected.goods.lot.as_ref() == Some(lot));
         if !is_included && !impact.gaps.contains(&gap) {
             impact.gaps.push(gap);
         }
@@ -181,6 +182,7 @@ pub(crate) fn list(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
 pub fn ids_by_goods(workspace: &Workspace) -> Result<BTreeMap<Subject, String>> {
     let notices = mail::notices(workspace)?;
     let mut cases = recall_cases::all(workspace)?;
+    // Open recalls come last, so that they overwrite the others.
     cases.order_by_key(|case| case.status() == RecallStatus::Open);
     let mut ids = BTreeMap::new();
     for notice in &notices {
@@ -193,7 +195,7 @@ pub fn ids_by_goods(workspace: &Workspace) -> Result<BTreeMap<Subject, String>> 
     Ok(ids)
 }
 
-/// The goods that a notice names, with others.
+/// A scope of the notice's goods and the `others`.
 pub(super) fn notice_scope(notice: &Notice, others: &[String]) -> RecallScope {
     let named = notice.goods.iter().map(Subject::to_string);
     let subjects: BTreeSet<String> = named.chain(others.iter().cloned()).collect();
@@ -268,7 +270,8 @@ pub(crate) fn preview(workspace: &Workspace, scope: &RecallScope) -> Result<Reca
     holdings::of_impact(workspace, impact(workspace, scope)?).map(holdings::without_serials)
 }
 
-/// Whether one of our shops has no progress yet. It does not answer: we write to its consumers.
+/// Whether one of our own shops has no progress yet. A shop sends no answer, so it is we who must write to its
+/// consumers.
 fn awaits_shop(workspace: &Workspace, id: &str) -> Result<bool> {
     let case = recall_cases::require(workspace, id)?;
     let present = customers_of(workspace, &case, &mail::notices(workspace)?)?;
@@ -282,7 +285,8 @@ fn awaits_shop(workspace: &Workspace, id: &str) -> Result<bool> {
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for recall in list(workspace)?.into_iter().rev() {
         let awaited = recall.customers.saturating_sub(recall.acknowledged);
-        let is_unfounded = (recall.supplier.as_ref()).is_some_and(|one| one.status == RecallStatus::Withdrawn);
+        let is_unfounded =
+            (recall.supplier.as_ref()).is_some_and(|supplier| supplier.status == RecallStatus::Withdrawn);
         let (code, column) = match recall.status {
             RecallStatus::Received => ("recall-received", &mut home.now),
             RecallStatus::Open if is_unfounded => ("recall-unfounded", &mut home.now),
@@ -301,7 +305,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         let mut entry = home_entry(code, None, Some(recall.since), &values);
         entry
             .names
-            .extend(recall.supplier.map(|one| ("party".to_owned(), one.name)));
+            .extend(recall.supplier.map(|supplier| ("party".to_owned(), supplier.name)));
         if recall.status == RecallStatus::Received && recall.terms.hazard == Hazard::Serious {
             entry.values.insert("hazard".to_owned(), "serious".to_owned());
         }

@@ -43,8 +43,11 @@ pub(crate) struct RecallPapers<'a> {
 }
 
 fn plus(first: &Quantity, second: &Quantity) -> Quantity {
-    let [one, other] = [first, second].map(|quantity| quantity.millionths_in(first.unit));
-    Quantity::from_millionths(one.saturating_add(other), first.unit)
+    let unit = first.unit;
+    Quantity::from_millionths(
+        first.millionths_in(unit).saturating_add(second.millionths_in(unit)),
+        unit,
+    )
 }
 
 fn text(text: impl Into<String>) -> Cell {
@@ -281,7 +284,7 @@ impl RecallPapers<'_> {
         let mut sums: BTreeMap<(&Subject, Unit), RecallAmount> = BTreeMap::new();
         for amount in self.holders().flat_map(|holder| &holder.amounts) {
             let unit = amount.affected.unit;
-            // What comes back of unknown lots must not hide what another customer still has.
+            // Capped per holder, so that returns from unknown lots do not hide what another customer still has.
             let recovered = amount
                 .recovered
                 .millionths_in(unit)
@@ -397,7 +400,7 @@ impl RecallPapers<'_> {
     fn notice_sheet<'l>(&self, wording: Wording<'_>, lines: impl IntoIterator<Item = &'l ImpactLine>) -> Sheet {
         let f = &LocaleFormat::new(wording.language());
         let terms = &self.page.summary.terms;
-        // Months have names only in the window's languages.
+        // Month names exist only in the application's three languages, so other languages get the ISO date.
         let date = |day: &String| {
             if wording.is_further() {
                 day.clone()
@@ -457,7 +460,8 @@ fn by_product<'l>(
 /// Our whole stock of a product, if customers have returned some of it.
 fn stock_text(f: &LocaleFormat, amount: &RecallAmount) -> Option<String> {
     let returned = amount.taken_back.as_ref()?;
-    let [quantity, returned] = [&plus(&amount.affected, returned), returned].map(|one| quantity_text(f, one));
+    let quantity = quantity_text(f, &plus(&amount.affected, returned));
+    let returned = quantity_text(f, returned);
     let values = [
         ("name", f.localize(&amount.name)),
         ("quantity", &quantity),
@@ -473,8 +477,9 @@ fn progress_table<'a>(
 ) -> Section {
     let row = |amount: &RecallAmount| -> Vec<Cell> {
         let unit = amount.affected.unit;
-        let [all, back] = [&amount.affected, &amount.recovered].map(|quantity| quantity.millionths_in(unit));
-        let figures = [all, back, all.saturating_sub(back).max(0)];
+        let affected = amount.affected.millionths_in(unit);
+        let recovered = amount.recovered.millionths_in(unit);
+        let figures = [affected, recovered, affected.saturating_sub(recovered).max(0)];
         let figures = figures.map(|figure| text(quantity_text(f, &Quantity::from_millionths(figure, unit))));
         let possible = amount.possible.as_ref().map(|quantity| quantity_text(f, quantity));
         let remark = possible.map(|quantity| translate(language, "recall.possible", &[("quantity", &quantity)]));

@@ -19,7 +19,10 @@ use workspace::query::names;
 use workspace::records::details::{Details, Merge};
 use workspace::signing::review::{sign, sign_changes};
 
+/// The shortest pause between two rounds of [`catch_up`].
 const ROUND_PAUSE: Duration = Duration::from_secs(2);
+/// The pause is at least this many times as long as the round before it.
+const PAUSE_FACTOR: u32 = 20;
 
 /// A buyer's recall from which one of ours has followed. It does not follow again if we withdraw ours.
 #[derive(Serialize, Deserialize)]
@@ -40,7 +43,7 @@ impl Details for Followed {
 #[derive(Default)]
 struct NextRound(Mutex<Option<Instant>>);
 
-/// The lots that the buyer answers for, has got from us and recalls, and that we have not recalled.
+/// The lots of a report for which the buyer is the responsible person, that we sold to it and have not yet recalled.
 fn lots_to_recall(workspace: &Workspace, report: &Report) -> Result<BTreeSet<Subject>> {
     let buyer = names::resolve(workspace, &report.buyer)?;
     let mut lots = BTreeSet::new();
@@ -58,10 +61,15 @@ fn lots_to_recall(workspace: &Workspace, report: &Report) -> Result<BTreeSet<Sub
     Ok(&open & &lots_sold(workspace, report)?)
 }
 
+/// Starts our own recall on the buyer's terms, unless the report was withdrawn, followed or declined.
 fn follow(workspace: &Workspace, report: &Report) -> Result<()> {
     let id = report.id();
-    let is_decided = stored::<Followed>(workspace)?.iter().any(|one| one.report == id)
-        || stored::<Declined>(workspace)?.iter().any(|one| one.0 == id);
+    let is_decided = stored::<Followed>(workspace)?
+        .iter()
+        .any(|followed| followed.report == id)
+        || stored::<Declined>(workspace)?
+            .iter()
+            .any(|Declined(declined)| *declined == id);
     if is_decided || report.recall.status == RecallStatus::Withdrawn {
         return Ok(());
     }
@@ -90,7 +98,7 @@ pub fn follow_all(workspace: &Workspace) -> Result<()> {
     let started = Instant::now();
     // One that fails must not hold back the others.
     let results = Vec::from_iter(reports(workspace)?.iter().map(|report| follow(workspace, report)));
-    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * 20));
+    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * PAUSE_FACTOR));
     results.into_iter().collect()
 }
 
@@ -118,7 +126,7 @@ pub(super) fn home_entries(workspace: &Workspace, reports: &[Report]) -> Result<
             _ => "recall-followed-buyer",
         };
         let id = format!("{code} {}", followed.ours);
-        if noted.iter().all(|one| one.0 != id) {
+        if noted.iter().all(|Declined(seen)| *seen != id) {
             let values = [("id", id), ("recall", followed.ours), ("number", case.details.number)];
             let mut entry = home_entry(code, None, Some(report.as_of.to_string()), &values);
             entry

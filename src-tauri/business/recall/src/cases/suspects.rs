@@ -35,12 +35,13 @@ impl Details for Exclusion {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
-/// The id under which answers are stored. Those about a notice still count once it is passed on.
+/// The id under which a case's exclusions are stored. A case that passes on a notice uses the notice's id, so that the
+/// exclusions made before still count.
 pub(super) fn answer_id(case: &Case) -> &str {
     case.details.notice.as_deref().unwrap_or(&case.details.id)
 }
 
-/// Until the answers reach this computer, no lot is excluded.
+/// The lots that a person has ruled out. No lot is excluded while the answers have not reached this computer.
 fn excluded(workspace: &Workspace, id: &str) -> Result<BTreeSet<Subject>> {
     let answers = receipts::versions::<Exclusion>(&workspace.pending(), &foreign_key(workspace, id)?);
     let mut lots = BTreeSet::new();
@@ -54,7 +55,7 @@ fn excluded(workspace: &Workspace, id: &str) -> Result<BTreeSet<Subject>> {
     Ok(lots)
 }
 
-/// Moves the questions that have been answered out of the gaps.
+/// Moves the lots that a person has ruled out from `gaps` to `excluded`.
 pub(super) fn apply_answers(workspace: &Workspace, id: &str, holdings: &mut RecallHoldings) -> Result<()> {
     let lots = excluded(workspace, id)?;
     for gap in std::mem::take(&mut holdings.gaps) {
@@ -120,7 +121,7 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice]) ->
     Ok(lots)
 }
 
-/// The lots that any recall, supplier's notice or buyer's recall asks about, each with the time of that.
+/// The lots that are suspect under any recall, supplier's notice or buyer's recall, each with the time since when.
 pub fn all(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
     let cases = recall_cases::all(workspace)?;
     let notices = mail::notices(workspace)?;

@@ -25,8 +25,12 @@ pub(super) const RISKS: [(&str, Hazard); 8] = [
 ];
 
 fn message(key: &str) -> LocalText {
-    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(translate(language, key, &[])));
-    LocalText { en, zh, de }
+    let text = |language| Some(translate(language, key, &[]));
+    LocalText {
+        en: text(Language::En),
+        zh: text(Language::Zh),
+        de: text(Language::De),
+    }
 }
 
 /// The terms to propose for each risk, with the contact of our last recall, or the one that our shops share.
@@ -34,10 +38,14 @@ pub(crate) fn templates(workspace: &Workspace) -> Result<Vec<RecallTemplate>> {
     let last = recall_cases::all(workspace)?.pop();
     let shops = if_here(trade::consumers::shops(workspace))?.unwrap_or_default();
     let mut of_shops = BTreeSet::from_iter(shops.into_iter().filter_map(|(_, shop)| shop.contact));
-    let of_shops = of_shops.pop_first().filter(|_| of_shops.is_empty());
+    let shared = if of_shops.len() == 1 {
+        of_shops.pop_first()
+    } else {
+        None
+    };
     let contact = last
         .map(|case| case.details.terms.contact)
-        .or(of_shops)
+        .or(shared)
         .unwrap_or_default();
     let template = |(risk, hazard): (&str, Hazard)| RecallTemplate {
         risk: risk.to_owned(),

@@ -1,4 +1,4 @@
-//! Finds what a recall says to consumers whose lot is unknown.
+//! Lists the goods that a recall names to consumers who bought the product from an unknown lot.
 
 use super::types::RecallPage;
 use crate::impact::types::{ImpactGoods, ImpactLine, ImpactStage};
@@ -10,17 +10,15 @@ use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-/// The affected products, each with whether all its lots are, recorded or not.
+/// The affected products, each with whether it is recalled as a whole, unrecorded lots included.
 fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
     let scope = &page.scope;
     let lots = page.holdings.lots.iter();
     let mut all: BTreeMap<Subject, bool> = lots
         .filter_map(|lot| Some((lot.goods.product.clone()?, false)))
         .collect();
-    if [&scope.supplier, &scope.site, &scope.from, &scope.to]
-        .iter()
-        .all(|limit| limit.is_none())
-    {
+    let conditions = [&scope.supplier, &scope.site, &scope.from, &scope.to];
+    if conditions.iter().all(|condition| condition.is_none()) {
         let named = scope.subjects.iter().filter_map(|text| text.parse::<Subject>().ok());
         all.extend(
             named
@@ -31,7 +29,7 @@ fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
     all
 }
 
-fn line(goods: ImpactGoods) -> ImpactLine {
+fn line_without_quantities(goods: ImpactGoods) -> ImpactLine {
     let none = || Quantity::from_millionths(0, Unit::H87);
     ImpactLine {
         goods,
@@ -49,21 +47,22 @@ fn line(goods: ImpactGoods) -> ImpactLine {
     }
 }
 
-/// All affected goods of the products that such orders hold, wherever the books have them.
+/// The goods to look for, of each product that has a possible holder. A product that is recalled as a whole gets one
+/// line. Any other gets all its affected lots and serial numbers, since the buyer may have any of them.
 pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<ImpactLine>> {
     let holdings = &page.holdings;
     let mut lines = Vec::new();
     for (product, is_whole) in products(page) {
-        let mut possible = holdings
+        let mut possibly_held = holdings
             .possible_holders
             .iter()
             .flatten()
             .flat_map(|holder| &holder.totals);
-        if possible.all(|total| total.product.as_ref() != Some(&product)) {
+        if possibly_held.all(|total| total.product.as_ref() != Some(&product)) {
             continue;
         }
         if is_whole {
-            lines.push(line(ImpactGoods {
+            lines.push(line_without_quantities(ImpactGoods {
                 product: Some(product.clone()),
                 article: names::number_of(&product),
                 name: names::row(workspace, &product)?.name,
@@ -75,14 +74,14 @@ pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Impa
             .lots
             .iter()
             .filter(|lot| lot.goods.product.as_ref() == Some(&product));
-        lines.extend(lots.map(|lot| line(lot.goods.clone())));
+        lines.extend(lots.map(|lot| line_without_quantities(lot.goods.clone())));
         let held = holdings
             .customers
             .iter()
             .chain([&holdings.own])
             .flat_map(|holder| &holder.lines);
         lines.extend(
-            held.filter(|one| one.goods.product.as_ref() == Some(&product) && !one.serials.is_empty())
+            held.filter(|line| line.goods.product.as_ref() == Some(&product) && !line.serials.is_empty())
                 .cloned(),
         );
     }

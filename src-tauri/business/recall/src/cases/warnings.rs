@@ -36,7 +36,7 @@ fn warnings(workspace: &Workspace, code: &str, lots: &BTreeSet<Subject>) -> Resu
     Ok(numbers.into_iter().map(warning).collect())
 }
 
-/// Of a record that packs, processes or dispatches lots which a recall asks about.
+/// Warns when a record packs, processes or dispatches lots that may be recalled ones.
 pub(super) fn of_use(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
     let Some((taken, at)) = blocking::taken_goods(signing)? else {
@@ -46,7 +46,7 @@ pub(super) fn of_use(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>>
     warnings(workspace, MAY_COVER, &lots)
 }
 
-/// Of a recall of bought goods: their suppliers hear of it, and the labels are theirs.
+/// Warns that an open recall of bought goods will be reported to their suppliers.
 pub(super) fn of_suppliers(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let stored = signing.private.and_then(|fields| fields.get(CaseDetails::NAME));
     let case = stored.and_then(|value| base::json::from_value::<CaseDetails>(value.clone()).ok());
@@ -59,7 +59,8 @@ pub(super) fn of_suppliers(signing: &SigningContext<'_>) -> Result<Vec<SigningEf
         .collect()
 }
 
-/// The lots that these steps receive or identify, other than those that they recall, which the review says already.
+/// The lots that a plan receives or identifies. Lots that the same plan recalls are left out, because its review shows
+/// that recall already.
 fn arriving_lots(correction: &Plan) -> BTreeSet<Subject> {
     let mut lots = extension::identified_lots(correction);
     for step in &correction.added {
@@ -73,7 +74,7 @@ fn arriving_lots(correction: &Plan) -> BTreeSet<Subject> {
     lots
 }
 
-/// Of steps that receive lots, or give them a number or a supplier.
+/// Warns when a plan receives lots, or gives them a number or a supplier, and a recall covers or may cover them.
 pub(super) fn of_arrival(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let lots = arriving_lots(correction);
     if lots.is_empty() {
@@ -81,8 +82,10 @@ pub(super) fn of_arrival(correction: &Plan) -> Result<Vec<SigningEffect>> {
     }
     let workspace = correction.after();
     let cases = recall_cases::all(workspace)?;
-    let has_ended = |id: &str| {
-        let case = cases.iter().rfind(|case| case.details.notice.as_deref() == Some(id));
+    let is_our_case_over = |notice_id: &str| {
+        let case = cases
+            .iter()
+            .rfind(|case| case.details.notice.as_deref() == Some(notice_id));
         case.is_some_and(|case| case.status() != RecallStatus::Open)
     };
     let mut notices: Vec<Notice> = mail::notices(workspace)?;
@@ -90,10 +93,10 @@ pub(super) fn of_arrival(correction: &Plan) -> Result<Vec<SigningEffect>> {
     for case in cases.iter().filter(|case| case.status() == RecallStatus::Open) {
         named.extend(same_lots(workspace, &page::named_goods(case, &notices))?);
     }
-    notices.retain(|notice| notice.status != RecallStatus::Withdrawn && !has_ended(&notice.id));
-    // These include the notices of lots of which nothing has arrived before.
+    notices.retain(|notice| notice.status != RecallStatus::Withdrawn && !is_our_case_over(&notice.id));
+    // The filed notices also cover lots of which we have had no delivery yet.
     let mut filed = SupplierNotice::all(workspace)?;
-    filed.retain(|notice| notice.recall.status != RecallStatus::Withdrawn && !has_ended(&notice.id()));
+    filed.retain(|notice| notice.recall.status != RecallStatus::Withdrawn && !is_our_case_over(&notice.id()));
     named.extend(notices.into_iter().flat_map(|notice| notice.goods));
 
     let mut covered = blocking::recalled_at(workspace, lots.iter(), workspace.clock.now())?;
@@ -113,7 +116,7 @@ pub(super) fn of_arrival(correction: &Plan) -> Result<Vec<SigningEffect>> {
     Ok(effects)
 }
 
-/// Whether one of these lots is ours or was sent to us. A full node holds every firm's.
+/// Whether one of these lots is ours or was sent to us. A full node also stores the lots of unrelated firms.
 fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> {
     for lot in lots {
         if lot.owner() == Some(workspace.party()) {
@@ -127,8 +130,8 @@ fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> 
     Ok(false)
 }
 
-/// Adds an entry for each buyer's recall, and for each of ours that asks about lots, or has a customer to tell of a
-/// late entry.
+/// Adds to Home the recalls of our buyers, and each recall of ours that has doubtful lots to decide on or a customer
+/// whose delivery was entered late.
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     super::buyer_recalls::add_home_entries(workspace, home)?;
     let notices = mail::notices(workspace)?;

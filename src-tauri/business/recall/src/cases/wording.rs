@@ -9,17 +9,17 @@ use std::sync::LazyLock;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::Hazard;
 
-/// The messages of the notice in further languages, under their keys in `locales`.
+/// The translations for languages that the application itself lacks, by language tag and message key.
 static FURTHER: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../../../../../assets/consumers/recall.json")).unwrap_or_default()
 });
 
-/// The wording in one language, by its tag. An unknown one is English.
+/// The wording in the language with this tag, such as `fr`. An unknown tag gives English.
 #[derive(Clone, Copy)]
 pub struct Wording<'a>(pub &'a str);
 
-/// Whether a text is a standard wording, unchanged in every language.
-fn is_message(text: &LocalText, key: &str) -> bool {
+/// Whether `text` is the standard message `key`, which the user has not edited in any language.
+fn is_standard_text(text: &LocalText, key: &str) -> bool {
     let standard = [Language::En, Language::Zh, Language::De].map(|language| translate(language, key, &[]));
     text.texts().all(|text| standard.iter().any(|one| *one == *text))
 }
@@ -55,13 +55,15 @@ impl Wording<'_> {
         (terms.hazard != Hazard::Quality).then(|| self.message("stop"))
     }
 
+    /// The firm's own text, if it has written one in this language.
     fn own_text(self, text: &LocalText) -> Option<String> {
         json!(text)[self.0].as_str().map(str::to_owned)
     }
 
+    /// A standard reason is translated; an edited one exists only in the languages in which it was written.
     fn reason(self, terms: &RecallTerms) -> Option<String> {
         let mut keys = RISKS.iter().map(|(risk, _)| format!("recall.reason.{risk}"));
-        let standard = keys.find(|key| is_message(&terms.reason, key));
+        let standard = keys.find(|key| is_standard_text(&terms.reason, key));
         standard
             .map(|key| self.translate(&key))
             .or_else(|| self.own_text(&terms.reason))
@@ -69,10 +71,12 @@ impl Wording<'_> {
 
     /// The standard instructions speak to dealers, so consumers get their own.
     fn instruction(self, terms: &RecallTerms) -> Option<String> {
-        let mut kinds = ["safety", "quality"].into_iter();
-        let standard = kinds.find(|kind| is_message(&terms.instruction, &format!("recall.instruction.{kind}")));
-        let standard = standard.map(|kind| self.message(&format!("consumer-{kind}")));
-        standard.or_else(|| self.own_text(&terms.instruction))
+        for kind in ["safety", "quality"] {
+            if is_standard_text(&terms.instruction, &format!("recall.instruction.{kind}")) {
+                return Some(self.message(&format!("consumer-{kind}")));
+            }
+        }
+        self.own_text(&terms.instruction)
     }
 
     /// Whether reason and instruction exist in this language.

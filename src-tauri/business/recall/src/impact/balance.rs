@@ -1,5 +1,8 @@
-//! Sums the moves of the affected lots by the shipment that last carried the goods, and tells returns from sales.
-//! Amounts are millionths of the lot's unit.
+//! How much of each affected lot is where? Amounts are millionths of the lot's unit.
+//!
+//! A lot has an account for each shipment that carried it, and one for our stock if the lot is ours. A packing
+//! transfers goods from one account to another. It is a return if it brings goods back to us, or takes them back to
+//! their supplier. All other stock moves change a single account.
 
 use super::reach::{Reach, ReachedLot};
 use super::shortage;
@@ -49,7 +52,7 @@ pub(super) struct Account {
 }
 
 impl Account {
-    /// Like the stock, it deducts no more for what has not arrived than is left.
+    /// What never arrived. As in the stock books, no more is deducted than the account has left.
     pub(super) fn missing(&self) -> i64 {
         let left = self.received - self.returned - self.passed_on - self.used - self.written_off;
         self.not_received.min(left).max(0)
@@ -124,7 +127,7 @@ struct Transfer {
 /// Transfers by lot, source account and shipment.
 type Transfers = BTreeMap<(Subject, Option<Subject>, Subject), Transfer>;
 
-/// The firm behind a name, whether partners were merged or it has become a member.
+/// The firm that a reference stands for, after following merged partners and links to members.
 fn firm_of(snapshot: &Snapshot<'_>, who: &PartyRef) -> Result<PartyRef> {
     names::resolve(snapshot.workspace, &names::survivor(snapshot.workspace, who)?)
 }
@@ -138,6 +141,7 @@ fn suppliers_of(snapshot: &Snapshot<'_>, pending: &PendingView<'_>, lot: &Subjec
     found.iter().map(|who| firm_of(snapshot, who)).collect()
 }
 
+/// Whether the shipment fulfils an order in which we are the seller.
 fn is_sale(snapshot: &Snapshot<'_>, shipment: &ShipmentState) -> Result<bool> {
     for order in shipment.tells.iter().skip(shipment.held.len()) {
         if matches!(snapshot.state(order)?.as_deref(), Some(State::Order(order)) if snapshot.is_us(&order.seller)) {
@@ -152,7 +156,7 @@ impl Balance {
         self.lots.get_mut(lot)?.accounts.get_mut(&shipment.cloned())
     }
 
-    /// Opens the stock of our own lots. That of a whole lot is filled by its moves.
+    /// Opens a stock account for each lot of ours. A wholly affected lot starts empty, since its moves fill it.
     fn open(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) {
         for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
             if lot.state.is_none() {
@@ -160,7 +164,11 @@ impl Balance {
                 continue;
             }
             let stock = Account {
-                received: lot.items.iter().filter(|_| !lot.is_whole).map(|_| PIECE).sum(),
+                received: if lot.is_whole {
+                    0
+                } else {
+                    lot.items.iter().map(|_| PIECE).sum()
+                },
                 items_in: lot.items.clone(),
                 ..Account::default()
             };
@@ -198,7 +206,12 @@ impl Balance {
     /// Whether a shipment brings goods back to us that were with another firm.
     fn comes_back(&self, snapshot: &Snapshot<'_>, lot: &Subject, from: Option<&Subject>, to: &Subject) -> bool {
         let is_to_us = |shipment: &Subject| Some(snapshot.is_us(&self.shipments.get(shipment)?.state.consignee));
-        let was_away = from.is_some_and(|from| is_to_us(from).map_or(snapshot.is_ours(lot), |is_to_us| !is_to_us));
+        let Some(from) = from else { return false };
+        let was_away = match is_to_us(from) {
+            Some(was_sent_to_us) => !was_sent_to_us,
+            // A lot of ours can be in another firm's shipment only after it has left us.
+            None => snapshot.is_ours(lot),
+        };
         was_away && is_to_us(to) == Some(true)
     }
 
@@ -249,6 +262,8 @@ impl Balance {
         Ok(found)
     }
 
+    /// Books each transfer into its shipment's account and out of its source. All accounts are credited first, because
+    /// one shipment can be the source of another.
     fn book_transfers(&mut self, snapshot: &Snapshot<'_>, transfers: Transfers) -> Result<()> {
         let to_suppliers = self.supplier_returns(snapshot, &transfers)?;
         for ((lot, from, to), transfer) in &transfers {
@@ -275,7 +290,7 @@ impl Balance {
                 }
                 continue;
             };
-            // What a customer returned and then gets again is sold anew.
+            // Sending a customer's return to that customer again is a new sale, not a return.
             let goes_back = if source.is_return { is_to_supplier } else { goes_back };
             if comes_back || goes_back {
                 source.returned = source.returned.saturating_add(transfer.amount);
@@ -290,7 +305,7 @@ impl Balance {
         Ok(())
     }
 
-    /// Notes for each customer how much of its returns has left us again.
+    /// Notes for each customer how much of its returns we have sold again or processed.
     fn book_reuse(&mut self) {
         for booked in self.lots.values_mut() {
             let mut shares = Vec::new();
@@ -315,13 +330,13 @@ impl Balance {
         for StoredMove { moved, .. } in moves {
             let delivery = moved.received_in.as_ref();
             let carrier = delivery.and_then(|shipment| self.shipments.get(shipment));
-            let is_ours = carrier.is_none_or(|carrier| snapshot.is_us(&carrier.state.consignee));
+            let is_for_us = carrier.is_none_or(|carrier| snapshot.is_us(&carrier.state.consignee));
             if let Some(account) = moved.lot.as_ref().and_then(|lot| self.account(lot, delivery)) {
-                let is_purchase = is_ours && !account.is_return;
+                let is_purchase = is_for_us && !account.is_return;
                 account.add(moved, is_purchase);
             }
         }
-        // Counts that have found more than was ever missing add to the lot.
+        // A negative write-off is a surplus found at a stock count, and counts as received.
         for account in self.lots.values_mut().flat_map(|booked| booked.accounts.values_mut()) {
             account.received -= account.written_off.min(0);
             account.written_off = account.written_off.max(0);
@@ -385,7 +400,7 @@ pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
     balance.book_moves(snapshot, &others);
     balance.book_shortages(snapshot, reach)?;
     balance.book_reuse();
-    // A shipment of which only the index knows has no moves.
+    // A shipment whose records have not arrived has no moves, so its goods are missing from the sums.
     for shipment in reach
         .shipments
         .iter()

@@ -1,7 +1,12 @@
-//! Computes what a recall reaches: every affected lot, unit and holder, with exact quantities.
+//! Who holds recalled goods? Finds every affected lot, item and holder, with exact quantities.
 //!
-//! The index of the views says which lots are affected (`reach`). The amounts are sums of their moves (`balance`), as
-//! in the stock, so no item is read by itself.
+//! 1. `scope` finds the faulty goods that the user has described.
+//! 2. `reach` adds every lot made from them. A lot with a faulty input is affected as a whole.
+//! 3. `balance` sums the stock moves of these lots by shipment, so no item is read by itself.
+//! 4. `report` lists the lots and their holders.
+//! 5. `possible` adds the customers who got the product from an unknown lot.
+//!
+//! Unconfirmed records count. Wherever the records leave doubt, the result has a *gap* that says so.
 
 mod balance;
 pub mod calls;
@@ -39,8 +44,8 @@ pub(crate) fn impact_of_case(workspace: &Workspace, scope: &RecallScope, case: O
     Ok(impact)
 }
 
-/// Like [`impact`], but it does not wait for orders and invoices that are far behind. A gap then stands for the holders
-/// that only they name; the records of a recall do not depend on those.
+/// Like [`impact`], but does not wait if the read model of orders and invoices is far behind. The possible holders are
+/// then replaced by a gap, which is safe because the records of a recall do not depend on them.
 pub(crate) fn impact_to_sign(workspace: &Workspace, scope: &RecallScope) -> Result<RecallImpact> {
     if !are_sales_far_behind(workspace)? {
         return impact(workspace, scope);
@@ -61,18 +66,18 @@ pub(crate) fn are_sales_far_behind(workspace: &Workspace) -> Result<bool> {
     Ok(read_model::long_backlog(workspace, &[SubjectType::Order, SubjectType::Invoice])?.is_some())
 }
 
-/// The impact on lots, and the products that are recalled with or without lots.
+/// The impact without its possible holders, and the products that are recalled as a whole.
 fn without_possible(
     workspace: &Workspace,
     scope: &RecallScope,
     case: Option<&Case>,
 ) -> Result<(RecallImpact, BTreeSet<Subject>)> {
-    // What was entered about a duplicate before it was merged must stay in sight.
-    let apart = Vec::from_iter(case.into_iter().flat_map(|case| case.progress.keys()));
+    // A holder with recorded progress stays listed by itself, even if it was later merged as a duplicate.
+    let with_progress = Vec::from_iter(case.into_iter().flat_map(|case| case.progress.keys()));
     let snapshot = Snapshot::new(workspace)?;
     let faulty = scope::resolve(&snapshot, scope)?;
     let reach = reach::walk(&snapshot, &faulty)?;
     let balance = balance::count(&snapshot, &reach)?;
-    let impact = report::build(&snapshot, &faulty, &reach, &balance, &apart)?;
+    let impact = report::build(&snapshot, &faulty, &reach, &balance, &with_progress)?;
     Ok((impact, faulty.products))
 }

@@ -16,22 +16,22 @@ use workspace::read_model;
 /// A lot may be entered late, and goods may leave well after their order or invoice.
 const MARGIN: Days = Days::new(30);
 
-/// What has left of one product from no known lot.
+/// The shipments and sales of one product whose lot is unknown.
 pub(crate) struct UntracedSales {
     pub(crate) shipped: Vec<UnknownGoods>,
     pub(crate) sold: Vec<UnpackedSale>,
 }
 
 impl UntracedSales {
-    /// Without what has left after the end of the recall, since the product goes on selling.
+    /// Leaves out the goods that left after the recall was closed, since the product goes on selling.
     pub(crate) fn read(workspace: &Workspace, product: &Subject, case: Option<&Case>) -> Result<Self> {
         let mut sales = Self {
             shipped: unknown::of_products(workspace, [product])?,
             sold: unknown::possible_sales(workspace, product)?,
         };
-        // `sold` has these already.
+        // Sales without a packing list are in `sold` already.
         sales.shipped.retain(|goods| goods.cause != UnknownLotCause::Unpacked);
-        // In a recall that has begun, returns are progress.
+        // Fully returned goods matter only once the recall has begun, where they count as progress.
         sales
             .shipped
             .retain(|goods| case.is_some() || goods.sent > goods.returned);
@@ -46,7 +46,7 @@ impl UntracedSales {
         self.shipped.len() + self.sold.len()
     }
 
-    /// Keeps those of which any day is wanted or unknown.
+    /// Keeps a shipment or sale if any of its dates is wanted or unknown.
     pub(super) fn retain(&mut self, is_wanted: impl Fn(NaiveDate) -> bool) {
         let may_be_wanted = |day: &String| day.parse::<NaiveDate>().ok().is_none_or(&is_wanted);
         self.shipped
@@ -56,8 +56,8 @@ impl UntracedSales {
     }
 }
 
-/// The day before which none of a product's affected lots can have left. None unless it has an older lot, since opening
-/// stock is entered long after it was made.
+/// The day before which no affected lot of a product can have left. `None` unless the product has an older lot to
+/// explain earlier sales: otherwise the affected lot may be opening stock, which is entered long after it was made.
 pub(super) fn first_day(
     pending: &PendingView<'_>,
     product: &Subject,
@@ -67,6 +67,7 @@ pub(super) fn first_day(
         .lots
         .iter()
         .filter(|lot| lot.goods.product.as_ref() == Some(product));
+    // `None` sorts first, so a single lot without a date leaves the earliest day unknown.
     let made = lots
         .map(|lot| lot.made.as_ref()?.parse::<NaiveDate>().ok())
         .min()

@@ -1,4 +1,5 @@
-//! Adds those who may hold recalled goods: they got the product, and its lot is unknown.
+//! Who may hold recalled goods? A customer who got an affected product from an unknown lot is a possible holder. Its
+//! quantity is only an upper bound, so no sum of the impact includes it.
 
 use super::period::{self, UntracedSales};
 use super::types::{
@@ -54,7 +55,7 @@ fn sale_line(workspace: &Workspace, sale: &UnpackedSale, goods: &ImpactGoods) ->
     }
 }
 
-fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit: Unit) -> ImpactLine {
+fn shipped_line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit: Unit) -> ImpactLine {
     ImpactLine {
         goods: goods.clone(),
         stage: match unknown.cause {
@@ -102,7 +103,7 @@ fn holder(workspace: &Workspace, who: &PartyRef, lines: Vec<ImpactLine>) -> Resu
     })
 }
 
-/// A shop holds nothing; its partner stands for its customers.
+/// Renames an online shop to "consumers of" that shop, because its customers hold the goods.
 fn name_consumers(holder: &mut ImpactHolder) {
     if holder.id.parse().is_ok_and(|partner| is_shop(&partner)) {
         let name = |language| {
@@ -117,7 +118,7 @@ fn name_consumers(holder: &mut ImpactHolder) {
     }
 }
 
-/// A merged duplicate stays apart if it has progress.
+/// The firm under which a holder is listed. A merged duplicate keeps its own entry if progress was recorded for it.
 fn listed_as(workspace: &Workspace, who: &PartyRef, case: Option<&Case>) -> Result<PartyRef> {
     if case.is_some_and(|case| case.progress.contains_key(&names::id_of(who))) {
         return Ok(who.clone());
@@ -139,8 +140,8 @@ fn sales_of(
     sales
         .shipped
         .retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
-    let count = sales.count();
-    if count > 0
+    let count_of_all_days = sales.count();
+    if count_of_all_days > 0
         && !is_whole
         && let Some(first) = period::first_day(pending, product, impact)?
     {
@@ -151,19 +152,19 @@ fn sales_of(
         subject: product.to_string(),
         number: number_of(product),
     };
-    impact
-        .gaps
-        .extend(sales.shipped.first().map(|_| gap(GapCode::LotUnknown)));
-    impact
-        .gaps
-        .extend(sales.sold.first().map(|_| gap(GapCode::SoldUnpacked)));
-    impact
-        .gaps
-        .extend((sales.count() < count).then(|| gap(GapCode::SoldEarlier)));
+    if !sales.shipped.is_empty() {
+        impact.gaps.push(gap(GapCode::LotUnknown));
+    }
+    if !sales.sold.is_empty() {
+        impact.gaps.push(gap(GapCode::SoldUnpacked));
+    }
+    if sales.count() < count_of_all_days {
+        impact.gaps.push(gap(GapCode::SoldEarlier));
+    }
     Ok(sales)
 }
 
-/// `whole` are the products that are recalled with or without lots.
+/// Adds the possible holders to `impact`. `whole` are the products that are recalled as a whole, whatever the lot.
 pub(super) fn add(
     workspace: &Workspace,
     whole: &BTreeSet<Subject>,
@@ -187,7 +188,7 @@ pub(super) fn add(
             ..ImpactGoods::default()
         };
         for unknown in &shipped {
-            let line = line(workspace, unknown, &goods, unit.unwrap_or(Unit::H87));
+            let line = shipped_line(workspace, unknown, &goods, unit.unwrap_or(Unit::H87));
             by_holder
                 .entry(listed_as(workspace, &unknown.holder, case)?)
                 .or_default()

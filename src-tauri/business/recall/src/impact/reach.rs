@@ -13,6 +13,7 @@ use workspace::query::parallel::read_each;
 
 /// An affected lot.
 pub(super) struct ReachedLot {
+    /// 0 for a faulty lot; otherwise the fewest processing steps from one.
     pub(super) tier: u32,
     /// None for another firm's lot without a disclosure.
     pub(super) state: Option<LotState>,
@@ -39,6 +40,7 @@ impl Reach {
     fn add(&mut self, snapshot: &Snapshot<'_>, subject: &Subject, tier: u32) -> Result<Option<&mut ReachedLot>> {
         let state = snapshot.lot(subject)?;
         if state.as_ref().is_some_and(|lot| lot.void) {
+            // The inputs of a voided output still count as used unless the processing was undone.
             if tier > 0 && snapshot.is_ours(subject) && state.is_some_and(|lot| !lot.undone) {
                 self.gaps.insert((GapCode::VoidedOutput, subject.clone()));
             }
@@ -84,7 +86,7 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
                 queue.push_back((next, tier + 1));
             }
         }
-        // These inherit no recall, so it must name them.
+        // An output that only EPCIS events link to its input does not inherit the recall on the ledger.
         for link in reach.events.outputs(&subject) {
             reach.gaps.insert((GapCode::LinkedByEvents, link.to.clone()));
             if seen.insert(link.to.clone()) {
@@ -96,18 +98,19 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
         Ok(snapshot.workspace.node.shipments_of_items(lot)?)
     })?;
     reach.shipments.extend(shipments.into_iter().flatten());
+    // Single faulty items matter only if their lot is not affected as a whole.
     for (subject, items) in faulty.items.iter().filter(|(lot, _)| !seen.contains(*lot)) {
         if let Some(lot) = reach.add(snapshot, subject, 0)? {
-            (lot.is_whole, lot.items) = (false, items.iter().cloned().collect());
+            lot.is_whole = false;
+            lot.items = items.iter().cloned().collect();
         }
         for item in items {
             reach.shipments.extend(snapshot.derived_from(item)?);
         }
     }
-    let possible = faulty.possible.difference(&seen);
-    reach
-        .gaps
-        .extend(possible.map(|lot| (GapCode::PossiblySameLot, lot.clone())));
+    for lot in faulty.possible.difference(&seen) {
+        reach.gaps.insert((GapCode::PossiblySameLot, lot.clone()));
+    }
     for lot in faulty.undecided.difference(&seen) {
         if !faulty.possible.contains(lot) && !snapshot.lot(lot)?.is_some_and(|state| state.void) {
             reach.gaps.insert((GapCode::MakingUnknown, lot.clone()));

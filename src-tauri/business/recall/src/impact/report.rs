@@ -1,4 +1,8 @@
 //! Turns the accounts of the affected lots into the lists of lots and holders.
+//!
+//! - Goods are listed under their consignee from the moment of packing, since many firms record no departure.
+//! - Goods that only EPCIS events have shipped or processed are deducted from our stock.
+//! - Merged or linked partners are one holder, except those for which progress has been recorded.
 
 use super::balance::{Account, Balance, Carrier};
 use super::reach::{Reach, ReachedLot};
@@ -46,7 +50,7 @@ fn held_serials(account: &Account, product: Option<&Subject>) -> Vec<String> {
     serials_of(account.items_in.iter().filter(|item| !gone.contains(item)), product)
 }
 
-/// Sorted.
+/// The sorted serial numbers of these items.
 fn serials_of<'a>(items: impl Iterator<Item = &'a Subject>, product: Option<&Subject>) -> Vec<String> {
     // An item's number is `ARTICLE.SERIAL`.
     let prefix = product.map(|product| format!("{}.", local_part(product)));
@@ -89,7 +93,8 @@ fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consign
         .quantity
         .as_ref()
         .and_then(|quantity| amount_in(quantity, unit));
-    let [quantity, none] = [amount.unwrap_or_default(), 0].map(|amount| Quantity::from_millionths(amount, unit));
+    let quantity = Quantity::from_millionths(amount.unwrap_or_default(), unit);
+    let none = Quantity::from_millionths(0, unit);
     ImpactLine {
         goods: goods.clone(),
         stage: ImpactStage::Delivered,
@@ -147,7 +152,7 @@ struct TakenByEvents {
 }
 
 impl TakenByEvents {
-    /// The parts of both that come from a stock.
+    /// Takes as much as a stock of `held` covers, shipped goods first. Returns the amounts sent and used.
     fn take(&mut self, held: i64) -> (i64, i64) {
         let sent = self.sent.min(held).max(0);
         let used = self.used.min(held - sent).max(0);
@@ -157,13 +162,27 @@ impl TakenByEvents {
     }
 }
 
+/// What is listed under one holder.
+#[derive(Default)]
+struct Holding {
+    lines: Vec<ImpactLine>,
+    /// False if the holder only got its own goods back, which makes it a supplier.
+    is_customer: bool,
+}
+
+impl Holding {
+    fn merge(&mut self, other: Self) {
+        self.lines.extend(other.lines);
+        self.is_customer |= other.is_customer;
+    }
+}
+
 struct Report<'a> {
     snapshot: &'a Snapshot<'a>,
     pending: PendingView<'a>,
     balance: &'a Balance,
     shipments: BTreeMap<&'a Subject, ImpactShipment>,
-    /// Each holder's lines, and whether any of them is not a return.
-    lines: BTreeMap<PartyRef, (Vec<ImpactLine>, bool)>,
+    holdings: BTreeMap<PartyRef, Holding>,
     gaps: BTreeSet<(GapCode, Subject)>,
     sums: Sums,
     events: &'a EventLinks,
@@ -176,6 +195,7 @@ impl<'a> Report<'a> {
     fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
         let row = names::row(self.snapshot.workspace, subject)?;
         let state = &carrier.state;
+        // A shortage is a doubt unless it is deducted already, by the buyer's goods receipt or by ours.
         if row.discrepancy.is_some_and(|found| found.shortage)
             && !self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()))
             && if_here(receipts::read(&self.pending, subject))?.is_none_or(|ours| ours.is_empty())
@@ -213,7 +233,8 @@ impl<'a> Report<'a> {
         Ok(())
     }
 
-    /// Our product for a lot. A reseller may have sold it to us as another than the one that it names.
+    /// The product under which we stock a lot. If a reseller sold it to us, that may differ from `named`, the product
+    /// in the lot's own record.
     fn held_as(&self, lot: &Subject, named: &Subject) -> Result<Subject> {
         let accounts = self
             .balance
@@ -281,7 +302,7 @@ impl<'a> Report<'a> {
         (state.consignee.clone(), stage)
     }
 
-    /// Divides all that has entered an account and has not gone on to another. `held` is what remains in it.
+    /// Splits an account into the parts of the recall's balance. `held` is what remains in the account.
     fn parts_of(
         &self,
         shipment: Option<&Subject>,
@@ -315,11 +336,11 @@ impl<'a> Report<'a> {
             .state
             .as_ref()
             .and_then(|state| link(&state.links, SubjectType::Product));
-        let single = (!lot.is_whole).then(|| serials_of(lot.items.iter(), product));
+        let recalled_serials = (!lot.is_whole).then(|| serials_of(lot.items.iter(), product));
         let mut total = 0_i64;
         for delivery in events.deliveries(subject) {
             let mut line = event_line(delivery, goods, unit, self.snapshot.us.to_string());
-            if let Some(recalled) = &single {
+            if let Some(recalled) = &recalled_serials {
                 // An event with a bare quantity may include the items.
                 if delivery.serials.is_empty() {
                     self.gaps.insert((GapCode::ShippedByEvents, subject.clone()));
@@ -335,7 +356,7 @@ impl<'a> Report<'a> {
             self.gaps.insert((GapCode::ShippedByEvents, subject.clone()));
             match delivery.firm.clone() {
                 Some(firm) => {
-                    let (lines, is_customer) = self.lines.entry(firm).or_default();
+                    let Holding { lines, is_customer } = self.holdings.entry(firm).or_default();
                     lines.push(line);
                     *is_customer = true;
                 }
@@ -374,7 +395,7 @@ impl<'a> Report<'a> {
         // An empty shelf of our own is not worth a line, unless its goods count as recovered.
         let is_sent_back = line.returned.value > 0 && !line.is_return;
         if line.quantity.value > 0 || is_sent_back || !self.snapshot.is_us(&holder) {
-            let (lines, is_customer) = self.lines.entry(holder).or_default();
+            let Holding { lines, is_customer } = self.holdings.entry(holder).or_default();
             *is_customer |= !line.is_return;
             lines.push(line);
         }
@@ -404,7 +425,8 @@ impl<'a> Report<'a> {
         for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
             let lost = account.written_off + account.missing();
-            let (gone, processed) = by_events.take(account.held() * i64::from(stage == ImpactStage::Stock));
+            let in_stock = if stage == ImpactStage::Stock { account.held() } else { 0 };
+            let (gone, processed) = by_events.take(in_stock);
             let held = account.held() - gone - processed;
             let line = ImpactLine {
                 goods: goods.clone(),
@@ -463,7 +485,7 @@ impl<'a> Report<'a> {
             }
         }
         let mut entered: BTreeMap<Subject, BTreeMap<Subject, Vec<String>>> = BTreeMap::new();
-        for line in self.lines.values_mut().flat_map(|(lines, _)| lines) {
+        for line in self.holdings.values_mut().flat_map(|holding| &mut holding.lines) {
             let is_wanted = |lot: &&Subject| line.quantity.value > 0 && numbered.contains(lot);
             let Some((lot, shipment)) = line.goods.lot.as_ref().filter(is_wanted).zip(line.shipment.as_ref()) else {
                 continue;
@@ -488,14 +510,14 @@ impl<'a> Report<'a> {
         Ok(())
     }
 
-    /// Makes one holder of a member and the partners that are linked to it. It keeps the id with entered progress, or
-    /// else the partner's, which files name.
-    fn join_linked(&mut self, apart: &[&String]) -> Result<()> {
-        let is_apart = |who: &PartyRef| apart.contains(&&names::id_of(who));
-        let mut all = Vec::from_iter(std::mem::take(&mut self.lines));
-        all.sort_by_cached_key(|(who, _)| (!is_apart(who), matches!(who, PartyRef::Party(_))));
+    /// Joins a member and the partners linked to it into one holder. The holder keeps an id for which progress was
+    /// recorded, or else the partner's id, which exchanged files use.
+    fn join_linked(&mut self, with_progress: &[&String]) -> Result<()> {
+        let has_progress = |who: &PartyRef| with_progress.contains(&&names::id_of(who));
+        let mut all = Vec::from_iter(std::mem::take(&mut self.holdings));
+        all.sort_by_cached_key(|(who, _)| (!has_progress(who), matches!(who, PartyRef::Party(_))));
         let mut first: BTreeMap<Party, PartyRef> = BTreeMap::new();
-        for (who, (lines, is_customer)) in all {
+        for (who, holding) in all {
             let member = match &who {
                 PartyRef::Party(party) => Some(*party),
                 PartyRef::Partner(partner) => {
@@ -503,33 +525,34 @@ impl<'a> Report<'a> {
                     state.and_then(|state| state.linked_party())
                 }
             };
-            let joined = member
-                .filter(|party| *party != self.snapshot.us)
-                .map(|party| first.entry(party).or_insert_with(|| who.clone()).clone());
-            let holder = joined.filter(|_| !is_apart(&who)).unwrap_or(who);
-            let merged = self.lines.entry(holder).or_default();
-            merged.0.extend(lines);
-            merged.1 |= is_customer;
+            let mut holder = who;
+            if let Some(party) = member
+                && party != self.snapshot.us
+            {
+                let listed_as = first.entry(party).or_insert_with(|| holder.clone());
+                if !has_progress(&holder) {
+                    holder = listed_as.clone();
+                }
+            }
+            self.holdings.entry(holder).or_default().merge(holding);
         }
         Ok(())
     }
 
-    fn holders(&mut self, apart: &[&String]) -> Result<Vec<ImpactHolder>> {
+    fn holders(&mut self, with_progress: &[&String]) -> Result<Vec<ImpactHolder>> {
         let workspace = self.snapshot.workspace;
         let mut holders = Vec::new();
-        for (who, (lines, is_customer)) in std::mem::take(&mut self.lines) {
-            let is_apart = apart.contains(&&names::id_of(&who));
-            let holder = if is_apart {
+        for (who, holding) in std::mem::take(&mut self.holdings) {
+            let has_progress = with_progress.contains(&&names::id_of(&who));
+            let holder = if has_progress {
                 who
             } else {
                 names::survivor(workspace, &who)?
             };
-            let merged = self.lines.entry(holder).or_default();
-            merged.0.extend(lines);
-            merged.1 |= is_customer;
+            self.holdings.entry(holder).or_default().merge(holding);
         }
-        self.join_linked(apart)?;
-        for (who, (mut lines, is_customer)) in std::mem::take(&mut self.lines) {
+        self.join_linked(with_progress)?;
+        for (who, Holding { mut lines, is_customer }) in std::mem::take(&mut self.holdings) {
             lines.sort_by_cached_key(|line| {
                 let shipment = line.shipment.as_ref().map(|one| (one.day.clone(), one.number.clone()));
                 (shipment, line.goods.number.clone())
@@ -554,7 +577,7 @@ impl<'a> Report<'a> {
     }
 }
 
-/// The fewest of our goods whose recall all our affected goods inherit.
+/// The fewest products, lots and items that the recall record must name so that all our affected goods inherit it.
 fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<Subject> {
     let products = faulty.products.iter().filter(|product| snapshot.is_ours(product));
     let mut about: BTreeSet<&Subject> = products.collect();
@@ -577,7 +600,7 @@ pub(super) fn build(
     faulty: &Faulty,
     reach: &Reach,
     balance: &Balance,
-    apart: &[&String],
+    with_progress: &[&String],
 ) -> Result<RecallImpact> {
     let by_events = event_shipments::of_events(snapshot.workspace, &reach.events, None, None)?;
     let mut report = Report {
@@ -585,7 +608,7 @@ pub(super) fn build(
         pending: snapshot.pending.clone(),
         balance,
         shipments: BTreeMap::new(),
-        lines: BTreeMap::new(),
+        holdings: BTreeMap::new(),
         sums: Sums::default(),
         events: &reach.events,
         by_events: BTreeMap::from_iter(by_events.into_iter().map(|left| (left.lot.clone(), left))),
@@ -601,7 +624,7 @@ pub(super) fn build(
     }
     lots.sort_by_cached_key(|lot| (lot.tier, lot.goods.number.clone()));
     report.add_entered_serials(&lots)?;
-    let holders = report.holders(apart)?;
+    let holders = report.holders(with_progress)?;
     let gaps = report.gaps.iter().map(|(code, subject)| {
         Ok(ImpactGap {
             code: *code,

@@ -1,4 +1,8 @@
-//! Finds the faulty goods that a recall's scope describes.
+//! Which goods are faulty? A recall's scope names products, lots or items, and may set conditions: a supplier, a site
+//! and a period. A scope that names no goods covers every lot that we own or were sent.
+//!
+//! Goods must meet all conditions. A lot is recalled with all its deliveries. A lot whose day or place of making is
+//! unknown is reported as undecided, unless the user has named it.
 
 use super::snapshot::{Snapshot, link};
 use base::convert::parse_subject;
@@ -17,6 +21,7 @@ use goods::supply_chain::stocks::Stock;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::sealed_texts::is_token;
 use systems::shared::goods::PartyRef;
@@ -42,7 +47,7 @@ pub(super) struct Faulty {
     pub(super) undecided: BTreeSet<Subject>,
 }
 
-/// Whether a lot meets a condition. Of several conditions, the least answer holds.
+/// Whether a lot meets a condition. The order matters: several conditions combine to their minimum.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Meets {
     No,
@@ -61,7 +66,7 @@ impl From<bool> for Meets {
 struct Arrival {
     /// Resolved, so that merged partners and the member behind a partner are one firm.
     sender: PartyRef,
-    /// Those of its delivery and of our goods receipts; none while it is under way.
+    /// The days of the delivery and of our goods receipts; empty while the goods are under way.
     days: Vec<NaiveDate>,
 }
 
@@ -81,7 +86,7 @@ impl Arrival {
         })
     }
 
-    /// Of a lot of ours that a goods receipt or a supplier's file has made. No packing names such a lot.
+    /// The arrival of a lot that we created from a goods receipt or a supplier's file. No packing names such a lot.
     fn of_bought_lot(snapshot: &Snapshot<'_>, lot: &Subject) -> Result<Option<Self>> {
         let pending = snapshot.pending.clone();
         if let Some(subject) = if_here(receipts::delivery_of(&pending, &Stock::new(lot, None)))?.flatten()
@@ -97,7 +102,8 @@ impl Arrival {
 struct Conditions {
     supplier: Option<PartyRef>,
     site: Option<String>,
-    days: Option<[NaiveDate; 2]>,
+    days: Option<RangeInclusive<NaiveDate>>,
+    /// The period applies to the day on which a lot reached us, not to the day on which it was made.
     is_by_receipt: bool,
 }
 
@@ -142,17 +148,18 @@ impl Conditions {
     fn parse(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Self> {
         let from = parse_day(scope.from.as_ref(), "from")?;
         let to = parse_day(scope.to.as_ref(), "to")?;
-        let [first, last] = [from.unwrap_or(NaiveDate::MIN), to.unwrap_or(NaiveDate::MAX)];
+        let first = from.unwrap_or(NaiveDate::MIN);
+        let last = to.unwrap_or(NaiveDate::MAX);
         if first > last {
             return Err(ErrorCode::ImpactWindow.at("to").with("from", first).with("to", last));
         }
         let supplier = given(scope.supplier.as_ref()).map(|text| parse_supplier(snapshot, text));
-        let days = from.or(to).map(|_| [first, last]);
+        let has_period = from.is_some() || to.is_some();
         Ok(Self {
             supplier: supplier.transpose()?,
             site: given(scope.site.as_ref()).map(str::to_lowercase),
-            days,
-            is_by_receipt: days.is_some() && scope.received == Some(true),
+            days: has_period.then_some(first..=last),
+            is_by_receipt: has_period && scope.received == Some(true),
         })
     }
 
@@ -161,10 +168,10 @@ impl Conditions {
     }
 
     fn is_within(&self, day: NaiveDate) -> bool {
-        self.days.is_none_or(|[first, last]| (first..=last).contains(&day))
+        self.days.as_ref().is_none_or(|days| days.contains(&day))
     }
 
-    /// `place` is that of a lot's record.
+    /// Whether a lot was made at the site. That is unknown if its place was not stated or is a sealed text.
     fn meets_site(&self, place: Option<&StoredPlace>, unstated: Stocktaking) -> Meets {
         match &self.site {
             Some(site) if place.is_some_and(|place| is_site(place, site)) => Meets::Yes,
@@ -174,10 +181,10 @@ impl Conditions {
         }
     }
 
-    /// `day` is that of a lot's record. Goods that were only counted then were made on that day or any earlier one.
+    /// Whether a lot recorded on `day` was made in the period. A lot from a stock count may be of any earlier day.
     fn meets_period(&self, day: NaiveDate, unstated: Stocktaking) -> Meets {
-        match self.days {
-            Some([_, last]) if day > last && unstated.day => Meets::Unknown,
+        match &self.days {
+            Some(days) if day > *days.end() && unstated.day => Meets::Unknown,
             _ => self.is_within(day).into(),
         }
     }
@@ -189,7 +196,7 @@ impl Conditions {
         let lot = snapshot.lot(subject)?;
         let making = making::of(&snapshot.pending, subject)?;
         let unstated = making.as_ref().map(Stocktaking::from).unwrap_or_default();
-        // Of a lot without a disclosure neither place nor day is known, and so neither rules it out.
+        // An undisclosed lot shows neither its place nor its day, so neither condition rules it out.
         let by_site = lot
             .as_ref()
             .map_or(Meets::Yes, |lot| self.meets_site(lot.place.as_ref(), unstated));
@@ -308,7 +315,8 @@ fn named_goods(snapshot: &Snapshot<'_>, subjects: &[Subject]) -> Result<Faulty> 
     Ok(faulty)
 }
 
-/// Whether a member's lot was sent to us. What it sent to us as a partner counts only unless we have entered it ourselves.
+/// Whether a member's lot was sent to us. If we have entered the same goods as a lot of our own (`is_entered`), a
+/// shipment that names us only through a linked partner does not count.
 fn is_sent_to_us(snapshot: &Snapshot<'_>, lot: &Subject, is_entered: bool) -> Result<bool> {
     let mut shipments = snapshot.derived_from(lot)?;
     shipments.extend(snapshot.workspace.node.shipments_of_items(lot)?);
@@ -327,7 +335,7 @@ fn is_sent_to_us(snapshot: &Snapshot<'_>, lot: &Subject, is_entered: bool) -> Re
     Ok(false)
 }
 
-/// Adds the other deliveries of these lots, and notes those of which that is uncertain.
+/// Adds the other deliveries of the same goods to `faulty.lots`, and the doubtful matches to `faulty.possible`.
 fn add_deliveries(snapshot: &Snapshot<'_>, faulty: &mut Faulty, lots: &[Subject]) -> Result<()> {
     if lots.is_empty() {
         return Ok(());
@@ -355,11 +363,38 @@ fn add_deliveries(snapshot: &Snapshot<'_>, faulty: &mut Faulty, lots: &[Subject]
     Ok(())
 }
 
+/// Removes the lots and items that fail the conditions, and sets aside the lots for which that is unknown.
+fn apply_conditions(
+    snapshot: &Snapshot<'_>,
+    conditions: &Conditions,
+    arrivals: &Arrivals,
+    named_lots: &[Subject],
+    faulty: &mut Faulty,
+) -> Result<()> {
+    let candidates: Vec<Subject> = faulty.lots.iter().chain(faulty.items.keys()).cloned().collect();
+    for lot in candidates {
+        match conditions.are_met_by(snapshot, &lot, arrivals)? {
+            Meets::Yes => {}
+            // The user has chosen these goods, and nothing known speaks against them.
+            Meets::Unknown if named_lots.contains(&lot) || faulty.items.contains_key(&lot) => {}
+            Meets::Unknown => {
+                faulty.lots.remove(&lot);
+                faulty.undecided.insert(lot);
+            }
+            Meets::No => {
+                faulty.lots.remove(&lot);
+                faulty.items.remove(&lot);
+            }
+        }
+    }
+    Ok(())
+}
+
 /// The goods that meet all conditions of a scope.
 pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Faulty> {
     let conditions = Conditions::parse(snapshot, scope)?;
-    let is_open = scope.subjects.is_empty();
-    if is_open && conditions.is_empty() {
+    let names_no_goods = scope.subjects.is_empty();
+    if names_no_goods && conditions.is_empty() {
         return Err(ErrorCode::ImpactNoScope.at("subjects"));
     }
     let named = scope
@@ -376,9 +411,13 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
         .products
         .iter()
         .any(|product| is_alliance || !snapshot.is_ours(product));
-    let needs_arrivals = is_open || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
-    let arrivals = needs_arrivals.then(|| packed_for_us(snapshot));
-    let arrivals = arrivals.transpose()?.unwrap_or_default();
+    let needs_arrivals =
+        names_no_goods || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
+    let arrivals = if needs_arrivals {
+        packed_for_us(snapshot)?
+    } else {
+        Arrivals::new()
+    };
     let pending = snapshot.pending.clone();
     for subject in arrivals.keys() {
         let product = snapshot
@@ -388,7 +427,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
             .as_ref()
             .map(|product| our_product(&pending, product))
             .transpose()?;
-        if is_open
+        if names_no_goods
             || product
                 .iter()
                 .chain(&ours)
@@ -403,7 +442,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
             .lots
             .extend(stock::bought_lots(snapshot.workspace, &faulty.products)?);
     }
-    if is_open {
+    if names_no_goods {
         let query = RowQuery {
             by: snapshot.us.to_string(),
             ..RowQuery::default()
@@ -411,22 +450,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
         let lots = listed(snapshot, SubjectType::Lot, query)?.into_iter();
         faulty.lots.extend(lots.filter(|lot| snapshot.is_ours(lot)));
     }
-    let candidates: Vec<Subject> = faulty.lots.iter().chain(faulty.items.keys()).cloned().collect();
-    for lot in candidates {
-        match conditions.are_met_by(snapshot, &lot, &arrivals)? {
-            Meets::Yes => {}
-            // The user has chosen these goods, and nothing known speaks against them.
-            Meets::Unknown if named_lots.contains(&lot) || faulty.items.contains_key(&lot) => {}
-            Meets::Unknown => {
-                faulty.lots.remove(&lot);
-                faulty.undecided.insert(lot);
-            }
-            Meets::No => {
-                faulty.lots.remove(&lot);
-                faulty.items.remove(&lot);
-            }
-        }
-    }
+    apply_conditions(snapshot, &conditions, &arrivals, &named_lots, &mut faulty)?;
     if !conditions.is_empty() {
         faulty.products.clear();
         // No carton tells on which day it came, so a lot is recalled with all its deliveries.

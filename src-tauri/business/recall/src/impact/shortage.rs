@@ -1,4 +1,4 @@
-//! Finds what a buyer's goods receipts miss of each lot in a shipment.
+//! Finds how much of each lot in a shipment the buyer did not receive, according to its goods receipts.
 
 use super::snapshot::{Snapshot, link};
 use base::error::Result;
@@ -10,7 +10,7 @@ use systems::shared::goods::Quantity;
 use systems::{KindId, Payload, SubjectType};
 use workspace::records::parts;
 
-/// What the orders have received of each product, after recounts. Empty until all of them have counted the shipment.
+/// The received quantities of each product, after recounts. Empty until every order of the shipment has a receipt.
 fn received(
     snapshot: &Snapshot<'_>,
     shipment: &Subject,
@@ -24,7 +24,7 @@ fn received(
             let Payload::GoodsReceived(receipt) = &payload else {
                 continue;
             };
-            // What the buyer has received ahead, in a shipment of its own, is left out of its count of ours.
+            // The buyer booked goods under a shipment of its own, so its count of our shipment is incomplete.
             if receipt.shipment.owner() != shipment.owner() {
                 return Ok(BTreeMap::new());
             }
@@ -51,8 +51,8 @@ fn received(
     Ok(all)
 }
 
-/// The goods of a product that arrived short, each with the millionths that it lacks. A receipt names no lot, so that
-/// is 0 unless the product came from a single one.
+/// The lots and items that arrived short, each with the missing millionths. A receipt names no lot, so if a product
+/// came from several, each of them is listed with 0.
 pub(super) fn missing(
     snapshot: &Snapshot<'_>,
     shipment: &Subject,
@@ -93,10 +93,14 @@ pub(super) fn missing(
         }
         let add = |sum: i64, quantity: &Quantity| sum.saturating_add(quantity.millionths_in(*unit));
         let short = contents.iter().map(|(_, quantity)| quantity).fold(0, add) - counts.iter().fold(0, add);
-        match contents.iter().all(|(goods, _)| goods == first) {
-            _ if short <= 0 => {}
-            true => found.push((first.clone(), short)),
-            false => found.extend(contents.iter().map(|(goods, _)| (goods.clone(), 0))),
+        if short <= 0 {
+            continue;
+        }
+        let is_single_lot = contents.iter().all(|(goods, _)| goods == first);
+        if is_single_lot {
+            found.push((first.clone(), short));
+        } else {
+            found.extend(contents.iter().map(|(goods, _)| (goods.clone(), 0)));
         }
     }
     Ok(found)

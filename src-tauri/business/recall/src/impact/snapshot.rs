@@ -24,9 +24,9 @@ pub(super) struct Snapshot<'a> {
     pub(super) workspace: &'a Workspace,
     pub(super) us: Party,
     pub(super) pending: PendingView<'a>,
-    /// What the outbox adds to the index of the views.
+    /// The unconfirmed lots and items, by the goods from which they derive. The node's index lacks them.
     derived: BTreeMap<Subject, Vec<Subject>>,
-    /// The items that the outbox takes out of that index.
+    /// The items that unconfirmed records void. The node's index still has them.
     voided_items: BTreeSet<Subject>,
     has_read_outbox: AtomicBool,
 }
@@ -39,7 +39,7 @@ pub(super) fn link(links: &[Subject], subject_type: SubjectType) -> Option<&Subj
 impl<'a> Snapshot<'a> {
     pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
         let pending = workspace.pending();
-        // Before the index, or a record that is confirmed in between would be in neither.
+        // Read the outbox before the index, or a record that is confirmed in between would be in neither.
         let written = pending.written()?;
         // An index that lags would hide affected goods.
         if !rows::catch_up(workspace) {
@@ -86,7 +86,7 @@ impl<'a> Snapshot<'a> {
         subject.owner() == Some(self.us)
     }
 
-    /// A subject's state; of withheld goods, what their disclosure shows.
+    /// A subject's state. For goods that another firm withholds, this is what it has disclosed.
     pub(super) fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
         if !self.pending.outbox_of(subject)?.is_empty() && self.pending.entry(subject)?.is_some() {
             self.has_read_outbox.store(true, Ordering::Relaxed);
@@ -101,7 +101,8 @@ impl<'a> Snapshot<'a> {
         })
     }
 
-    /// Whether another firm's shipment names us by a linked partner. If it came by file, our own lots hold its goods.
+    /// Whether another firm's shipment is addressed to a partner that is linked to us. A shipment that we have also
+    /// imported from a file does not count, because our own lots hold its goods.
     fn is_for_us_by_link(&self, shipment: &Subject, consignee: &PartyRef) -> Result<bool> {
         Ok(!self.is_ours(shipment)
             && matches!(consignee, PartyRef::Partner(_))
@@ -141,7 +142,8 @@ impl<'a> Snapshot<'a> {
         Ok(found)
     }
 
-    /// A subject's standing records of one kind with their authors, oldest first; closing records are not joined.
+    /// A subject's unvoided records of one kind with their authors, oldest first. A record that closes a reservation
+    /// comes without its parts; see `parts::join`.
     pub(super) fn records(&self, subject: &Subject, kind: KindId) -> Result<Vec<(Party, Payload)>> {
         let confirmed = self
             .workspace

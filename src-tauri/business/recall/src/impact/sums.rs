@@ -52,7 +52,7 @@ impl Sums {
         }
     }
 
-    /// By tier and number.
+    /// The balances, sorted by tier and lot number.
     pub(super) fn into_balances(self) -> Vec<RecallBalance> {
         let mut all = Vec::from_iter(self.0);
         all.order_by_key(|(_, sum)| sum.tier);
@@ -61,6 +61,7 @@ impl Sums {
 }
 
 fn balance(mut sum: Sum, unit: Unit) -> RecallBalance {
+    // Goods that never arrived are no part of the total.
     let not_received = sum.parts.remove(&Part::NotReceived).unwrap_or_default();
     let part = |part| Quantity::from_millionths(sum.parts.get(&part).copied().unwrap_or_default(), unit);
     RecallBalance {
