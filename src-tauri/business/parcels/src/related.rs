@@ -1,4 +1,4 @@
-//! Tells how a parcel stands to the other parcels of its sale.
+//! Relates a parcel to the other parcels of its sale: split-off parts and replacements.
 
 use base::error::Result;
 use ledger::Subject;
@@ -17,19 +17,16 @@ pub enum ParcelRole {
     Replaced,
 }
 
-/// The order as the shop knows it.
+/// The original order of the sale, which is the only one that the shop knows.
 pub(crate) fn first_of(order: &ConsumerOrder) -> &Subject {
-    order
-        .sale
-        .follows
-        .as_ref()
-        .map_or(&order.order, |follows| &follows.first)
+    let follows = order.sale.follows.as_ref();
+    follows.map_or(&order.order, |follows| &follows.first)
 }
 
 /// Whether it is a replacement, or was split off one.
 pub(crate) fn is_replacement(order: &ConsumerOrder) -> bool {
     let sources = std::iter::successors(order.sale.follows.as_ref(), |follows| {
-        let source = order.further.iter().find(|one| one.order == follows.source)?;
+        let source = order.further.iter().find(|further| further.order == follows.source)?;
         Some(&source.follows)
     });
     sources
@@ -47,10 +44,13 @@ pub(crate) fn role(order: &ConsumerOrder) -> Option<ParcelRole> {
     }
 }
 
-/// The other parcels that the sold goods travel in.
+/// The other parcels that carry the sold goods. Replacements neither are nor have such parts.
 pub(crate) fn other_parts(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ConsumerOrder>> {
     let mut parts = Vec::new();
-    for subject in order.related().filter(|_| !is_replacement(order)) {
+    if is_replacement(order) {
+        return Ok(parts);
+    }
+    for subject in order.related() {
         parts.extend(consumers::read(pending, subject)?);
     }
     parts.retain(|part| part.stage != ParcelStage::Cancelled && !is_replacement(part));
@@ -64,10 +64,6 @@ pub(crate) fn goods_text(parcels: &[ConsumerOrder]) -> String {
         format!("{} × {name}", line.quantity)
     };
     let lines = parcels.iter().flat_map(ConsumerOrder::parcel_lines);
-    Vec::from_iter(
-        lines
-            .filter(|line| line.product.is_some() && line.quantity > 0)
-            .map(text),
-    )
-    .join(", ")
+    let goods = lines.filter(|line| line.product.is_some() && line.quantity > 0);
+    Vec::from_iter(goods.map(text)).join(", ")
 }

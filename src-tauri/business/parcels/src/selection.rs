@@ -81,7 +81,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The orders, each once and oldest first.
+    /// Reads the orders, each once and oldest first. Those that cannot be read become problems.
     pub(crate) fn read(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<Vec<ConsumerOrder>> {
         let mut found = Vec::new();
         let orders = Vec::from_iter(BTreeSet::from_iter(orders));

@@ -1,6 +1,6 @@
-//! Remembers the parcels that this computer has shipped until their papers are saved.
+//! Remembers the parcels that this computer has shipped until their shipping documents are saved.
 //!
-//! The note is written before the shipping is signed, so no crash leaves a parcel without both.
+//! The note is written before the shipment is signed, so after a crash a shipped parcel has its documents or a note.
 
 use base::error::Result;
 use ledger::Subject;
@@ -34,7 +34,7 @@ pub(crate) fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     }
 }
 
-/// A parcel that the carrier has taken needs none any more.
+/// Whether a shipped parcel's documents are still to be saved. A parcel that the carrier has collected needs none.
 pub(crate) fn lacks_papers(workspace: &Workspace, order: &ConsumerOrder, events: &[ParcelEvent]) -> Result<bool> {
     let has_left = events.iter().any(|event| event.status > ParcelStatus::Announced);
     if has_left || order.stage != ParcelStage::Shipped || obstacle(order).is_some() {

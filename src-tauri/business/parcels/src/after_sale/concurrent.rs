@@ -41,11 +41,12 @@ fn lacks_goods(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelR
     Ok(false)
 }
 
+/// Whether two returns have the same position in the order's list, so that neither author knew of the other's return.
 fn were_made_apart(returns: &[(Hash, ParcelReturn)]) -> bool {
     let mut seen = BTreeSet::new();
     returns
         .iter()
-        .filter_map(|(_, one)| one.position)
+        .filter_map(|(_, entry)| entry.position)
         .any(|position| !seen.insert(position))
 }
 

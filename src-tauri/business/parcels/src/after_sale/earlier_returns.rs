@@ -68,12 +68,11 @@ pub(crate) fn add(steps: &mut Plan, order: &Subject, restocking: Restocking) -> 
             Restocking::Stands => BTreeSet::new(),
         };
         for back in &mut lines {
-            let product = sent
-                .sale
-                .lines
-                .get(back.line as usize)
-                .and_then(|line| line.product.clone());
-            if product.zip(back.lot.clone()).is_none_or(|lot| !voided.contains(&lot)) {
+            let sold = sent.sale.lines.get(back.line as usize);
+            let product = sold.and_then(|sold| sold.product.clone());
+            // Only goods whose stock entry was voided are restocked by the return shipment, or they would count twice.
+            let was_voided = product.zip(back.lot.clone()).is_some_and(|lot| voided.contains(&lot));
+            if !was_voided {
                 back.restock = Some(false);
             }
         }

@@ -15,7 +15,7 @@ use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::pieces::field_of;
 
-/// Under the empty target, erased orders to which a computer added personal data before it heard of the erasure.
+/// Erased orders to which a computer added personal data before it heard of the erasure. The target is always empty.
 const ERASED_TOO_EARLY: Role = Role::new("parcel-erased-too-early", &[SubjectType::Order]);
 /// Notes, the reasons of corrections, and the addresses on issued documents.
 const TEXT_FIELDS: [&str; 3] = ["text", "note", "paper_persons"];
@@ -38,7 +38,7 @@ fn records_of(
     let mut records = history(order)?;
     let named = records.iter().flat_map(Record::subjects);
     let papers: BTreeSet<Subject> = named
-        .filter(|one| matches!(one.subject_type(), SubjectType::Shipment | SubjectType::Invoice))
+        .filter(|subject| matches!(subject.subject_type(), SubjectType::Shipment | SubjectType::Invoice))
         .cloned()
         .collect();
     for subject in &papers {
@@ -52,6 +52,28 @@ fn records_of(
     Ok(records)
 }
 
+/// The fields of our own records that may hold personal data and are not erased yet.
+fn personal_fields(workspace: &Workspace, records: &[Record]) -> Result<BTreeSet<FieldId>> {
+    let us = workspace.party();
+    let mut fields = BTreeSet::new();
+    for record in records.iter().filter(|record| *record.party() == us) {
+        let names = || record.commits().iter().map(|field| field.name.as_str());
+        // A note is erased whole, since its other fields are its attachments.
+        let is_note = names().any(|name| name == "text");
+        for name in names() {
+            let mut personal = PERSONAL_FIELDS.iter().chain(&TEXT_FIELDS);
+            let is_personal = is_note || personal.any(|field| *field == field_of(name));
+            if is_personal && !workspace.private.is_erased(&record.id(), name)? {
+                fields.insert(FieldId {
+                    name: name.to_owned(),
+                    record: record.id(),
+                });
+            }
+        }
+    }
+    Ok(fields)
+}
+
 /// Returns how many of the orders had anything to erase.
 pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> {
     // Two devices that import the same export leave one rejected copy of each order.
@@ -62,31 +84,9 @@ pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> 
         }
     }
     let pending = workspace.pending();
-    let us = workspace.party();
     let mut found = Vec::new();
     for order in orders {
-        let mut fields = BTreeSet::new();
-        for record in records_of(&pending, &order, &rejected)?
-            .iter()
-            .filter(|record| *record.party() == us)
-        {
-            let names = || record.commits().iter().map(|field| field.name.as_str());
-            // The other fields of a note are its files.
-            let is_note = names().any(|name| name == "text");
-            for name in names() {
-                let is_personal = is_note
-                    || PERSONAL_FIELDS
-                        .iter()
-                        .chain(&TEXT_FIELDS)
-                        .any(|one| *one == field_of(name));
-                if is_personal && !workspace.private.is_erased(&record.id(), name)? {
-                    fields.insert(FieldId {
-                        name: name.to_owned(),
-                        record: record.id(),
-                    });
-                }
-            }
-        }
+        let fields = personal_fields(workspace, &records_of(&pending, &order, &rejected)?)?;
         if !fields.is_empty() {
             found.push((order, Vec::from_iter(fields)));
         }
@@ -108,6 +108,7 @@ pub(super) fn erase_chosen(workspace: &Workspace, orders: Vec<Subject>) -> Resul
     erase(workspace, orders)
 }
 
+/// Lists an order under [`ERASED_TOO_EARLY`] if its consumer is erased but another personal field is not.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let pending = derivation.pending;
     let private = &derivation.pending.workspace.private;
@@ -116,8 +117,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     };
     let has = |record: &Record, name: &str| record.commits().iter().any(|field| field.name == name);
     let mut records = found.records.iter().map(|decoded| &decoded.stored.record);
-    let entered = records.rfind(|record| has(record, CONSUMER_FIELD));
-    if !entered.map_or(Ok(false), |record| private.is_erased(&record.id(), CONSUMER_FIELD))? {
+    let Some(entered) = records.rfind(|record| has(record, CONSUMER_FIELD)) else {
+        return Ok(());
+    };
+    if !private.is_erased(&entered.id(), CONSUMER_FIELD)? {
         return Ok(());
     }
     for record in records_of(pending, derivation.subject, &BTreeMap::new())? {

@@ -21,14 +21,15 @@ use workspace::records::private::read_private_field;
 
 /// Orders by the [`bucket`] of their consumer's e-mail address and name.
 const PARCEL_PERSON: Role = Role::new("parcel-person", &[SubjectType::Order]);
-/// Under [`ALL`], the orders with a consumer that need no shipping, by the time from which they are kept.
+/// The orders that hold a consumer's data and need no more shipping, under [`ALL`], ranked by the start of their
+/// retention period.
 pub(super) const PARCEL_PERSONAL: Role = Role::new("parcel-personal", &[SubjectType::Order]);
 pub(super) const ALL: &str = "all";
 /// An e-mail address with more names is a platform's or a shop's, and not that of somebody who sends gifts.
 const MAX_NAMES: usize = 3;
 const MIN_PHONE_DIGITS: usize = 7;
 
-/// So short a hash fits many people, and so tells nothing about one.
+/// The first 12 bits of a key's hash. So short a hash fits many people, so the index identifies nobody.
 fn bucket(key: &str) -> String {
     let bytes = *Hash::of(key.as_bytes()).as_bytes();
     format!("{:02x}{:x}", bytes[0], bytes[1] >> 4)
@@ -42,6 +43,7 @@ struct Keys {
     address: Option<String>,
 }
 
+/// Whether two keys are equal; `None` if either is missing.
 fn agree(one: Option<&String>, other: Option<&String>) -> Option<bool> {
     Some(one? == other?)
 }
@@ -63,20 +65,28 @@ impl Keys {
         self.email.iter().chain(&self.name).map(|key| bucket(key)).collect()
     }
 
-    /// Whether both are certainly one person; `None` if nothing but the name suggests it.
+    /// `Some(true)` if both are certainly one person, `Some(false)` if they may be, and `None` if they are not or have
+    /// only the name in common.
     fn is_same(&self, other: &Self, is_email_shared: bool) -> Option<bool> {
         let email = agree(self.email.as_ref(), other.email.as_ref());
         let phone = agree(self.phone.as_ref(), other.phone.as_ref());
-        let is_near = phone == Some(true) || agree(self.address.as_ref(), other.address.as_ref()) == Some(true);
-        let is_alike = is_near && agree(self.name.as_ref(), other.name.as_ref()) == Some(true);
-        match email {
-            Some(true) => Some(is_alike || !is_email_shared),
-            _ => is_alike.then_some(email.is_none() && phone != Some(false)),
+        let shares_phone_or_address =
+            phone == Some(true) || agree(self.address.as_ref(), other.address.as_ref()) == Some(true);
+        let is_alike = shares_phone_or_address && agree(self.name.as_ref(), other.name.as_ref()) == Some(true);
+        if email == Some(true) {
+            // An address that many people share proves nothing by itself.
+            return Some(is_alike || !is_email_shared);
         }
+        if !is_alike {
+            return None;
+        }
+        // Another e-mail address or phone number leaves a doubt.
+        Some(email.is_none() && phone != Some(false))
     }
 }
 
-/// The consumer of an order, and from when the period for keeping them runs; not while it waits to be shipped.
+/// The consumer of an order and the start of their retention period, which is `None` while the order waits to be
+/// shipped.
 fn consumer_of(
     pending: &PendingView<'_>,
     order: &Subject,
@@ -85,8 +95,9 @@ fn consumer_of(
 ) -> Result<Option<(Consumer, Option<Time>)>> {
     if let Some(order) = current {
         let ordered = || parse_day(&order.sale.ordered_on, "ordered").and_then(end_of);
-        let since = (!matches!(order.stage, ParcelStage::ToShip | ParcelStage::OnHold))
-            .then_some(order.shipped_at.map_or_else(ordered, Ok)?);
+        let start = order.shipped_at.map_or_else(ordered, Ok)?;
+        let awaits_shipping = matches!(order.stage, ParcelStage::ToShip | ParcelStage::OnHold);
+        let since = if awaits_shipping { None } else { Some(start) };
         return Ok(order.consumer.map(|who| (who, since)));
     }
     if matches!(&*found.entry.state, State::Order(state) if state.void) {
@@ -183,19 +194,20 @@ pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
     let all = candidates(&pending, &person, chosen.clone().unwrap_or_default())?;
     let same_email = all.iter().filter(|(keys, _)| keys.email == person.email);
     let is_email_shared = same_email.map(|(keys, _)| &keys.name).collect::<BTreeSet<_>>().len() > MAX_NAMES;
-    let orders = all.into_iter().filter_map(|(keys, one)| {
-        let is_certain = match &chosen {
-            Some(chosen) => chosen.contains(&one.order) || person.is_same(&keys, is_email_shared)?,
-            // The name and address at hand may be those of somebody who got a gift.
-            None => person.is_same(&keys, is_email_shared)? && !is_email_shared && keys.email == person.email,
+    let mut orders = Vec::new();
+    for (keys, mut found) in all {
+        let is_chosen = chosen.as_ref().is_some_and(|chosen| chosen.contains(&found.order));
+        found.is_certain = match person.is_same(&keys, is_email_shared) {
+            _ if is_chosen => true,
+            None => continue,
+            Some(is_same) if chosen.is_some() => is_same,
+            // A search by e-mail trusts only that address: the name may be that of somebody who got a gift.
+            Some(is_same) => is_same && !is_email_shared && keys.email == person.email,
         };
-        Some(ParcelPerson { is_certain, ..one })
-    });
-    let mut orders = Vec::from_iter(orders);
-    for one in &mut orders {
-        if let Some(order) = consumers::read(&pending, &one.order)? {
-            one.is_recalled = returns::returnable(&pending, &order)?.iter().any(returns::is_recalled);
+        if let Some(order) = consumers::read(&pending, &found.order)? {
+            found.is_recalled = returns::returnable(&pending, &order)?.iter().any(returns::is_recalled);
         }
+        orders.push(found);
     }
     Ok(ParcelErasure {
         orders,

@@ -38,6 +38,7 @@ const COLUMNS: [&str; 12] = [
     "email", "name", "language", "street", "postcode", "town", "country", "phone", "shop", "order", "ordered", "goods",
 ];
 
+/// The countries where English is spoken, and not merely the fallback for a language that we lack.
 const ENGLISH: [&str; 8] = ["AU", "CA", "GB", "IE", "MT", "NZ", "SG", "US"];
 
 /// A recall in a consumer's language.
@@ -47,19 +48,16 @@ pub struct ConsumerNotice {
     pub paragraphs: Vec<String>,
 }
 
-/// The terms of all recalls that reach these lots.
+/// The terms of all recalls that reach these lots, safety hazards before quality defects.
 fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>> {
     let mut all = Vec::new();
     let mut goods = lots.to_vec();
     for lot in lots {
-        goods.extend(
-            workspace
-                .confirmed_state(lot)?
-                .map(|state| state.links())
-                .unwrap_or_default(),
-        );
+        if let Some(state) = workspace.confirmed_state(lot)? {
+            goods.extend(state.links());
+        }
     }
-    // Ours first: they name our contact, and one of a supplier's goods is not on the ledger.
+    // Our own cases come first: they name our contact, and our recall of a supplier's goods is not on the ledger.
     for case in recall_cases::all(workspace)? {
         let is_named = |one: &Subject| case.details.scope.subjects.iter().any(|named| named == one.as_str());
         if case.status() != RecallStatus::Withdrawn && goods.iter().any(is_named) {
@@ -121,11 +119,17 @@ pub fn recall_notice(workspace: &Workspace, lots: &[Subject], language: &str) ->
 struct Recipient {
     shop: LocalText,
     order: ConsumerOrder,
-    /// Quantities and names, each with its lot if that is known.
-    goods: Vec<(Decimal, String, Option<String>)>,
+    goods: Vec<RecalledGoods>,
 }
 
-/// The lines of a shop by order.
+struct RecalledGoods {
+    count: Decimal,
+    name: String,
+    /// `None` if the lot is unknown.
+    lot: Option<String>,
+}
+
+/// Groups the recalled goods that went to a shop's consumers by order.
 fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeMap<Subject, Vec<&'a ImpactLine>>> {
     let mut orders = BTreeMap::<_, Vec<_>>::new();
     for line in lines.iter().filter(|line| line.quantity.value > 0) {
@@ -160,10 +164,10 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
                 continue;
             };
             let language = Wording(language_of(&order.sale.country)).language();
-            let goods = lines.iter().map(|line| {
-                let count = Decimal::from_minor(line.quantity.value, line.quantity.scale.into());
-                let lot = line.goods.lot.is_some().then(|| line.goods.numbers());
-                (count, in_language(&line.goods.name, language).to_owned(), lot)
+            let goods = lines.iter().map(|line| RecalledGoods {
+                count: Decimal::from_minor(line.quantity.value, line.quantity.scale.into()),
+                name: in_language(&line.goods.name, language).to_owned(),
+                lot: line.goods.lot.is_some().then(|| line.goods.numbers()),
             });
             found.push(Recipient {
                 shop: shop.clone(),
@@ -179,20 +183,18 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
 fn by_sale(parcels: Vec<Recipient>) -> Vec<Recipient> {
     let mut sales = BTreeMap::<_, Recipient>::new();
     for parcel in parcels {
-        let person = parcel
-            .order
-            .consumer
-            .as_ref()
-            .map(|who| [&who.name, &who.email].map(|text| text.to_lowercase()));
+        let consumer = parcel.order.consumer.as_ref();
+        let person = consumer.map(|who| (who.name.to_lowercase(), who.email.to_lowercase()));
         let key = (first_of(&parcel.order).clone(), person);
         let Some(known) = sales.get_mut(&key) else {
             sales.insert(key, parcel);
             continue;
         };
-        for (count, name, lot) in parcel.goods {
-            match known.goods.iter_mut().find(|one| one.1 == name && one.2 == lot) {
-                Some((sum, ..)) => *sum = *sum + count,
-                None => known.goods.push((count, name, lot)),
+        for added in parcel.goods {
+            let is_same = |goods: &RecalledGoods| goods.name == added.name && goods.lot == added.lot;
+            match known.goods.iter_mut().find(|goods| is_same(goods)) {
+                Some(goods) => goods.count = goods.count + added.count,
+                None => known.goods.push(added),
             }
         }
         if parcel.order.shipped_at > known.order.shipped_at {
@@ -210,16 +212,26 @@ pub(super) fn orders_to_reach(workspace: &Workspace) -> Result<BTreeSet<Subject>
         .filter(|case| case.status() == RecallStatus::Open)
     {
         let page = recall::cases::page::read(workspace, &case.details.id)?;
-        orders.extend(recipients(workspace, &page)?.into_iter().map(|one| one.order.order));
+        orders.extend(
+            recipients(workspace, &page)?
+                .into_iter()
+                .map(|recipient| recipient.order.order),
+        );
     }
     Ok(orders)
 }
 
+/// The languages in which the notice is needed. Belgium, Switzerland and Luxembourg have more than one.
 fn languages(recipients: &[Recipient]) -> Vec<String> {
-    let countries: BTreeSet<&str> = recipients.iter().map(|one| one.order.sale.country.as_str()).collect();
+    let countries: BTreeSet<&str> = recipients
+        .iter()
+        .map(|recipient| recipient.order.sale.country.as_str())
+        .collect();
     let mut all: BTreeSet<&str> = countries.iter().map(|country| language_of(country)).collect();
     for (country, further) in [("BE", "fr"), ("CH", "fr"), ("CH", "it"), ("LU", "de")] {
-        all.extend(countries.contains(country).then_some(further));
+        if countries.contains(country) {
+            all.insert(further);
+        }
     }
     all.into_iter().map(str::to_owned).collect()
 }
@@ -231,7 +243,7 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
     let untranslated = languages
         .iter()
         .filter(|language| !Wording(language).is_translated(&page.summary.terms));
-    let mut countries = BTreeSet::from_iter(recipients.iter().map(|one| one.order.sale.country.clone()));
+    let mut countries = BTreeSet::from_iter(recipients.iter().map(|recipient| recipient.order.sale.country.clone()));
     countries.retain(|country| language_of(country) == "en" && !ENGLISH.contains(&country.as_str()));
     let mut summary = ParcelRecall {
         in_english: Vec::from_iter(countries),
@@ -242,7 +254,7 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
     let mut sales = BTreeSet::new();
     for Recipient { order, goods, .. } in &recipients {
         let consumer = order.consumer.as_ref();
-        summary.untraced += u32::from(goods.iter().any(|(.., lot)| lot.is_none()));
+        summary.untraced += u32::from(goods.iter().any(|goods| goods.lot.is_none()));
         summary.orders += u32::from(sales.insert(first_of(order)));
         summary.erased += u32::from(consumer.is_none());
         summary.without_email +=
@@ -251,7 +263,8 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
     Ok(summary)
 }
 
-/// An erased consumer keeps a row: the shop may still reach them by the order's number.
+/// A ZIP file with the notices and the mailing list. An erased consumer keeps a row, since the shop may still reach
+/// them by the order's number.
 pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
     let page = recall::cases::page::read(workspace, id)?;
@@ -262,7 +275,7 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
     if recipients.is_empty() {
         return Err(ErrorCode::RecallNoCustomer.into());
     }
-    recipients.order_by_key(|one| language_of(&one.order.sale.country));
+    recipients.order_by_key(|recipient| language_of(&recipient.order.sale.country));
     let mut files = recall::cases::files::consumer_notices(workspace, &page, &languages(&recipients))?;
     let unknown = translate(language, "after-sale.list.lot-unknown", &[]);
     let row = |Recipient { shop, order, goods }| {
@@ -270,9 +283,9 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
         let who = order.consumer.unwrap_or_default();
         let sale = order.sale;
         let wording = Wording(language_of(&sale.country));
-        let goods = goods
-            .iter()
-            .map(|(count, name, lot)| format!("{count} × {name} ({})", lot.as_ref().unwrap_or(&unknown)));
+        let goods = goods.iter().map(|RecalledGoods { count, name, lot }| {
+            format!("{count} × {name} ({})", lot.as_ref().unwrap_or(&unknown))
+        });
         let street = [who.company]
             .into_iter()
             .chain(who.street)
@@ -300,14 +313,10 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
             .into(),
         rows: recipients.into_iter().map(row).collect(),
     };
-    files.push((
-        "consumers.xlsx".to_owned(),
-        list_file::xlsx(&sheet).map_err(UserError::bad_reply)?,
-    ));
+    let workbook = list_file::xlsx(&sheet).map_err(UserError::bad_reply)?;
+    files.push(("consumers.xlsx".to_owned(), workbook));
     files.push(("consumers.csv".to_owned(), list_file::csv(&sheet, language)?));
     let name = file_name("recall-consumers", &page.summary.number, "zip");
-    Ok(GeneratedFile::inline(
-        name,
-        &zip_files(files).map_err(UserError::bad_reply)?,
-    ))
+    let archive = zip_files(files).map_err(UserError::bad_reply)?;
+    Ok(GeneratedFile::inline(name, &archive))
 }

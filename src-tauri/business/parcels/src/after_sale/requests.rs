@@ -19,7 +19,7 @@ use workspace::records::merge::rows;
 use workspace::records::shape::{Shape, Sides};
 use workspace::signing::review::sign_changes;
 
-/// Requests of one order, which bounds what the holder of a slip can make us store.
+/// The most requests for one order, which bounds what the holder of a packing slip can make us store.
 const MAX_REQUESTS: usize = 5;
 
 /// Earlier requests are kept, because the time of the first decides whether a withdrawal was in time.
@@ -35,7 +35,8 @@ impl Details for Requests {
     const MERGE: Merge = Merge::Fields(&Shape::Computed(all_requests));
 }
 
-/// Keeps the requests of both. They stay open unless the one who closed them had seen them all.
+/// Merges two concurrent versions, keeping the requests of both. The result stays open unless whoever closed a version
+/// had seen every request.
 fn all_requests([_, ours, theirs]: Sides<'_>) -> Value {
     let known = rows(&theirs["all"]);
     let added = rows(&ours["all"]).iter().filter(|request| !known.contains(request));
@@ -108,13 +109,15 @@ impl ReturnForm {
             }
         }
         let lines = Vec::from_iter(lines.into_iter().filter(|(_, quantity)| *quantity > 0));
-        reason
-            .filter(|_| !lines.is_empty())
-            .map(|reason| Self { reason, lines })
+        if lines.is_empty() {
+            return None;
+        }
+        Some(Self { reason: reason?, lines })
     }
 }
 
-/// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
+/// Stores a request and returns its receipt; `None` if it is refused. A request after the withdrawal period is stored
+/// too, since the seller decides on it.
 pub(crate) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
     let unreturned = unreturned_lines(order);
     let is_returnable = |&(index, quantity): &(u32, u32)| {

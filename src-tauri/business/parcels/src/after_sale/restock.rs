@@ -27,16 +27,21 @@ use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::Plan;
 
+/// One piece, in the millionths in which stock is counted.
 const PIECE: i64 = 1_000_000;
 
-/// Millionths of a lot.
+/// The code for a box in UN/ECE Recommendation 21.
+const BOX: &str = "BX";
+
+/// How much of a lot comes back, in millionths of its unit.
 #[derive(Default)]
 struct Back {
     all: i64,
     written_off: i64,
 }
 
-/// What a parcel holds for an ordered product: that product and, if it is short, what was packed beyond the order.
+/// The contents of a parcel that stand for an ordered product. If too little of that product was packed, any product
+/// packed beyond the order counts as its substitute.
 pub(crate) fn packed_for<'a>(
     order: &ConsumerOrder,
     contents: &'a [ParcelContent],
@@ -79,6 +84,7 @@ fn by_lot(
                 named.insert(content.lot.clone());
             }
         }
+        // The lot that the clerk has named is used up first.
         contents.order_by_key(|content| !named.contains(&content.lot));
         for content in sold
             .product
@@ -92,7 +98,9 @@ fn by_lot(
             let back = lots.entry((content.lot.clone(), content.quantity.unit)).or_default();
             let share = wanted.min(held.map_or(0, |(left, _)| left) - back.all);
             back.all += share;
-            back.written_off += share * i64::from(line.restock == Some(false));
+            if line.restock == Some(false) {
+                back.written_off += share;
+            }
             wanted -= share;
         }
         if wanted > 0 {
@@ -124,7 +132,7 @@ fn return_of(lots: BTreeMap<(Subject, Unit), Back>, parcel: &Subject, plan: Ship
     Return {
         plan,
         at,
-        package_kind: "BX",
+        package_kind: BOX,
         goods,
         notes: Vec::new(),
         write_offs,
@@ -199,7 +207,8 @@ pub(super) fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &Parcel
         time: state.last.map_or(entry.at, |last| last.max(entry.at)),
         zone: start_of(today(steps.after()))?.zone,
     };
-    // Goods leave only a shipment that has ended. An undelivered one ends with the shop, at our own place.
+    // Goods can be taken only out of a shipment that has ended, so its delivery is signed first. An undelivered parcel
+    // is recorded as delivered to the shop, at our own address.
     let payloads = match (state.stage, entry.reason) {
         (Stage::Delivered, _) => Vec::new(),
         (_, ParcelReturnReason::Undelivered) => {

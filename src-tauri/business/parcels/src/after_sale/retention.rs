@@ -25,10 +25,10 @@ use workspace::signing::review::sign_changes;
 /// A shorter period would erase parcels that are under way.
 const DAYS: RangeInclusive<u32> = 30..=7_300;
 const PAGE_SIZE: u32 = 1_000;
-/// A terminal command ends before the first look.
+/// Long enough that a terminal command ends before the first check.
 const CHECK_INTERVAL: Duration = Duration::from_secs(300);
 
-/// Details about our firm: the period in days, or 0.
+/// The firm's retention period in days; 0 if consumers are never erased automatically.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Period(u32);
 
@@ -42,6 +42,7 @@ fn saved(workspace: &Workspace) -> Result<u32> {
     Ok(details::read(workspace, &Subject::party(&workspace.party()))?.map_or(0, |period: Period| period.0))
 }
 
+/// The orders whose retention period of `days` has ended, except those whose consumer an open recall must reach.
 fn older_orders(workspace: &Workspace, days: u32, now: Time) -> Result<Vec<Subject>> {
     let mut orders = Vec::new();
     if days == 0 {
@@ -56,12 +57,8 @@ fn older_orders(workspace: &Workspace, days: u32, now: Time) -> Result<Vec<Subje
     loop {
         let known = orders.len();
         let page = PARCEL_PERSONAL.page(workspace, ALL, saturating_u32(known as u64), PAGE_SIZE)?;
-        orders.extend(
-            page.rows
-                .into_iter()
-                .take_while(|row| row.rank < before)
-                .map(|row| row.subject),
-        );
+        let expired = page.rows.into_iter().take_while(|row| row.rank < before);
+        orders.extend(expired.map(|row| row.subject));
         if orders.len() < known + PAGE_SIZE as usize {
             break;
         }
@@ -102,7 +99,8 @@ pub fn erase_expired(workspace: &Workspace) -> Result<()> {
     let Some((days, head)) = if_here(saved(workspace))?.zip(workspace.node.head()) else {
         return Ok(());
     };
-    // A clock that has jumped ahead must erase nobody. Blocks take no such time unasked.
+    // A clock that has jumped ahead must not erase consumers early, so it is trusted for at most a week beyond the
+    // newest block.
     let now = workspace.clock.now().min(head.time.plus_millis(7 * DAY_MILLIS));
     let older = older_orders(workspace, days, now)?;
     if !older.is_empty() {
@@ -111,7 +109,7 @@ pub fn erase_expired(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Starts the thread that does so once a day, while the keys are unlocked.
+/// Starts the thread that calls [`erase_expired`] once a day, while the keys are unlocked.
 pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("retention", move |shutdown| {
         let mut last = None;

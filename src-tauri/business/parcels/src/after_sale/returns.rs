@@ -28,7 +28,7 @@ use workspace::records::private::read_private_field;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SignResult;
 
-/// Unlike other details, all that are not void count.
+/// Unlike other details, each version is a return of its own, and counts until it is voided.
 impl Details for ParcelReturn {
     const NAME: &'static str = RETURN_FIELD;
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
@@ -46,17 +46,18 @@ pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(
             found.push((record.id(), one.ok_or(ErrorCode::DetailsNotHere)?));
         }
     }
-    found.order_by_key(|(_, one)| one.at);
+    found.order_by_key(|(_, entry)| entry.at);
     Ok(found)
 }
 
-/// The position of an entry whose author knows of all these.
+/// The position of a new return in the order's list. Equal positions reveal returns that were booked concurrently.
 fn next_position(booked: &[(Hash, ParcelReturn)]) -> u32 {
-    let last = booked.iter().filter_map(|(_, one)| one.position).max();
+    let last = booked.iter().filter_map(|(_, earlier)| earlier.position).max();
     last.unwrap_or_default().saturating_add(1)
 }
 
-/// The lines of which `sent` gives any pieces, each with its product and what is not back yet. Their lots are left out.
+/// The lines that were sent, each with its product and the quantity that has not come back. `sent` gives a line's sent
+/// quantity. The lots are not filled in.
 fn lines_out(
     order: &ConsumerOrder,
     sent: impl Fn(&ShopLine, &ShopLineCount) -> u32,
@@ -88,13 +89,10 @@ pub(crate) fn unreturned_lines(order: &ConsumerOrder) -> Vec<(Subject, ParcelRet
     })
 }
 
-/// A line that the shop has sent ahead comes back only if it is named.
+/// Whether a line belongs to our parcel. One that the shop sent ahead does not, and is never proposed for return.
 fn is_in_parcel(order: &ConsumerOrder, line: u32) -> bool {
-    order
-        .sale
-        .lines
-        .get(line as usize)
-        .is_some_and(|line| line.product.is_some())
+    let sold = order.sale.lines.get(line as usize);
+    sold.is_some_and(|sold| sold.product.is_some())
 }
 
 /// The order with the shipment, if any, by which a line has left our stock.
@@ -105,11 +103,8 @@ pub(super) fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u3
             sold.product = order.sale.product_ahead(sold).or(sold.product.as_ref()).cloned();
         }
         let booked = elsewhere::read(pending, &order.order)?;
-        let product = sent
-            .sale
-            .lines
-            .get(line as usize)
-            .and_then(|line| line.product.as_ref());
+        let sold = sent.sale.lines.get(line as usize);
+        let product = sold.and_then(|sold| sold.product.as_ref());
         sent.shipment = product.and_then(|product| booked.shipment_of(product)).cloned();
     }
     Ok(sent)
@@ -139,6 +134,7 @@ pub(super) fn is_recalled(open: &ParcelReturnable) -> bool {
     open.left > 0 && !open.recalled.is_empty()
 }
 
+/// The lines that can be returned, each with the lots that it may be of and those that are recalled.
 pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelReturnable>> {
     let mut lines = Vec::new();
     let in_parcel = packed::contents(pending, order)?;
@@ -152,11 +148,8 @@ pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Re
         let packed = restock::packed_for(&sent, contents, &product).into_iter();
         let mut lots = Vec::from_iter(BTreeSet::from_iter(packed.map(|content| content.lot.clone())));
         if sent.shipment.is_none() {
-            lots.extend(
-                restock::stocks_of(pending.workspace, &product)?
-                    .into_values()
-                    .map(|stock| stock.lot),
-            );
+            let stocks = restock::stocks_of(pending.workspace, &product)?;
+            lots.extend(stocks.into_values().map(|stock| stock.lot));
         }
         let numbers = lots.iter().map(|lot| carton_number(pending, lot));
         open.lots = Vec::from_iter(numbers.collect::<Result<BTreeSet<_>>>()?);
@@ -166,7 +159,8 @@ pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Re
     Ok(lines)
 }
 
-/// What the consumer has announced, or else what is recalled, or else everything.
+/// The proposed reason and lines of a return: what the consumer has requested, or else what is recalled, or else
+/// everything.
 fn proposal(
     pending: &PendingView<'_>,
     order: &ConsumerOrder,
@@ -184,38 +178,44 @@ fn proposal(
         None if order.shipment.is_some() && open.iter().any(is_recalled) => Reason::Recall,
         None => Reason::Withdrawal,
     };
-    // Goods that are named have come back, whatever the carrier said.
+    // If the clerk enters returned goods, the parcel is not lost, whatever the carrier said.
     let is_found = reason == Reason::Lost && entry.lines.iter().flatten().any(|back| back.quantity > 0);
     let reason = entry
         .reason
         .unwrap_or(if is_found { Reason::Undelivered } else { reason });
-    let lines = open
-        .iter()
-        .filter(|one| is_in_parcel(order, one.line))
-        .filter_map(|one| {
-            let quantity = match request.as_ref().filter(|_| reason != Reason::Lost) {
-                Some(request) => request.lines.iter().find(|(line, _)| *line == one.line)?.1,
-                None if reason == Reason::Recall && open.iter().any(is_recalled) && !is_recalled(one) => 0,
-                None => one.left,
-            };
-            Some(ParcelReturnLine {
-                line: one.line,
-                quantity: quantity.min(one.left),
-                restock: None,
-                lot: None,
-            })
+    // Nothing comes back from a lost parcel, so a request does not limit what is refunded.
+    let request = request.filter(|_| reason != Reason::Lost);
+    let takes_only_recalled = reason == Reason::Recall && open.iter().any(is_recalled);
+    let mut lines = Vec::new();
+    for sent in open.iter().filter(|sent| is_in_parcel(order, sent.line)) {
+        let quantity = match &request {
+            Some(request) => match request.lines.iter().find(|(line, _)| *line == sent.line) {
+                Some((_, requested)) => *requested,
+                None => continue,
+            },
+            None if takes_only_recalled && !is_recalled(sent) => 0,
+            None => sent.left,
+        };
+        lines.push(ParcelReturnLine {
+            line: sent.line,
+            quantity: quantity.min(sent.left),
+            restock: None,
+            lot: None,
         });
-    Ok((reason, lines.collect()))
+    }
+    Ok((reason, lines))
 }
 
-/// What was paid for so many of a line, with VAT. Differences of it add up to the line without a rounding error.
+/// What was paid for `quantity` pieces of a line, with VAT. A partial refund is the difference of two such values, so
+/// that all refunds add up to the line without a rounding error.
 fn paid_for(line: &ShopLine, quantity: u32) -> i64 {
     let quantity = quantity.min(line.quantity);
     let share = (i128::from(line.net) + i128::from(line.vat)) * i128::from(quantity) / i128::from(line.quantity.max(1));
     i64::try_from(share).unwrap_or(i64::MAX)
 }
 
-/// Checks the lines, and returns what was paid for them. Goods that were sent again come back first, and for nothing.
+/// Checks the returned lines, and returns what was paid for them. Free replacements count as returned first, and earn
+/// no refund.
 fn value_of(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelReturnLine]) -> Result<i64> {
     let sale = &order.sale;
     let unreplaced = order.unreplaced_lines();
@@ -267,6 +267,7 @@ fn refund_day(workspace: &Workspace, order: &ConsumerOrder, entered: Option<&str
     Ok(Some(day.to_string()))
 }
 
+/// The year of the last return, if that was before the current year.
 fn earlier_year(workspace: &Workspace, booked: &[(Hash, ParcelReturn)]) -> Result<Option<i32>> {
     let Some((_, last)) = booked.last() else {
         return Ok(None);
@@ -278,22 +279,17 @@ fn earlier_year(workspace: &Workspace, booked: &[(Hash, ParcelReturn)]) -> Resul
     Ok(Some(day.year()).filter(|year| *year < days::today(workspace).year()))
 }
 
-/// Shipping elsewhere took nothing off the books, so such goods are added only on request.
+/// Fills in whether a returned line is restocked, and its lot if only one is possible. Defective and recalled goods are
+/// not restocked by default. Nor are goods shipped elsewhere, which were never deducted, unless a lot is named.
 fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, open: &[ParcelReturnable]) {
-    let mut recalled = open
-        .iter()
-        .filter(|open| open.line == back.line)
-        .flat_map(|open| &open.recalled);
+    let returnable = open.iter().find(|open| open.line == back.line);
+    let mut recalled = returnable.iter().flat_map(|open| &open.recalled);
     let is_unsafe = recalled.any(|lot| back.lot.as_ref().is_none_or(|named| named == lot));
     let is_sound = !is_unsafe && !matches!(reason, Reason::Defect | Reason::Recall);
     let is_restocked = *back
         .restock
         .get_or_insert(is_sound && (order.shipment.is_some() || back.lot.is_some()));
-    let lots = open
-        .iter()
-        .find(|open| open.line == back.line)
-        .map(|open| open.lots.as_slice());
-    if let Some([only]) = lots.filter(|_| is_restocked) {
+    if is_restocked && let Some([only]) = returnable.map(|open| open.lots.as_slice()) {
         back.lot.get_or_insert_with(|| only.clone());
     }
 }
@@ -311,6 +307,7 @@ fn is_last_out(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool>
     Ok(true)
 }
 
+/// Works out the next return from what the clerk has entered, and proposes whatever is not entered.
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
     let sale = order.paid_sale();
     let booked = booked(pending, &order.order)?;
@@ -326,7 +323,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     for back in &mut lines {
         // Scripts may name a lot by its number on the ledger.
         if let Some(number) = &mut back.lot
-            && open.iter().all(|one| !one.lots.contains(number))
+            && open.iter().all(|open| !open.lots.contains(number))
             && let Ok(lot) = SubjectType::Lot.subject(&pending.workspace.party(), number.as_str())
         {
             *number = carton_number(pending, &lot)?;
@@ -341,22 +338,30 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
                 .any(|back| (back.line, back.quantity) == (open.line, open.left))
     };
     let is_whole = lines.iter().any(|back| is_in_parcel(order, back.line))
-        && open.iter().filter(|one| is_in_parcel(order, one.line)).all(is_back);
-    // Directive 2011/83/EU, Article 13: all payments, delivery included. Who keeps a part would have paid that anyway.
+        && open.iter().filter(|open| is_in_parcel(order, open.line)).all(is_back);
+    // A whole return also refunds the delivery charge (Directive 2011/83/EU, Article 13). A consumer who keeps a part
+    // would have paid that charge anyway.
     let of_lines = sale.lines.iter().map(|line| paid_for(line, line.quantity));
-    let delivery =
-        of_lines.fold(sale.amounts.total, i64::saturating_sub) * i64::from(is_whole && is_last_out(pending, order)?);
-    let paid = sale.amounts.total * i64::from(sale.is_paid || sale.refunded_in_shop > 0);
+    let delivery = if is_whole && is_last_out(pending, order)? {
+        of_lines.fold(sale.amounts.total, i64::saturating_sub)
+    } else {
+        0
+    };
+    let was_paid = sale.is_paid || sale.refunded_in_shop > 0;
+    let paid = if was_paid { sale.amounts.total } else { 0 };
     let most = (paid - sale.refunded_here).max(0);
     // A parcel that was refunded as lost may turn up again.
     let for_loss = booked
         .iter()
-        .filter(|(_, one)| one.reason == Reason::Lost)
-        .map(|(_, one)| one.refund);
+        .filter(|(_, earlier)| earlier.reason == Reason::Lost)
+        .map(|(_, earlier)| earlier.refund);
     let due = for_loss.fold(goods.saturating_add(delivery), i64::saturating_sub);
-    lines.retain(|_| !is_lost);
+    if is_lost {
+        // The goods are refunded, but none come back.
+        lines.clear();
+    }
     let refund = entry.refund.unwrap_or_else(|| due.clamp(0, most));
-    let after = booked.iter().map(|(_, one)| one.at.plus_millis(1));
+    let after = booked.iter().map(|(_, earlier)| earlier.at.plus_millis(1));
     Ok(ParcelReturns {
         currency: sale.currency.clone(),
         paid,
@@ -392,6 +397,7 @@ fn sign(workspace: &Workspace, steps: Plan, order: Subject) -> Result<SignResult
     Ok(signed)
 }
 
+/// Books a return. `seen` is the number of returns that the clerk saw, so that a colleague's is not booked again.
 pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry, seen: u32) -> Result<SignResult> {
     let pending = workspace.pending();
     let order = find_order(&pending, order)?;
@@ -410,6 +416,7 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
     sign(workspace, steps, order.order)
 }
 
+/// Changes the refund or day of a booked return. With neither given, voids the return and its stock movements.
 pub(super) fn correct(
     workspace: &Workspace,
     order: &str,
@@ -428,11 +435,8 @@ pub(super) fn correct(
     let mut steps = Plan::new(workspace);
     if let Some(refund) = refund.or(day.map(|_| wrong.refund)) {
         wrong.day = refund_day(steps.after(), &known, day)?.or(wrong.day);
-        wrong.refund = check_refund(
-            refund,
-            sale.amounts.total - sale.refunded_here + wrong.refund,
-            &sale.currency,
-        )?;
+        let most = sale.amounts.total - sale.refunded_here + wrong.refund;
+        wrong.refund = check_refund(refund, most, &sale.currency)?;
         wrong.position = Some(next_position(&booked(&pending, &order)?));
         // A plain void, which leaves the goods where they are.
         steps.add_void(Void::of(&Step::read(steps.after(), &id)?.record)?)?;
@@ -451,7 +455,10 @@ pub(super) fn take_back_goods(steps: &mut Plan, original: &Step) -> Result<()> {
     };
     let wrong = ParcelReturn::deserialize(value).map_err(UserError::bad_reply)?;
     let all = booked(&steps.after().pending(), &note.about)?;
-    if !wrong.lines.is_empty() && all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty()) {
+    let has_later_goods = all
+        .iter()
+        .any(|(_, other)| other.at > wrong.at && !other.lines.is_empty());
+    if !wrong.lines.is_empty() && has_later_goods {
         return Err(ErrorCode::AfterSaleStands.into());
     }
     let taken = wrong.records.iter().rev().try_for_each(|id| steps.take_back(id));

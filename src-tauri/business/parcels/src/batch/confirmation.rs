@@ -17,7 +17,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
 
-/// Whether one of several parcels holds none of the shop's lines. Its row would confirm the whole order.
+/// Whether this is one of several parcels and holds none of the shop's lines. Such a parcel gets no row, which the shop
+/// would take as confirming the whole order.
 fn is_only_accessory(order: &ConsumerOrder) -> bool {
     let is_sold = |line: &ShopLine| line.product.is_some() && line.as_sold().is_some();
     !order.further.is_empty() && !order.parcel_lines().iter().any(is_sold)
@@ -29,24 +30,28 @@ fn carrier_of<'a>(
     shop: &'a Shop,
     typed: Option<&'a str>,
 ) -> std::result::Result<&'a str, &'static str> {
-    let carriers = [order.numbers.carrier.as_deref(), shop.carrier.as_deref(), typed];
-    match carriers
-        .into_iter()
-        .flatten()
-        .map(str::trim)
-        .find(|name| !name.is_empty())
-    {
-        _ if is_replacement(order) => Err("parcel-batch.confirm-replacement"),
-        _ if order.paid_sale().is_cancelled => Err("parcel-batch.cancelled"),
-        _ if is_only_accessory(order) => Err("parcel-batch.confirm-accessory"),
-        _ if order.shipment.is_none() => Err("parcel-batch.not-shipped"),
-        _ if order.numbers.tracking.is_none() => Err("parcel-batch.no-number"),
-        carrier => carrier.ok_or("parcel-batch.no-carrier"),
+    if is_replacement(order) {
+        return Err("parcel-batch.confirm-replacement");
     }
+    if order.paid_sale().is_cancelled {
+        return Err("parcel-batch.cancelled");
+    }
+    if is_only_accessory(order) {
+        return Err("parcel-batch.confirm-accessory");
+    }
+    if order.shipment.is_none() {
+        return Err("parcel-batch.not-shipped");
+    }
+    if order.numbers.tracking.is_none() {
+        return Err("parcel-batch.no-number");
+    }
+    let carriers = [order.numbers.carrier.as_deref(), shop.carrier.as_deref(), typed];
+    let mut names = carriers.into_iter().flatten().map(str::trim);
+    names.find(|name| !name.is_empty()).ok_or("parcel-batch.no-carrier")
 }
 
-/// Open while the shop may read the order's ID as a number: its plug-in does so beside one that numbers the orders, and
-/// would then complete another customer's order.
+/// Asks whether a WooCommerce shop identifies orders by ID or by number, if the two differ and the user has not said.
+/// With the wrong key, its tracking plug-in would complete another customer's order.
 fn key_question(order: &ConsumerOrder, shop: &Shop) -> Option<ShopKeyQuestion> {
     let sale = order.paid_sale();
     let id = sale.platform_id.as_ref()?;

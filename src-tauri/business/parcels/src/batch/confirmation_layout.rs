@@ -30,6 +30,7 @@ enum Field {
     OtherCarrier,
     Tracking,
     Link,
+    // The day of shipping, in this `strftime` format.
     Day(&'static str),
     /// 1 for shipped, 2 for shipped in part.
     Progress,
@@ -102,7 +103,7 @@ pub(super) fn layout_of(shop: &Shop) -> Layout {
                 ("Tracking Number", Tracking),
             ],
         },
-        // These are pasted into the platform's template. As CSV, Excel would round their long numbers.
+        // The user pastes these rows into the platform's template. From a CSV file, Excel would round the long numbers.
         "dianxiaomi" | "aliexpress" => Layout {
             extension: "xlsx",
             columns: vec![
@@ -160,11 +161,8 @@ impl Layout {
             Field::Fixed(text) => Some(text.to_owned()),
         };
         let row = |line: Option<&ShopLine>| {
-            Vec::from_iter(
-                self.columns
-                    .iter()
-                    .map(|(_, field)| Cell::Text(value(*field, line).unwrap_or_default())),
-            )
+            let cell = |field: Field| Cell::Text(value(field, line).unwrap_or_default());
+            Vec::from_iter(self.columns.iter().map(|(_, field)| cell(*field)))
         };
         let has_key = |line: &ShopLine| {
             let mut keys = self

@@ -13,6 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::subjects::creating_record;
 use workspace::signing::plan::Plan;
 
+/// The message key of why the order cannot be split, or cannot be sent again if `is_replacement`.
 fn obstacle(order: &ConsumerOrder, is_replacement: bool) -> Option<&'static str> {
     match order.stage {
         _ if !is_replacement => super::ship::obstacle(order),
@@ -45,7 +46,9 @@ fn goods(
         let line = all.get(at as usize).filter(|line| line.product.is_some());
         let most = line.map_or(0, |line| line.quantity);
         if quantity > most {
-            let [line, value, most] = [at.saturating_add(1), quantity, most].map(|number| number.to_string());
+            let line = at.saturating_add(1).to_string();
+            let value = quantity.to_string();
+            let most = most.to_string();
             return Err(run.text(
                 "parcel-batch.part-quantity",
                 &[("line", &line), ("value", &value), ("most", &most)],
@@ -63,7 +66,8 @@ fn goods(
     }
 }
 
-/// Every computer arrives at the same number, so the ledger refuses a colleague's second parcel.
+/// Signs the order of a further parcel, and returns its subject and number with the records. Every computer picks the
+/// same number (`1001-P2`), so the ledger refuses a colleague's duplicate.
 fn enter(
     workspace: &Workspace,
     order: &ConsumerOrder,
@@ -127,20 +131,14 @@ pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: b
                 (None, _) => run.skip(order, "parcel-batch.erased"),
                 (_, Err(reason)) => run.problems.push(problem(order, reason)),
                 (Some(person), Ok(lines)) => {
-                    let first = first_of(order).clone();
-                    let source = order.order.clone();
-                    let entered = enter(
-                        workspace,
-                        order,
-                        person,
-                        ParcelFollows {
-                            first,
-                            source,
-                            is_replacement,
-                            lines,
-                        },
-                        parts[&order.order].keep_address == Some(true),
-                    );
+                    let follows = ParcelFollows {
+                        first: first_of(order).clone(),
+                        source: order.order.clone(),
+                        is_replacement,
+                        lines,
+                    };
+                    let keeps_address = parts[&order.order].keep_address == Some(true);
+                    let entered = enter(workspace, order, person, follows, keeps_address);
                     made.extend(entered.iter().map(|(new, _)| (&order.order, new.clone())));
                     signed.push((order, entered.map(|(_, records)| records)));
                 }
@@ -178,10 +176,10 @@ pub(super) fn rejoin(workspace: &Workspace, orders: &[Subject]) -> Result<Furthe
             run.skip(&order, "parcel-batch.no-part");
             continue;
         };
-        let has_left = |one: &ConsumerOrder| one.shipment.is_some() || one.sale.is_shipped_elsewhere;
+        let has_left = |parcel: &ConsumerOrder| parcel.shipment.is_some() || parcel.sale.is_shipped_elsewhere;
         if has_left(&order) || has_left(&consumers::require(&pending, &follows.source)?) {
             run.skip(&order, "parcel-batch.rejoin-shipped");
-        } else if order.further.iter().any(|one| one.follows.source == *subject)
+        } else if order.further.iter().any(|further| further.follows.source == *subject)
             || !consumers::versions::<serde_json::Value>(&pending, subject, consumers::RETURN_FIELD)?.is_empty()
         {
             run.skip(&order, "parcel-batch.rejoin-used");

@@ -1,4 +1,4 @@
-//! Takes the numbers that orders lack from a carrier's status sheet. It replaces none.
+//! Fills in missing tracking numbers from a carrier's status sheet. An existing number is never replaced.
 
 use super::numbers::{merge, parse_number};
 use crate::selection::{CHUNK, Exclusive, Run, problem, sign};
@@ -15,7 +15,7 @@ use workspace::records::compose::Composer;
 /// By order: the tracking and the last-mile number of each of its rows, empty where it has no new one.
 pub type Reported = BTreeMap<Subject, BTreeSet<[String; 2]>>;
 
-/// `None` if the rows contradict each other or what is known.
+/// The known numbers, completed from the rows; `None` if the rows contradict them or each other.
 fn merged(known: &ParcelNumbers, rows: &BTreeSet<[String; 2]>) -> Result<Option<ParcelNumbers>> {
     let mut numbers = known.clone();
     for [tracking, last_mile] in rows {
@@ -31,7 +31,7 @@ fn merged(known: &ParcelNumbers, rows: &BTreeSet<[String; 2]>) -> Result<Option<
     Ok(Some(numbers))
 }
 
-/// Returns the orders that get a number, which is signed if `signs`, and those whose numbers are doubtful.
+/// Returns the orders that get a number, and the problems of those that cannot. Signs nothing unless `signs`.
 pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Result<(Vec<Subject>, Vec<ParcelProblem>)> {
     let exclusive = workspace.extension::<Exclusive>();
     let _held = signs.then(|| exclusive.0.lock());
@@ -44,7 +44,7 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
             _ if order.consumer.is_none() => {}
             Err(error) => run.problems.push(problem(&order, run.reason(error)?)),
             Ok(None) => run.skip(&order, "parcel-batch.order-twice"),
-            // A number that was removed by hand stays so.
+            // Numbers that the order had before were removed by hand, and are not put back.
             Ok(Some(numbers)) if consumers::versions(&pending, &order.order, NUMBERS_FIELD)?.contains(&numbers) => {}
             Ok(Some(numbers)) => {
                 both(&numbers).for_each(|number| *listed.entry(number).or_insert(0_u32) += 1);
@@ -56,7 +56,7 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
     for (order, numbers) in &found {
         let mut reason = None;
         for number in both(numbers) {
-            if let Some(holder) = consumers::by_tracking(workspace, &number)?.filter(|one| *one != order.order) {
+            if let Some(holder) = consumers::by_tracking(workspace, &number)?.filter(|holder| *holder != order.order) {
                 reason = Some(run.text(
                     "parcel-batch.number-taken",
                     &[("value", &number), ("order", &number_of(&holder))],
@@ -71,10 +71,8 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
         }
     }
     if !signs {
-        return Ok((
-            free.iter().map(|(order, _)| order.order.clone()).collect(),
-            run.problems,
-        ));
+        let orders = free.iter().map(|(order, _)| order.order.clone());
+        return Ok((orders.collect(), run.problems));
     }
     let mut done = Vec::new();
     for chunk in free.chunks(CHUNK) {

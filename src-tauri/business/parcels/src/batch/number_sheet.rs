@@ -25,9 +25,10 @@ const MAX_TITLE_ROWS: usize = 20;
 #[derive(Default)]
 struct Columns {
     order: usize,
-    /// The first that is filled holds the parcel's number, and the next that of the last mile.
+    /// The columns of tracking numbers. In each row, the first filled one holds the main number and the next the
+    /// last-mile number.
     numbers: Vec<usize>,
-    /// Such as `Tracking number 2`.
+    /// Further columns such as `Tracking number 2`, which show that an order has several parcels.
     repeated: Vec<usize>,
     carrier: Option<usize>,
     /// The carrier under a header of freight sheets, which may also mean the airline.
@@ -61,26 +62,25 @@ impl Columns {
 
     /// The columns and the first row of data. Two columns of numbers need no header.
     fn locate(rows: &[Vec<Cell>]) -> Option<(Self, usize)> {
-        let mut first_rows = rows.iter().take(MAX_TITLE_ROWS).enumerate();
-        first_rows
-            .find_map(|(at, row)| Some((Self::of_header(row)?, at + 1)))
-            .or_else(|| {
-                let row = rows.first()?;
-                let is_pair = row.len() == 2 && row.iter().all(|cell| cell.text.contains(|c: char| c.is_ascii_digit()));
-                is_pair.then(|| {
-                    (
-                        Self {
-                            numbers: vec![1],
-                            ..Self::default()
-                        },
-                        0,
-                    )
-                })
-            })
+        for (at, row) in rows.iter().take(MAX_TITLE_ROWS).enumerate() {
+            if let Some(columns) = Self::of_header(row) {
+                return Some((columns, at + 1));
+            }
+        }
+        let row = rows.first()?;
+        let is_pair = row.len() == 2 && row.iter().all(|cell| cell.text.contains(|c: char| c.is_ascii_digit()));
+        if !is_pair {
+            return None;
+        }
+        let columns = Self {
+            numbers: vec![1],
+            ..Self::default()
+        };
+        Some((columns, 0))
     }
 }
 
-/// A code without what keeps a spreadsheet from reading it as a number: `'0034`, `="0034"`.
+/// A cell's text without the characters that keep a spreadsheet from reading it as a number: `'0034`, `="0034"`.
 pub fn code(cell: &Cell) -> String {
     cell.text.trim_matches(['\'', '`', '=', '"']).trim().to_owned()
 }

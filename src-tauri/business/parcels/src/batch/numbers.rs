@@ -23,7 +23,7 @@ use workspace::records::compose::Composer;
 const MAX_CARRIER_CHARS: usize = 100;
 /// Hex digits of the token in the address of a consumer's page.
 const TOKEN_DIGITS: usize = 32;
-/// Labels print a number in groups that are shorter.
+/// From this length on, a group of characters is a whole number. Labels print one number in shorter groups.
 const MIN_LISTED_CHARS: usize = 8;
 const MAX_PREFIX_LETTERS: usize = 4;
 const COUNTRY_LETTERS: usize = 2;
@@ -41,6 +41,7 @@ pub(super) struct NumberOptions {
 /// Orders with their new numbers.
 type Assigned = BTreeMap<Subject, (ConsumerOrder, ParcelNumbers)>;
 
+/// Whether a text holds more than one tracking number.
 fn lists_several(text: &str) -> bool {
     let parts = text.split(|c: char| !c.is_alphanumeric() && c != '-');
     parts
@@ -49,7 +50,7 @@ fn lists_several(text: &str) -> bool {
         > 1
 }
 
-/// Whether a word stands beside the number. Its own letters are a short prefix, or a country at its end.
+/// Whether a word stands beside the tracking number. A short prefix and a final country code are part of the number.
 fn has_remark(text: &str) -> bool {
     let is_word = |part: &str, longest: usize| part.chars().all(char::is_alphabetic) && part.chars().count() > longest;
     let groups = Vec::from_iter(text.split_whitespace());
@@ -72,7 +73,7 @@ fn has_remark(text: &str) -> bool {
     }
 }
 
-/// Adds the numbers that are missing. Returns whether the others agree.
+/// Fills the gaps in `numbers` from `other`. Returns false if the two contradict each other.
 pub(super) fn merge(numbers: &mut ParcelNumbers, other: &ParcelNumbers) -> bool {
     let fill = |own: &mut Option<String>, other: &Option<String>| {
         other
@@ -82,7 +83,7 @@ pub(super) fn merge(numbers: &mut ParcelNumbers, other: &ParcelNumbers) -> bool 
     fill(&mut numbers.tracking, &other.tracking) && fill(&mut numbers.last_mile_tracking, &other.last_mile_tracking)
 }
 
-/// `None` for an empty text.
+/// Checks and normalises a tracking number; `None` for an empty text.
 pub(super) fn parse_number(text: &str) -> Result<Option<String>> {
     let number = normalise(text);
     let bytes = number.as_bytes();
@@ -99,7 +100,8 @@ pub(super) fn parse_number(text: &str) -> Result<Option<String>> {
     {
         return Err(ErrorCode::ParcelNumberForm.with("value", text));
     }
-    // Private carriers use the postal form too, with other final letters and no check digit.
+    // A postal (UPU S10) number is refused only if another check digit would make it valid. Private carriers use the
+    // same form with other final letters and no check digit.
     let with_digit = |digit: u8| S10::parse(&format!("{}{digit}{}", &number[..10], &number[11..])).is_ok();
     if bytes.len() == 13 && S10::parse(&number).is_err() && (0..10).any(with_digit) {
         return Err(ErrorCode::ParcelNumberCheck.with("value", text));
@@ -107,6 +109,7 @@ pub(super) fn parse_number(text: &str) -> Result<Option<String>> {
     Ok(Some(number))
 }
 
+/// The order's numbers after an entry is applied. An empty entry removes them all.
 fn new_numbers(known: &ParcelNumbers, entry: &ParcelNumberEntry, carrier: Option<&String>) -> Result<ParcelNumbers> {
     let Some(tracking) = parse_number(&entry.tracking)? else {
         return Ok(ParcelNumbers::default());
@@ -117,7 +120,11 @@ fn new_numbers(known: &ParcelNumbers, entry: &ParcelNumberEntry, carrier: Option
         Some(0) => numbers.tracking = Some(tracking),
         // A sheet that knows the parcel only by its last mile.
         Some(_) if last_mile.is_none() => return Ok(numbers),
-        _ => (numbers.tracking, numbers.last_mile_tracking, numbers.last_mile_carrier) = (Some(tracking), None, None),
+        _ => {
+            numbers.tracking = Some(tracking);
+            numbers.last_mile_tracking = None;
+            numbers.last_mile_carrier = None;
+        }
     }
     numbers.last_mile_tracking = last_mile.unwrap_or(numbers.last_mile_tracking);
     if let Some(carrier) = entry
@@ -186,7 +193,7 @@ impl Numbering<'_> {
         if !order.has_recipient_of(&other) {
             return Ok(false);
         }
-        let has_it = |one: &ConsumerOrder| both(&one.numbers).any(|own| own == number);
+        let has_it = |parcel: &ConsumerOrder| both(&parcel.numbers).any(|own| own == number);
         if has_it(order) && has_it(&other) {
             return Ok(true);
         }
@@ -194,12 +201,8 @@ impl Numbering<'_> {
             self.report.can_share_box = Some(true);
             return Ok(false);
         }
-        if self
-            .report
-            .warnings
-            .iter()
-            .all(|known| known.number != order.sale.number)
-        {
+        let number = &order.sale.number;
+        if self.report.warnings.iter().all(|known| known.number != *number) {
             self.report.warnings.push(ParcelNumberProblem {
                 number: order.sale.number.clone(),
                 reason: self
@@ -210,7 +213,8 @@ impl Numbering<'_> {
         Ok(true)
     }
 
-    /// Leaves out all entries that contradict each other, since any of them may be the wrong one.
+    /// Works out each order's new numbers. Entries that contradict each other are all left out, since any of them may
+    /// be the wrong one.
     fn assign(
         &mut self,
         entries: &[(ParcelNumberEntry, Option<&str>)],
@@ -225,10 +229,8 @@ impl Numbering<'_> {
                 continue;
             }
             let found = order.and_then(|order| {
-                Ok((
-                    new_numbers(&order.numbers, entry, self.options.carrier.as_ref())?,
-                    order,
-                ))
+                let numbers = new_numbers(&order.numbers, entry, self.options.carrier.as_ref())?;
+                Ok((numbers, order))
             });
             match found {
                 Err(error) => self.refuse(entry, self.run.reason(error)?),
@@ -241,7 +243,7 @@ impl Numbering<'_> {
                             .filter(|other| *other != subject)
                             && !self.may_share(&order, &other, &number)?
                         {
-                            doubtful.extend([other, subject.clone()].map(|one| (one, "parcel-batch.number-twice")));
+                            doubtful.extend([other, subject.clone()].map(|order| (order, "parcel-batch.number-twice")));
                         }
                     }
                     if assigned
@@ -262,13 +264,15 @@ impl Numbering<'_> {
         Ok(assigned)
     }
 
-    /// Removes from `assigned` what would replace a number unasked. Returns the other orders that lose one.
+    /// Removes from `assigned` whatever would replace a number without the user's consent. Returns the orders outside
+    /// `assigned` from which a number is taken away.
     fn settle_conflicts(&mut self, assigned: &mut Assigned) -> Result<Assigned> {
         let mut refused = BTreeSet::new();
         let mut losers = Assigned::new();
         for (order, numbers) in assigned.values().filter(|(order, numbers)| order.numbers != *numbers) {
             let lost = lost_number(order, numbers);
             let mut has_reports = lost.is_some() && is_reported(&self.pending, order)?;
+            // An edit by hand may replace a number without asking, unless the carrier has reported on that number.
             let lost = lost.filter(|_| has_reports || !self.options.is_edit);
             let mut conflict = lost.map(|old| self.run.text("parcel-batch.has-number", &[("value", &old)]));
             for number in both(numbers) {
@@ -303,7 +307,7 @@ impl Numbering<'_> {
         Ok(losers)
     }
 
-    /// Returns the orders that have their numbers.
+    /// Signs the changed numbers, and returns the orders that now have their assigned numbers.
     fn store(&mut self, assigned: &Assigned) -> Result<Vec<Subject>> {
         let (same, changed): (Vec<_>, Vec<_>) = assigned
             .values()

@@ -10,10 +10,12 @@ use workspace::query::names::number_of;
 
 /// Lots that the rules allow in one package.
 const MAX_CONTENTS: usize = 30;
-/// Characters of a shipment's number that begin a mark, which may have 40.
+/// A shipping mark has at most 40 characters, of which this many come from the shipment's number.
 const MARK_PREFIX: usize = 36;
+/// The code for a box in UN/ECE Recommendation 21.
+const BOX: &str = "BX";
 
-/// `home` is the country that the parcel is sent from.
+/// The plan of a parcel's shipment. `home` is the country that the parcel is sent from.
 pub(crate) fn plan(workspace: &Workspace, shipment: &Subject, order: &ConsumerOrder, home: &str) -> ShipmentPlanned {
     ShipmentPlanned {
         number: number_of(shipment),
@@ -46,11 +48,11 @@ pub(crate) fn plan(workspace: &Workspace, shipment: &Subject, order: &ConsumerOr
 }
 
 pub(crate) fn packages(shipment: &Subject, contents: &[Content]) -> Vec<Package> {
-    // Marks are searched, so that of a carton must not find every parcel.
+    // Marks are searchable. With the shipment's number in front, a search for carton "1" does not find every parcel.
     let prefix: String = number_of(shipment).chars().take(MARK_PREFIX).collect();
     let package = |(mark, contents): (u32, &[Content])| Package {
         mark: format!("{prefix}/{mark}"),
-        kind: "BX".to_owned(),
+        kind: BOX.to_owned(),
         contents: contents.to_vec(),
         gross_grams: None,
         count: None,

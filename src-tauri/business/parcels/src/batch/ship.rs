@@ -35,22 +35,25 @@ use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
 use workspace::signing::sanctions;
 
-/// Characters of an order's number that begin that of a further shipment, which may have 60.
+/// A shipment's number has at most 60 characters, of which this many come from the order's number.
 const NUMBER_PREFIX: usize = 55;
+/// One piece, in the millionths in which stock is counted.
+const PIECE: i64 = 1_000_000;
 
-/// Millionths of each product's unit.
+/// How much of each product the orders need, in millionths of its unit.
 fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&'a Subject, i64> {
     let mut sums = BTreeMap::new();
     let lines = |order: &'a ConsumerOrder| order.sale.lines.iter().zip(order.parcel_lines());
     for (sold, line) in orders.into_iter().flat_map(lines) {
         if let Some(product) = sold.product.as_ref().filter(|_| line.quantity > 0) {
             let sum = sums.entry(product).or_insert(0_i64);
-            *sum = sum.saturating_add(i64::from(line.quantity) * 1_000_000);
+            *sum = sum.saturating_add(i64::from(line.quantity) * PIECE);
         }
     }
     sums
 }
 
+/// The message key of why an order cannot be shipped, whatever the stock.
 pub(super) fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     Some(match order.stage {
         ParcelStage::OnHold => "parcels.order.on-hold",
@@ -84,6 +87,7 @@ fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<&'st
     Ok(is_outdated.then_some("parcel-batch.part-outdated"))
 }
 
+/// The message keys of what the packer should check, although the order is shipped.
 fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
     let is_refunded = order.paid_sale().refunded() > order.sale.refund_assigned.unwrap_or_default();
     let lacks_street = order
@@ -175,23 +179,25 @@ impl Plan {
             parcels: Vec::new(),
             report,
         };
+        // The products that get a new lot, each with its country of origin.
         let mut origins = BTreeMap::new();
         let gone = without_lot::totals(workspace, |product| needed.contains_key(product))?;
         for (product, amount) in needed {
             let lot_unknown = gone.get(product);
             let departed = lot_unknown.map_or(0, |gone| gone.millionths_in(gone.unit));
+            // Goods that left with their lot unknown are still on the books, but not on the shelf.
             let held_back = plan.stock.hold_back(product, departed);
             if amount > plan.stock.held(product) {
                 let origin = Origin::decide(&pending, product, None)?.country().map(str::to_owned);
-                let mut shortage = plan.shortage(
-                    run,
-                    (product, amount),
-                    origin.as_deref(),
-                    &blocked.remove(product).unwrap_or_default(),
-                );
+                let blocked_lots = blocked.remove(product).unwrap_or_default();
+                let mut shortage = plan.shortage(run, (product, amount), origin.as_deref(), &blocked_lots);
                 shortage.lot_unknown = lot_unknown.filter(|_| held_back > 0).cloned();
-                let origin = origin.filter(|_| make_lots && shortage.can_make);
-                origins.extend(origin.map(|origin| (product.clone(), origin)));
+                if make_lots
+                    && shortage.can_make
+                    && let Some(origin) = origin
+                {
+                    origins.insert(product.clone(), origin);
+                }
                 plan.report.shortages.push(shortage);
             }
         }
@@ -250,6 +256,7 @@ impl Plan {
         Quantity::from_millionths(millionths, unit)
     }
 
+    /// Explains why a product is short, and whether a new lot may be made for it.
     fn shortage(
         &self,
         run: &Run<'_>,
@@ -268,7 +275,8 @@ impl Plan {
             }
             _ => Some("parcel-batch.short-not-ours"),
         };
-        let [needed, free] = [needed, self.stock.held(product)].map(|amount| (amount / 1_000_000).to_string());
+        let needed = (needed / PIECE).to_string();
+        let free = (self.stock.held(product) / PIECE).to_string();
         let values = [
             ("product", &*number_of(product)),
             ("needed", &needed),
@@ -285,6 +293,8 @@ impl Plan {
         }
     }
 
+    /// Takes an order's goods from stock, or reports it as out of stock. The products in `later` are left to
+    /// [`Self::make_lots`].
     fn allocate(&mut self, run: &mut Run<'_>, order: ConsumerOrder, later: &BTreeMap<Subject, String>) {
         let mut needed = demand([&order]);
         needed.retain(|product, _| !later.contains_key(*product));
@@ -295,7 +305,7 @@ impl Plan {
         if !short.is_empty() {
             if short.len() < demand([&order]).len() {
                 let lines = (0..).zip(order.parcel_lines());
-                let lines = lines.filter(|(_, line)| line.product.as_ref().is_some_and(|one| short.contains(&one)));
+                let lines = lines.filter(|(_, line)| line.product.iter().any(|product| short.contains(&product)));
                 self.report.short_parts.push(ParcelPart {
                     order: order.order.clone(),
                     lines: Some(lines.map(|(at, line)| (at, line.quantity)).collect()),
@@ -342,12 +352,8 @@ impl Plan {
             let place = country_place(&lot.origin);
             self.new_lots
                 .extend(lot_records(run.workspace, &lot, &place, &self.at)?);
-            if let Some(shortage) = self
-                .report
-                .shortages
-                .iter_mut()
-                .find(|short| short.product == lot.product)
-            {
+            let shortages = &mut self.report.shortages;
+            if let Some(shortage) = shortages.iter_mut().find(|short| short.product == lot.product) {
                 let quantity = Decimal::from_minor(lot.quantity.value, lot.quantity.scale.into()).to_string();
                 let values = [
                     ("product", &*number_of(&lot.product)),
@@ -367,6 +373,7 @@ impl Plan {
         Ok(())
     }
 
+    /// The records that plan and pack one parcel.
     fn changes(
         &self,
         pending: &PendingView<'_>,
@@ -447,17 +454,16 @@ pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Resul
         let pending = workspace.pending();
         for (order, contents) in parcels {
             let changes = plan.changes(&pending, &composer, order, contents);
-            signed.push((
-                order,
-                changes.and_then(|changes| sign(workspace, &mut composer, &changes)),
-            ));
+            let records = changes.and_then(|changes| sign(workspace, &mut composer, &changes));
+            signed.push((order, records));
         }
         let firsts = signed
             .iter()
             .filter_map(|(order, signed)| Some((*order, signed.as_ref().ok()?.0.first()?.id())));
         let firsts = Vec::from_iter(firsts);
         let accepted = run.submit(signed)?;
-        // A refusal of the packing alone has the same result whether it comes now or a second later.
+        // If the ledger took the plan but refused the packing, the parcel counts as shipped with its lot unknown, just
+        // as if the refusal had come a second later.
         for (order, first) in firsts.into_iter().filter(|(order, _)| !accepted.contains(&order.order)) {
             if workspace.node.known_record(&first)?.is_some()
                 && trade::consumers::require(&workspace.pending(), &order.order)?.is_lot_unknown()

@@ -1,4 +1,4 @@
-//! Takes back parcels that have not left. Each is a correction of its own.
+//! Takes back the shipping of parcels that have not left, with one correction for each parcel.
 
 use super::types::UnshippedParcels;
 use crate::selection::{CHUNK, Exclusive, Run, Signed};
@@ -11,6 +11,7 @@ use workspace::records::details::Change;
 use workspace::records::subjects::creating_record;
 use workspace::signing::plan::Plan;
 
+/// Voids a parcel's shipment, and adds the changes `then` to the same correction.
 pub(crate) fn void(workspace: &Workspace, shipment: &Subject, then: Vec<Change>) -> Result<Signed> {
     let plan = creating_record(workspace, shipment)?;
     let plan = plan.ok_or_else(|| ErrorCode::UnknownSubject.with("value", shipment))?;
@@ -22,7 +23,8 @@ pub(crate) fn void(workspace: &Workspace, shipment: &Subject, then: Vec<Change>)
     correction.into_records()
 }
 
-/// The goods of such a parcel are not on the shelf, and a recall must still reach its consumer.
+/// Whether the carrier has taken the parcel. It then cannot be taken back: its goods are not on the shelf, and a recall
+/// must still reach its consumer.
 pub(crate) fn has_left(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
     let events = crate::tracking::events(pending, order)?;
     Ok(matches!(order.stage, ParcelStage::Delivered | ParcelStage::Returned)

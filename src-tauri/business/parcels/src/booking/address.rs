@@ -30,20 +30,20 @@ fn split_house_number(line: &str) -> Option<(String, String)> {
     let start = words.iter().position(is_cardinal)?;
     let length = words[start..].iter().take_while(|word| is_part_of_number(word)).count();
     let (number, after) = words[start..].split_at(length);
+    // In `12 O Connell Street`, the lone letter may belong to the number or to the street.
+    let has_lone_letter = number
+        .iter()
+        .any(|word| word.len() == 1 && word.starts_with(char::is_alphabetic));
     let street = match (&words[..start], after) {
         ([], []) => return None,
-        // A lone letter may begin the street's name.
-        ([], _)
-            if number
-                .iter()
-                .any(|word| word.len() == 1 && word.starts_with(char::is_alphabetic)) =>
-        {
-            return None;
-        }
+        ([], _) if has_lone_letter => return None,
         (street, []) | ([], street) => street,
         _ => return None,
     };
-    (!street.iter().any(is_cardinal)).then(|| (street.join(" "), number.join(" ")))
+    if street.iter().any(is_cardinal) {
+        return None;
+    }
+    Some((street.join(" "), number.join(" ")))
 }
 
 impl Address {

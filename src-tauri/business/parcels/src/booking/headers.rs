@@ -6,14 +6,16 @@ use serde_json::json;
 use std::collections::BTreeSet;
 
 const RULES: &str = include_str!("../../../../../assets/import/booking-headers.tsv");
-/// Shorter Latin words occur inside too many others.
+/// A shorter Latin keyword must match a whole word, since it occurs inside too many others.
 const MIN_PART_LETTERS: usize = 5;
+/// What [`RULES`] names for a header that no field should fill, such as the sender's address.
+const NO_FIELD: &str = "-";
 const GRAMS: [&str; 5] = ["g", "gram", "grams", "gramm", "克"];
 /// Longer texts are instructions.
 const MAX_HEADER_CHARS: usize = 120;
 pub(super) const MAX_ITEMS: u32 = 99;
 
-/// Also splits `ShipToAddress2`.
+/// The words of a header, also split at capitals and digits, as in `ShipToAddress2`.
 fn split_words(header: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut before = ' ';
@@ -27,7 +29,8 @@ fn split_words(header: &str) -> Vec<String> {
     tokenize(&spaced)
 }
 
-/// The first cell of the first rule that fits.
+/// The field that the first matching line of [`RULES`] names, or [`NO_FIELD`]. A line matches if the text has one
+/// keyword from each of its further cells.
 fn rule_of(text: &str) -> Option<&'static str> {
     if text.is_empty() || text.chars().count() > MAX_HEADER_CHARS {
         return None;
@@ -57,7 +60,7 @@ pub(super) fn count_fields(row: &[String]) -> usize {
 
 fn column(header: &str, group: &str) -> BookingColumn {
     let words = split_words(header);
-    // The number of `HS code (6 digits)` counts no item.
+    // The number in `Quantity 2` is that of an item, but the number in `HS code (6 digits)` is not.
     let counts_digits = words.iter().any(|word| {
         ["digit", "stell", "位", "iso"]
             .iter()
@@ -66,7 +69,7 @@ fn column(header: &str, group: &str) -> BookingColumn {
     let number = words.iter().find_map(|word| word.parse::<u32>().ok());
     let number = number.filter(|number| !counts_digits && (1..=MAX_ITEMS).contains(number));
     let field = match field_of(header) {
-        _ if rule_of(group) == Some("-") => None,
+        _ if rule_of(group) == Some(NO_FIELD) => None,
         Some(BookingField::Value) if number.is_some() => Some(BookingField::ItemValue),
         Some(BookingField::Weight) if number.is_some() => Some(BookingField::NetWeight),
         other => other,
@@ -80,7 +83,8 @@ fn column(header: &str, group: &str) -> BookingColumn {
     }
 }
 
-/// `above` is the row above the headers, which may say from where on they are about the sender.
+/// Proposes a column for each header. `above` is the row above the headers, whose titles may group them, for example
+/// into sender and recipient.
 pub(super) fn propose(headers: &[String], above: &[String]) -> Vec<BookingColumn> {
     let has_groups = above.iter().filter(|text| !text.is_empty()).count() > 1;
     let mut columns: Vec<BookingColumn> = Vec::new();
@@ -90,10 +94,12 @@ pub(super) fn propose(headers: &[String], above: &[String]) -> Vec<BookingColumn
             group = title;
         }
         let mut new = column(header, group);
+        // Equal headers about goods, such as `Qty` and `Qty`, stand for the first item, the second and so on.
         let is_same = |other: &&String| *other == header;
         if new.field.is_some_and(BookingField::is_of_goods) && headers.iter().filter(is_same).count() > 1 {
             new.item = u32::try_from(headers[..=at].iter().filter(is_same).count()).ok();
         }
+        // Only the first column of a field is filled, except that the currency may be stated repeatedly.
         let is_taken = columns
             .iter()
             .any(|other| other.field == new.field && other.item == new.item);

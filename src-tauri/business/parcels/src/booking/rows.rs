@@ -40,7 +40,7 @@ fn weight(kilograms: Decimal, column: &BookingColumn) -> Option<Cell> {
     number(kilograms.rounded(3).times(factor.into()))
 }
 
-/// Zero stands for an unknown value or mass, and then the sum is unknown too.
+/// The sum of a value over the lines; `None` if any is unknown, for which zero also stands.
 fn sum(lines: &[DeclaredLine], value: impl Fn(&DeclaredLine) -> Option<Decimal>) -> Option<Decimal> {
     lines
         .iter()
@@ -48,11 +48,12 @@ fn sum(lines: &[DeclaredLine], value: impl Fn(&DeclaredLine) -> Option<Decimal>)
         .sum()
 }
 
+/// The distinct values of the lines, joined by commas.
 fn list(lines: &[DeclaredLine], value: impl Fn(&DeclaredLine) -> Option<String>) -> Option<Cell> {
     let mut distinct: Vec<String> = Vec::new();
-    for one in lines.iter().filter_map(value) {
-        if !one.is_empty() && !distinct.contains(&one) {
-            distinct.push(one);
+    for found in lines.iter().filter_map(value) {
+        if !found.is_empty() && !distinct.contains(&found) {
+            distinct.push(found);
         }
     }
     text(&distinct.join(", "))
@@ -70,19 +71,21 @@ impl BookedParcel<'_> {
         vec![row(lines)]
     }
 
+    /// A column's value, or else its fixed text. A numbered column, such as `Quantity 2`, is about that line alone.
     fn cell(&self, column: &BookingColumn, lines: &[DeclaredLine]) -> Cell {
         let own = match column.item {
             Some(item) => lines.chunks(1).nth(item.saturating_sub(1) as usize),
             None => Some(lines),
         };
         let Some(own) = own else { return Cell::Empty };
-        // A typed IOSS number would land on just the parcels that must not have one.
+        // A fixed IOSS number is ignored: it would fill the cell for exactly those parcels that must not have one.
         let has_default = column.field != Some(BookingField::Ioss);
         self.value(column, own)
             .or_else(|| text(&column.text).filter(|_| has_default))
             .unwrap_or(Cell::Empty)
     }
 
+    /// The carrier's service code for the order's shipping method. Of several matching methods, the longest wins.
     pub(super) fn service(&self) -> Option<&str> {
         let method = self.person.shipping_method.as_ref()?.to_lowercase();
         let services = self.template.services.iter();

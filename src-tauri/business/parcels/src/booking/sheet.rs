@@ -70,7 +70,7 @@ impl<'a> Reader<'a> {
         } else {
             None
         };
-        // The carrier declares these items, and each costs duty.
+        // The carrier declares each listed item, and each item costs duty, so alike goods are joined.
         let document = if template.has_item_rows || template.item_limit().is_some() {
             self.postal.read_items(packed)?
         } else {
@@ -91,14 +91,22 @@ impl<'a> Reader<'a> {
 
 /// The recipient, or the message key of why the order cannot be booked.
 fn recipient<'a>(order: &'a ConsumerOrder, packed: &ParcelBox) -> std::result::Result<&'a Consumer, &'static str> {
-    match order.stage {
-        _ if order.paid_sale().is_called_off() => Err("parcel-batch.cancelled"),
-        _ if order.shipment.is_none() => Err("parcel-batch.not-shipped"),
-        _ if order.is_lot_unknown() => Err("booking.lot-unknown"),
-        _ if !packed.has_total() => Err("parcel-papers.mixed-box"),
-        ParcelStage::Shipped => order.consumer.as_ref().ok_or("booking.erased"),
-        _ => Err("booking.arrived"),
+    if order.paid_sale().is_called_off() {
+        return Err("parcel-batch.cancelled");
     }
+    if order.shipment.is_none() {
+        return Err("parcel-batch.not-shipped");
+    }
+    if order.is_lot_unknown() {
+        return Err("booking.lot-unknown");
+    }
+    if !packed.has_total() {
+        return Err("parcel-papers.mixed-box");
+    }
+    if order.stage != ParcelStage::Shipped {
+        return Err("booking.arrived");
+    }
+    order.consumer.as_ref().ok_or("booking.erased")
 }
 
 /// The message key of why a label would probably be wasted.
@@ -128,6 +136,7 @@ fn concern_text(run: &Run<'_>, concern: &Concern) -> String {
     run.text(&key, &[("number", &concern.number)])
 }
 
+/// Whether an empty cell deserves a warning: the carrier has starred the column, or no parcel can do without it.
 fn is_required(column: &BookingColumn) -> bool {
     use BookingField as F;
     let is_marked = column.header.contains(['*', '＊']) && column.item.is_none_or(|item| item == 1);
@@ -147,7 +156,7 @@ fn names_other_currency(column: &BookingColumn, currency: &str) -> bool {
         && tokenize(&column.header).iter().any(is_other)
 }
 
-/// Why the template cannot state a parcel truly.
+/// Why the template cannot state the parcel in full. Such a parcel is left out, never shortened.
 fn misfit(run: &Run<'_>, parcel: &BookedParcel<'_>, rows: &[Vec<Cell>]) -> Option<String> {
     let template = parcel.template;
     let limit = template.item_limit().filter(|_| !template.has_item_rows);
@@ -187,7 +196,7 @@ fn warnings(run: &Run<'_>, parcel: &BookedParcel<'_>, rows: &[Vec<Cell>]) -> Vec
     warnings
 }
 
-/// Whether a column without a fixed text depends on the entry.
+/// Whether a missing customs entry leaves a cell of this template empty. A column with a fixed text never is.
 fn needs(template: &BookingTemplate, gap: &ParcelCustomsEntry) -> bool {
     use BookingField as F;
     let fields: &[F] = match gap.name.split('.').next().unwrap_or_default() {
@@ -251,11 +260,14 @@ pub(super) fn write(
             run.problems.push(problem(order, reason));
             continue;
         }
+        // Orders that share a box are booked once.
         if !leads.insert(packed.lead.order.clone()) {
             continue;
         }
         let mut reasons = warnings(&run, &parcel, &rows);
-        reasons.extend(is_respelled.then(|| run.text("booking.respelled", &[])));
+        if is_respelled {
+            reasons.push(run.text("booking.respelled", &[]));
+        }
         reasons.extend(concerns.iter().map(|concern| concern_text(&run, concern)));
         let country = &parcel.route.from;
         let first: &String = first_country.get_or_insert_with(|| country.clone());
@@ -277,7 +289,7 @@ pub(super) fn write(
     Ok(reply)
 }
 
-/// Empty if the order cannot be booked.
+/// The first row of one order, as a preview of the template; empty if the order cannot be booked.
 pub(super) fn sample(workspace: &Workspace, order: &Subject, template: &BookingTemplate) -> Result<Vec<String>> {
     let packs = customs::cases::packs(workspace)?;
     let mut reader = Reader::new(workspace, &packs)?;

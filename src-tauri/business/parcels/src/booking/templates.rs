@@ -46,7 +46,7 @@ fn field_label(field: BookingField, language: Language) -> String {
     translate(language, &key, &[])
 }
 
-/// With the tracking numbers filled in, it is a sheet that `parcels-numbers` reads.
+/// The built-in template. Once its tracking numbers are filled in, `parcels-numbers` can read the sheet back.
 pub(super) fn standard(language: Language) -> BookingTemplate {
     use BookingField as F;
     let fields = [
@@ -91,13 +91,15 @@ pub(super) fn standard(language: Language) -> BookingTemplate {
     }
 }
 
-/// Words such as `Sample Street` do not tell an example from headers, but its postcode does.
+/// Whether a row is sample data. Words such as `Sample Street` look like headers, so it is recognised by an e-mail
+/// address or a leading digit.
 fn is_example(row: &[String]) -> bool {
     row.iter()
         .any(|text| text.contains('@') || text.starts_with(|c: char| c.is_ascii_digit()))
 }
 
-/// The headers are the row that names the most fields. Examples below it are dropped, since they may be real persons.
+/// Proposes a template from a carrier's file. The header is the row that names the most fields. Sample rows below it
+/// are dropped, since they may name real persons.
 pub fn propose(name: &str, bytes: &[u8], first_row: Option<u32>) -> Result<BookingTemplate> {
     let chosen_rows = first_row.map(|row| (row as usize).saturating_sub(1));
     if chosen_rows.is_some_and(|rows| !(1..=MAX_HEAD_ROWS).contains(&rows)) {
@@ -109,7 +111,7 @@ pub fn propose(name: &str, bytes: &[u8], first_row: Option<u32>) -> Result<Booki
         for (at, row) in sheet.rows.iter().enumerate().take(chosen_rows.unwrap_or(MAX_HEAD_ROWS)) {
             let filled = row.iter().filter(|text| !text.is_empty()).count();
             if filled >= MIN_COLUMNS && row.len() <= MAX_COLUMNS {
-                // An example may hold a few such words by chance.
+                // A sample row may name a few fields by chance, so all counts up to the minimum rank equally.
                 let fields = headers::count_fields(row).max(MIN_COLUMNS);
                 candidates.push((fields, filled, sheet, at));
             }
@@ -119,6 +121,7 @@ pub fn propose(name: &str, bytes: &[u8], first_row: Option<u32>) -> Result<Booki
         .into_iter()
         .min_by_key(|(fields, filled, ..)| Reverse((*fields, *filled)));
     let (fields, _, sheet, at) = best.ok_or(ErrorCode::BookingNoHeader)?;
+    // Some templates repeat the headers in further languages.
     let is_translation =
         |row: &&Vec<String>| !is_example(row) && headers::count_fields(row) > (fields / 2).max(MIN_COLUMNS);
     let translations = sheet.rows[at + 1..].iter().take_while(is_translation).count();
@@ -139,7 +142,8 @@ fn key(name: &str) -> String {
     name.trim().to_lowercase()
 }
 
-/// When a carrier revises its template, only the new columns need a decision.
+/// Carries over the settings of the saved template of that name, so that after a carrier's revision only the new
+/// columns need a decision.
 pub(super) fn with_saved_settings(workspace: &Workspace, mut new: BookingTemplate) -> Result<BookingTemplate> {
     let saved: Option<BookingTemplate> = workspace.local_store.get_as(BOOKING_TEMPLATES, &key(&new.name))?;
     let Some(mut saved) = saved else { return Ok(new) };

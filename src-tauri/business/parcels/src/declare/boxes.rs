@@ -20,7 +20,7 @@ pub(crate) struct ParcelBox {
     /// The order whose number and reference the papers bear.
     pub(crate) lead: ConsumerOrder,
     pub(crate) others: Vec<ConsumerOrder>,
-    /// Those of the lead, from which both its route and its contents follow.
+    /// The lead's packings, cached because both the route and the contents are read from them.
     packings: OnceLock<Vec<Packed>>,
 }
 
@@ -85,13 +85,14 @@ fn may_share_box(order: &ConsumerOrder) -> bool {
     order.numbers.tracking.is_some() && order.stage != ParcelStage::Cancelled
 }
 
-/// For each box of one order, that box with all of its orders, also those outside the selection. Each may fail alone.
+/// Adds to each single-order box the other orders that travel in it, selected or not. A box that cannot be read fails
+/// alone.
 pub(crate) fn complete<'a>(
     pending: &PendingView<'_>,
     singles: impl IntoIterator<Item = &'a ParcelBox>,
 ) -> Result<Vec<Result<ParcelBox>>> {
     let singles = Vec::from_iter(singles);
-    // Only once, since that reads the whole outbox.
+    // The read model is updated once for all boxes, since an update reads the whole outbox.
     if singles.iter().any(|single| may_share_box(&single.lead)) {
         read_model::current(pending.workspace, PARCEL_TRACKING.types)?;
     }
@@ -104,6 +105,7 @@ pub(crate) fn of_orders(pending: &PendingView<'_>, orders: Vec<ConsumerOrder>) -
     complete(pending, &singles)
 }
 
+/// Adds the other orders with the lead's tracking number, and makes the order of the lowest [`Rank`] the lead.
 fn with_others(pending: &PendingView<'_>, mut packed: ParcelBox) -> Result<ParcelBox> {
     if !may_share_box(&packed.lead) {
         return Ok(packed);
@@ -124,11 +126,24 @@ fn with_others(pending: &PendingView<'_>, mut packed: ParcelBox) -> Result<Parce
     Ok(packed)
 }
 
-/// An order that customs know already stays the lead, so that a change has its reference.
-fn rank(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<([bool; 3], Subject)> {
+/// Ranks the orders of a box, field by field. An order that customs know already stays the lead, so that an amendment
+/// keeps the declaration's reference.
+#[derive(PartialEq, PartialOrd)]
+struct Rank {
+    is_unshipped: bool,
+    lacks_own_files: bool,
+    is_undeclared: bool,
+    order: Subject,
+}
+
+fn rank(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Rank> {
     let declared = ParcelDeclared::standing(pending, order)?;
-    let all = || declared.export.iter().chain(&declared.import);
-    let has_own_files = all().any(|one| one.stated.as_ref().is_some_and(|stated| stated.under.is_none()));
-    let drawbacks = [order.shipment.is_none(), !has_own_files, all().next().is_none()];
-    Ok((drawbacks, order.order.clone()))
+    let declarations = declared.export.iter().chain(&declared.import);
+    let mut stated = declarations.filter_map(|declaration| declaration.stated.as_ref());
+    Ok(Rank {
+        is_unshipped: order.shipment.is_none(),
+        lacks_own_files: !stated.any(|stated| stated.under.is_none()),
+        is_undeclared: declared.export.is_none() && declared.import.is_none(),
+        order: order.order.clone(),
+    })
 }

@@ -30,10 +30,11 @@ use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;
 
 const TYPES: &[SubjectType] = &[SubjectType::Order];
-/// Shipped orders by the declaration that they lack, `9610` or `h7`, and under `rejected` or `held` by China's customs.
-/// Under `changed` they no longer are what was declared.
+/// Shipped orders by what is open with customs: a missing declaration (`9610`, `h7`), an answer of China's customs
+/// (`rejected`, `held`), or a difference from what was declared (`changed`).
 pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", &[SubjectType::Lot, SubjectType::Order]);
-/// Those that are declared without being chosen. A carrier may have declared one that has arrived.
+/// The undeclared parcels that have not arrived, which are declared when the user selects none. A parcel that has
+/// arrived may have been declared by its carrier.
 pub(super) const UNDECLARED_UNDER_WAY: Role =
     Role::new("parcel-undeclared-under-way", &[SubjectType::Lot, SubjectType::Order]);
 
@@ -48,12 +49,15 @@ impl ParcelDeclared {
         Ok(DetailsReader::sharing(pending)?.read(order)?.unwrap_or_default())
     }
 
-    /// Without the declarations of a box that the order has left since.
+    /// The order's declarations, without those of a shared box that the order has since left.
     pub(super) fn standing(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Self> {
         let mut declared = Self::read(pending, &order.order)?;
         for border in ParcelBorder::BOTH {
             let known = declared.at(border);
-            let Some(lead) = known.as_ref().and_then(|one| one.stated.as_ref()?.under.clone()) else {
+            let Some(lead) = known
+                .as_ref()
+                .and_then(|declaration| declaration.stated.as_ref()?.under.clone())
+            else {
                 continue;
             };
             let is_together = consumers::read(pending, &lead)?.is_some_and(|lead| is_still_with(order, &lead));
@@ -72,15 +76,19 @@ impl ParcelDeclared {
     }
 
     pub(super) fn has_files(&self) -> bool {
-        self.export.iter().chain(&self.import).any(|one| one.stated.is_some())
+        self.export
+            .iter()
+            .chain(&self.import)
+            .any(|declaration| declaration.stated.is_some())
     }
 }
 
-/// Whether an order that was declared with this one is still in its box. An erasure leaves nothing to tell by.
+/// Whether two orders that were declared together are still in one box. After an erasure that cannot be checked, and is
+/// assumed.
 fn is_still_with(order: &ConsumerOrder, other: &ConsumerOrder) -> bool {
-    let [ours, theirs] = [order, other].map(|one| one.numbers.tracking.as_deref().map(consumers::tracking_key));
+    let tracking = |order: &ConsumerOrder| order.numbers.tracking.as_deref().map(consumers::tracking_key);
     let is_erased = order.consumer.is_none() || other.consumer.is_none();
-    is_erased || (other.shipment.is_some() && ours == theirs && other.has_recipient_of(order))
+    is_erased || (other.shipment.is_some() && tracking(order) == tracking(other) && other.has_recipient_of(order))
 }
 
 /// Whether goods, address or tracking number differ from a declaration that bears this order's number.
@@ -111,7 +119,7 @@ impl ParcelBorder {
         }
     }
 
-    /// Those that the firm declares itself, by its entry `scope`.
+    /// The borders at which the firm declares for itself, according to its entry `scope`.
     pub(super) fn in_scope(scope: &str) -> &'static [Self] {
         match scope {
             "export" => &[Self::Export],
@@ -131,25 +139,22 @@ pub(super) const fn has_arrived(order: &ConsumerOrder) -> bool {
 }
 
 pub(super) fn digest(text: &str, digits: usize) -> String {
-    Hash::of(text.as_bytes())
-        .to_string()
-        .to_uppercase()
-        .chars()
-        .take(digits)
-        .collect()
+    let hex = Hash::of(text.as_bytes()).to_string().to_uppercase();
+    hex.chars().take(digits).collect()
 }
 
-/// The same on every computer, so that customs can tell a parcel that two people have declared.
+/// A declaration's reference. It is the same on every computer, so that customs notice a parcel that is declared twice.
 pub(super) fn reference(workspace: &Workspace, order: &Subject) -> Result<String> {
     Ok(format!("P{}", digest(&as_before(workspace, order.as_str())?, 17)))
 }
 
-/// Shows that a box has changed. It outlasts an erasure, so it is too short to single out a person or a number.
+/// A digest of what is declared, by which a later change is noticed. It outlasts an erasure, so it is too short to
+/// identify a person or a tracking number.
 pub(super) fn checksum(workspace: &Workspace, packed: &ParcelBox, border: ParcelBorder) -> Result<String> {
     let order = &packed.lead;
     let sale = &order.sale;
     let person = order.consumer.as_ref().filter(|_| border == ParcelBorder::Import);
-    let address = person.map(|one| (&one.name, &one.street, &one.postcode, &one.town));
+    let address = person.map(|person| (&person.name, &person.street, &person.postcode, &person.town));
     let lines: Vec<_> = packed
         .orders()
         .flat_map(|order| &order.sale.lines)
@@ -205,6 +210,7 @@ fn change_all<T>(
     super::sign(workspace, changes)
 }
 
+/// Records with each order the declarations whose files the user has saved.
 pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Result<()> {
     let at = workspace.clock.now();
     let mut orders = BTreeMap::<Subject, Vec<&ParcelWritten>>::new();
@@ -235,6 +241,7 @@ fn with_their_boxes(workspace: &Workspace, orders: &[Subject]) -> Result<Vec<Sub
     Ok(all)
 }
 
+/// Marks orders as declared by somebody else if `is_elsewhere`, and otherwise as undeclared.
 pub(super) fn mark(
     workspace: &Workspace,
     orders: &[Subject],
@@ -271,7 +278,7 @@ pub(super) fn set_sent_from(workspace: &Workspace, orders: &[Subject], country: 
     change_all(workspace, chosen, |declared, country| declared.sent_from = country)
 }
 
-/// A corrected country is that of one packing, so it ends with that.
+/// The change that drops a corrected country of dispatch, which holds only for the packing that it corrected.
 pub(crate) fn forget_sent_from(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Change>> {
     let mut declared = ParcelDeclared::read(pending, order)?;
     if declared.sent_from.take().is_none() {
@@ -320,7 +327,10 @@ impl DerivationHooks for ParcelCustoms {
             return Ok(());
         };
         let mut declared = ParcelDeclared::standing(derivation.pending, &order)?;
-        if let Some(stated) = declared.export.as_ref().and_then(|one| one.stated.as_ref())
+        if let Some(stated) = declared
+            .export
+            .as_ref()
+            .and_then(|declaration| declaration.stated.as_ref())
             && stated.under.is_none()
         {
             for number in stated.order.iter().chain([&stated.reference]) {
@@ -335,10 +345,10 @@ impl DerivationHooks for ParcelCustoms {
             derivation.relate(PARCEL_UNDECLARED, "changed");
         }
         let open = receipts::open(derivation.workspace, &order.order)?;
-        if !has_arrived(&order) && open.iter().any(|one| one.outcome == CustomsOutcome::Held) {
+        if !has_arrived(&order) && open.iter().any(|receipt| receipt.outcome == CustomsOutcome::Held) {
             derivation.relate(PARCEL_UNDECLARED, "held");
         }
-        if open.iter().any(|one| one.outcome == CustomsOutcome::Rejected) {
+        if open.iter().any(|receipt| receipt.outcome == CustomsOutcome::Rejected) {
             derivation.relate(PARCEL_UNDECLARED, "rejected");
             declared.export = None;
         }

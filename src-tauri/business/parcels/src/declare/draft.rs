@@ -17,7 +17,7 @@ use formats::day::Day;
 use formats::list_file::Cell;
 use std::sync::Arc;
 
-/// In the order of their parts.
+/// The three messages of a 9610 export, in the order of [`Written::parts`].
 pub(super) const ALL_MESSAGES: [AnsweredMessage; 3] = [
     AnsweredMessage::Order,
     AnsweredMessage::Waybill,
@@ -49,7 +49,7 @@ pub(super) enum Content {
 pub(super) struct Export {
     pub(super) documents: TradeDocuments,
     pub(super) particulars: Particulars,
-    /// Those to send.
+    /// The messages to send. The others are only checked.
     pub(super) messages: Vec<AnsweredMessage>,
 }
 
@@ -62,10 +62,10 @@ pub(super) struct Import {
     pub(super) file_name: String,
 }
 
-/// What a draft comes to.
+/// The result of writing a draft.
 #[derive(Default)]
 pub(super) struct Written {
-    /// Why it cannot be written. The rest is then empty.
+    /// Why the draft cannot be written. If there are any, the other fields are empty.
     pub(super) faults: Vec<String>,
     /// Order, waybill and list.
     pub(super) parts: Vec<Option<Part>>,

@@ -1,4 +1,5 @@
-//! The details that are entered once. Building a declaration asks for them, so the form holds just what is needed.
+//! The form of customs details that the user enters once, about the firm, a shop or a product. Building a declaration
+//! asks for each detail that it uses, so the form shows only what is needed.
 
 use super::types::{ParcelCustomsEntry, ParcelCustomsValue, ParcelEntryGroup};
 use base::error::{ErrorCode, Result, UserError};
@@ -36,7 +37,8 @@ const LABELS: [&str; 4] = [
 ];
 const OPTION_LABELS: [&str; 3] = ["parcel-customs.codes", "filings.codes", "declaration"];
 
-/// Names and values about our firm, a shop or a product. After a dot, a name says which carrier, country or currency.
+/// The entries about our firm, a shop or a product, as names and values. A name may end in a dot and the carrier,
+/// country or currency that it applies to, as in `carrier-code.DHL`.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Stored {
     entries: Vec<(String, String)>,
@@ -73,10 +75,10 @@ pub(super) enum Rule<'a> {
     Choice(&'a [&'a str]),
     /// As many digits as this example has.
     Digits(&'a str),
-    /// Above zero.
+    /// A number above zero.
     Number,
     OptionalNumber,
-    /// A whole number from this one on.
+    /// A whole number that is at least this.
     Grams(u32),
     Country,
     Ioss,
@@ -136,7 +138,8 @@ pub(super) struct Form<'a> {
     pub(super) language: Language,
     pub(super) today: Day,
     pub(super) entries: Vec<ParcelCustomsEntry>,
-    /// Whether a faulty entry was asked since this was cleared.
+    /// Set whenever a missing or invalid entry is asked for. A caller clears it before a step, to learn whether that
+    /// step has all its details.
     pub(super) is_faulty: bool,
     positions: BTreeMap<(Subject, String), usize>,
     stored: BTreeMap<Subject, BTreeMap<String, String>>,
@@ -204,6 +207,7 @@ impl<'a> Form<'a> {
         self.is_faulty |= self.entries[at].problem.is_some();
     }
 
+    /// Shows an entry with any breach of `rule`, and returns its stored or else proposed value, valid or not.
     pub(super) fn ask(&mut self, owner: &Owner, name: &str, proposed: &str, rule: Rule<'_>) -> Result<String> {
         let value = self.value(&owner.about, name, proposed)?;
         let codes: &[&str] = if let Rule::Choice(codes) = rule { codes } else { &[] };
@@ -217,12 +221,8 @@ impl<'a> Form<'a> {
             return Ok(1.into());
         }
         let name = format!("rate.{currency}/{:.7}", self.today.to_string());
-        Ok(number(&self.ask(
-            &self.firm(ParcelEntryGroup::General),
-            &name,
-            "",
-            Rule::Number,
-        )?))
+        let firm = self.firm(ParcelEntryGroup::General);
+        Ok(number(&self.ask(&firm, &name, "", Rule::Number)?))
     }
 }
 
@@ -233,9 +233,9 @@ pub(super) fn save(workspace: &Workspace, entries: Vec<ParcelCustomsValue>) -> R
         let kind = name.split('.').next().unwrap_or_default();
         label(Language::En, &LABELS, kind, "")
             .ok_or_else(|| ErrorCode::DeclarationUnknownEntry.with("value", &name))?;
-        Rule::Optional(MAX_CHARS)
-            .problem(&value)
-            .map_or(Ok(()), |error| Err(error.at(&name)))?;
+        if let Some(error) = Rule::Optional(MAX_CHARS).problem(&value) {
+            return Err(error.at(&name));
+        }
         let value = match kind {
             "ioss" | "eu-code" | "taric" | "made-in" | "exporter_country" => {
                 tidy(&value).replace([' ', '.'], "").to_uppercase()

@@ -26,8 +26,14 @@ const NAME: Rule<'_> = Rule::Text(100);
 const CODE_CHARS: usize = 18;
 const ITEM_CHARS: usize = 20;
 const CONTENTS_CHARS: usize = 200;
-/// China's code for the mode in which a parcel's shipment is planned.
+// China's codes for modes of transport.
+const BY_SEA: &str = "2";
+const BY_RAIL: &str = "3";
+const BY_ROAD: &str = "4";
 const BY_AIR: &str = "5";
+const BY_POST: &str = "6";
+/// The type of declaration list for simplified declaration; the ordinary type is `B`.
+const SIMPLIFIED_LIST: &str = "A";
 
 fn party(name: String, number: String) -> NamedParty {
     NamedParty {
@@ -37,7 +43,8 @@ fn party(name: String, number: String) -> NamedParty {
     }
 }
 
-/// A shop on its own server is its own platform. Order software such as 店小秘 is none, so the name is then asked.
+/// The proposed name of the sales platform. A shop on its own server is its own platform. Order software such as 店小秘 is
+/// not a platform, so nothing is proposed for it.
 fn platform_name(shop: &Shop) -> &str {
     let mut known = ["Shopify", "Amazon", "eBay", "Etsy", "TikTok", "AliExpress", "Temu"].into_iter();
     match shop.platform.as_str() {
@@ -48,14 +55,15 @@ fn platform_name(shop: &Shop) -> &str {
 
 fn transport_mode(code: &str) -> Mode {
     match code {
-        "2" => Mode::Vessel,
-        "3" => Mode::Rail,
-        "4" => Mode::Truck,
+        BY_SEA => Mode::Vessel,
+        BY_RAIL => Mode::Rail,
+        BY_ROAD => Mode::Truck,
         _ => Mode::Air,
     }
 }
 
-/// `boxes` are those of our single declarations.
+/// Asks for the parties, offices and transport of an export. `boxes` are the values of our ordinary declarations, which
+/// serve as proposals.
 pub(super) fn particulars(
     form: &mut Form<'_>,
     boxes: &BTreeMap<B, String>,
@@ -68,7 +76,7 @@ pub(super) fn particulars(
     let us = form.ask(&firm, "shipper", known(B::Shipper), NAME)?;
     let code = form.ask(&firm, "credit-code", known(B::CreditCode), Rule::Box(B::CreditCode))?;
     let office = form.ask(&firm, "office", known(B::Office), Rule::Box(B::Office))?;
-    // It defaults to the first office, and is no second gap while that is missing.
+    // The border office defaults to the declaring office. While that is missing, only one gap is reported.
     let rule = if office.is_empty() {
         Rule::Optional(4)
     } else {
@@ -87,7 +95,7 @@ pub(super) fn particulars(
     };
     let agent = us_or_other("agent", Rule::Text(CODE_CHARS))?;
     let producer = us_or_other("producer", Rule::Optional(CODE_CHARS))?;
-    let simplified = form.ask(&firm, "list", "", Rule::Choice(&["A", "B"]))? == "A";
+    let simplified = form.ask(&firm, "list", "", Rule::Choice(&[SIMPLIFIED_LIST, "B"]))? == SIMPLIFIED_LIST;
     let carrier = parcel.order.numbers.carrier.as_ref().or(parcel.shop.carrier.as_ref());
     let of = |name: &str| format!("{name}.{}", carrier.unwrap_or(&parcel.shop.code).to_uppercase());
     let carrier = party(
@@ -98,7 +106,7 @@ pub(super) fn particulars(
         &firm,
         &of("transport"),
         BY_AIR,
-        Rule::Choice(&["5", "6", "4", "3", "2"]),
+        Rule::Choice(&[BY_AIR, BY_POST, BY_ROAD, BY_RAIL, BY_SEA]),
     )?;
     let country = &parcel.order.sale.country;
     Ok(Particulars {
@@ -116,7 +124,7 @@ pub(super) fn particulars(
         border,
         leaves,
         transport: transport_mode(&mode),
-        by_post: Some(mode == "6"),
+        by_post: Some(mode == BY_POST),
         // The sender does not know a parcel's last port, so the country stands for it.
         port: match country_code(country) {
             Some(code) => code.to_owned(),
@@ -126,7 +134,7 @@ pub(super) fn particulars(
         models: parcel
             .products
             .iter()
-            .map(|one| one.cell(DeclarationCell::Elements).to_owned())
+            .map(|product| product.cell(DeclarationCell::Elements).to_owned())
             .collect(),
         units: None,
         zone: None,
@@ -171,7 +179,7 @@ impl OrderNumbers {
     }
 }
 
-/// An article number that fits the list, and still differs from others.
+/// Shortens a long article number to fit the list, with a digest that keeps it distinct.
 fn item_number(number: &str) -> String {
     if number.chars().count() > ITEM_CHARS {
         format!("{number:.13}-{}", digest(number, 6))
@@ -227,7 +235,7 @@ pub(super) fn documents(
     }))
 }
 
-/// Customs compare the three, so all come from the list.
+/// Derives the order and the waybill from the declaration list, since customs compare the three.
 fn with_order_and_waybill(list: DeclarationDocument) -> TradeDocuments {
     let ordered = |line: &DeclaredLine| OrderLine {
         number: line.number,

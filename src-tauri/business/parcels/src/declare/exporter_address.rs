@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 const CHINESE_POSTCODE_DIGITS: usize = 6;
 
 fn only(mut found: BTreeSet<String>) -> Option<String> {
-    found.pop_first().filter(|_| found.is_empty())
+    if found.len() == 1 { found.pop_first() } else { None }
 }
 
-/// In Latin letters, if just one part of the address is a known place of the country.
+/// The city in Latin letters, if exactly one part of the address is a known place of the country.
 fn city(address: &str, country: &str) -> Option<String> {
     let parts = address.split([',', '，', '\n', '省', '市']);
     let names = parts.map(|part| part.trim_matches(|c: char| !c.is_alphabetic()));

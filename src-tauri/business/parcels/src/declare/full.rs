@@ -12,7 +12,8 @@ use systems::customs::records::Regime;
 use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
 
-/// The codes of an ordinary distance sale in one parcel.
+/// The codes of an ordinary distance sale: an import (IM) for free circulation (40) with no previous procedure (00), at
+/// transaction value (1) and third-country duty (100), sold to a consumer (12), in a parcel (PC) and no container (0).
 const USUAL: [(&str, &str); 8] = [
     ("declaration_type", "IM"),
     ("requested_procedure", "40"),
@@ -24,7 +25,11 @@ const USUAL: [(&str, &str); 8] = [
     ("container_indicator", "0"),
 ];
 
-/// All freight counts towards the customs value, since a shop does not state the part inside the EU.
+/// The EU's codes for the mode of transport at the border: air, mail, rail, road and sea.
+const BORDER_MODES: [&str; 5] = ["4", "5", "2", "3", "1"];
+
+/// Turns an H7 document into H1. All freight counts towards the customs value, since a shop does not state the part
+/// inside the EU.
 pub(super) fn document(
     form: &mut Form<'_>,
     parcel: &Parcel<'_>,
@@ -50,20 +55,12 @@ pub(super) fn document(
 pub(super) fn header(form: &mut Form<'_>, parcel: &Parcel<'_>, dispatch_country: &str) -> Result<Vec<Element>> {
     let order = parcel.order;
     let firm = form.firm(ParcelEntryGroup::Import);
+    let border_mode = form.ask(&firm, "border_mode", "", Rule::Choice(&BORDER_MODES))?;
+    let town = order.consumer.as_ref().map(|person| tidy(&person.town));
     let own = [
-        (
-            "border_mode",
-            form.ask(&firm, "border_mode", "", Rule::Choice(&["4", "5", "2", "3", "1"]))?,
-        ),
+        ("border_mode", border_mode),
         ("dispatch_country", dispatch_country.to_owned()),
-        (
-            "delivery_place",
-            order
-                .consumer
-                .as_ref()
-                .map(|person| tidy(&person.town))
-                .unwrap_or_default(),
-        ),
+        ("delivery_place", town.unwrap_or_default()),
         ("delivery_country", order.sale.country.clone()),
         ("marks", order.numbers.tracking.clone().unwrap_or_default()),
     ];

@@ -19,7 +19,15 @@ use systems::customs::records::Regime;
 use trade::consumers::is_ioss_number;
 use trade::consumers::types::{Consumer, ConsumerOrder};
 
+// The additional procedure codes that say how import VAT is paid.
 const IOSS: &str = "F48";
+const SPECIAL_ARRANGEMENTS: &str = "F49";
+const STANDARD_VAT: &str = "F53";
+// The codes that are proposed for the header.
+const INDIRECT_REPRESENTATION: &str = "3";
+const PRE_LODGED: &str = "D";
+const DESIGNATED_LOCATION: &str = "A";
+const AIR_WAYBILL: &str = "N740";
 /// Alcohol and tobacco, by heading or chapter.
 const EXCISE_GOODS: [&str; 7] = ["2203", "2204", "2205", "2206", "2207", "2208", "24"];
 /// The qualifier of a location that is a customs office.
@@ -53,6 +61,7 @@ fn with_exporter_country<'a>(mut values: Vec<(&'a str, String)>, country: &str) 
 impl Header {
     pub(super) fn ask(form: &mut Form<'_>, us: &NamedParty, sent_from: &str, packs: &Packs) -> Result<Self> {
         let firm = form.firm(ParcelEntryGroup::Import);
+        // The header is asked for once and shared, so its faults are kept apart from those of the current parcel.
         let was_faulty = std::mem::take(&mut form.is_faulty);
         let office = form.value(&firm.about, "import_office", "")?;
         let layout = if office.starts_with("DK") { "dms" } else { "wco" };
@@ -69,22 +78,20 @@ impl Header {
             ("exporter_city", Some(city.as_str())),
             ("exporter_country", Some(sent_from)),
             ("declarant_number", us.number.as_deref()),
-            ("representative_status", Some("3")),
+            ("representative_status", Some(INDIRECT_REPRESENTATION)),
             ("representative_number", None),
-            ("additional_type", Some("D")),
+            ("additional_type", Some(PRE_LODGED)),
             ("office", None),
-            ("location_type", is_at_office.then_some("A")),
+            ("location_type", is_at_office.then_some(DESIGNATED_LOCATION)),
             ("location_qualifier", Some(AT_OFFICE)),
             ("location", is_at_office.then_some(office.as_str())),
-            ("transport_document_type", Some("N740")),
+            ("transport_document_type", Some(AIR_WAYBILL)),
         ];
         let entry_name = |element: &str| element.replace('.', "_").replace("office", "import_office");
         let mut values = Vec::new();
         for (name, proposed) in proposals.into_iter().chain(is_danish.then_some(("submitter", None))) {
-            values.push((
-                name,
-                form.value(&firm.about, &entry_name(name), proposed.unwrap_or_default())?,
-            ));
+            let value = form.value(&firm.about, &entry_name(name), proposed.unwrap_or_default())?;
+            values.push((name, value));
         }
         let dispatch_country = dispatch_country(form, sent_from)?;
         let elements = elements(with_exporter_country(values.clone(), &dispatch_country));
@@ -100,21 +107,24 @@ impl Header {
                 "exporter_country" if is_in_eu(&dispatch_country) => {
                     Some(ErrorCode::DeclarationInsideEu.with("value", value))
                 }
-                // It follows the office, and is no second gap.
+                // The location defaults to the office, so a missing office is reported only once.
                 "location" if is_at_office && *value == office => None,
                 _ => not_latin(value).or_else(|| found?.problem.clone()),
             });
         }
+        let is_faulty = form.is_faulty;
+        form.is_faulty = was_faulty;
+        let format = if is_danish {
+            FilingFormat::Dms
+        } else {
+            FilingFormat::Wco
+        };
         Ok(Self {
             elements,
             office,
             dispatch_country,
-            format: if is_danish {
-                FilingFormat::Dms
-            } else {
-                FilingFormat::Wco
-            },
-            is_faulty: std::mem::replace(&mut form.is_faulty, was_faulty),
+            format,
+            is_faulty,
         })
     }
 
@@ -143,15 +153,13 @@ impl Header {
 }
 
 pub(super) fn importer(person: &Consumer, country: &str) -> Vec<Element> {
+    let name = if person.name.is_empty() {
+        &person.company
+    } else {
+        &person.name
+    };
     elements([
-        (
-            "consignee.name",
-            tidy(if person.name.is_empty() {
-                &person.company
-            } else {
-                &person.name
-            }),
-        ),
+        ("consignee.name", tidy(name)),
         ("consignee.address", tidy(&person.street.join(" "))),
         ("consignee_postcode", tidy(&person.postcode)),
         ("consignee_city", tidy(&person.town)),
@@ -181,9 +189,10 @@ pub(super) fn document(
         }
         obstacle => return Ok((document, obstacle)),
     }
-    let procedure;
-    (procedure, document.ioss) = vat_scheme(form, parcel)?;
-    // Implementing Regulation (EU) 2015/2447, Article 221(4).
+    let (procedure, ioss) = vat_scheme(form, parcel)?;
+    document.ioss = ioss;
+    // Without IOSS, a parcel must be declared in its member state of destination (Implementing Regulation (EU)
+    // 2015/2447, Article 221(4)).
     if document.ioss.is_none() && !header.is_faulty && !header.office.starts_with(vat_state(&sale.country)) {
         return Ok((document, Some(ParcelCause::OtherState)));
     }
@@ -211,7 +220,7 @@ pub(super) fn document(
 #[derive(Default)]
 pub(super) struct Joined {
     items: Vec<Item>,
-    /// Some are apart only because their names differ.
+    /// Whether some items are separate only because their names differ.
     could_be_fewer: bool,
 }
 
@@ -286,18 +295,19 @@ pub(super) fn notices(order: &ConsumerOrder, document: &DeclarationDocument, joi
 
 /// The procedure code and IOSS number. A marketplace that has collected the VAT names its own number in the order.
 pub(super) fn vat_scheme(form: &mut Form<'_>, parcel: &Parcel<'_>) -> Result<(String, Option<String>)> {
-    let mut words = parcel
-        .order
-        .sale
-        .ioss
-        .iter()
-        .flat_map(|text| text.split(|c: char| !c.is_ascii_alphanumeric()));
+    let stated = parcel.order.sale.ioss.as_deref().unwrap_or_default();
+    let mut words = stated.split(|c: char| !c.is_ascii_alphanumeric());
     if let Some(number) = words.find(|word| is_ioss_number(word)) {
         return Ok((IOSS.to_owned(), Some(number.to_owned())));
     }
     let shop = parcel.shop_owner();
     let own = parcel.shop.ioss.as_deref().unwrap_or_default();
-    let procedure = form.ask(&shop, "vat", IOSS, Rule::Choice(&[IOSS, "F49", "F53"]))?;
+    let procedure = form.ask(
+        &shop,
+        "vat",
+        IOSS,
+        Rule::Choice(&[IOSS, SPECIAL_ARRANGEMENTS, STANDARD_VAT]),
+    )?;
     let number = (procedure == IOSS).then(|| form.ask(&shop, "ioss", own, Rule::Ioss));
     Ok((procedure, number.transpose()?))
 }

@@ -6,7 +6,7 @@ use customs::messages::eu::Element;
 use customs::trade_documents::DeclaredLine;
 use serde_json::json;
 
-/// An item takes 99 references, and a product has up to three.
+/// An item may have 99 references, and each product needs up to three.
 const MAX_PRODUCTS: usize = 33;
 const MAX_DESCRIPTION_CHARS: usize = 512;
 /// Shops put one of these between a product's name and its variant.
@@ -15,7 +15,7 @@ const VARIANT_SEPARATORS: [&str; 7] = [", ", " - ", " – ", " / ", " | ", " (",
 /// What alike goods must share besides their origin.
 #[derive(Clone, Copy)]
 pub(super) struct Likeness {
-    /// Of the tariff code.
+    /// How many leading digits of the tariff code must agree.
     pub(super) digits: usize,
     pub(super) needs_same_name: bool,
 }

@@ -48,6 +48,9 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<entries::Stored>(),
 ];
 
+/// The numbers of China's CEB messages: order, waybill and declaration list.
+const MESSAGE_CODES: [&str; 3] = ["303", "505", "603"];
+
 fn preview(workspace: &Workspace, orders: Option<&[Subject]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
     let output = run::run(workspace, orders, mode, Purpose::Preview)?;
     Ok(ParcelDeclarations {
@@ -67,10 +70,11 @@ fn declare(
     let language = settings::language(&workspace.local_store)?;
     let time = file_time(workspace);
     let mut files = output.files;
-    for (code, parts) in ["303", "505", "603"].into_iter().zip(output.messages) {
+    for (code, parts) in MESSAGE_CODES.into_iter().zip(output.messages) {
         // With the time in its name, a later message never replaces one that is yet to be sent.
-        let messages = (1_u32..).zip(ceb::bundle(&parts));
-        files.extend(messages.map(|(at, one)| (format!("CEB{code}-{time}-{at}-unsigned.xml"), one.text.into_bytes())));
+        for (at, message) in (1_u32..).zip(ceb::bundle(&parts)) {
+            files.push((format!("CEB{code}-{time}-{at}-unsigned.xml"), message.text.into_bytes()));
+        }
     }
     for (name, rows) in [
         ("H7-list", output.declared_rows),

@@ -21,7 +21,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
 pub(super) struct Parcel<'a> {
-    /// The lead of its box.
+    /// The lead order of its box.
     pub(super) order: &'a ConsumerOrder,
     pub(super) shop: Rc<Shop>,
     /// The product of each line.
@@ -52,7 +52,7 @@ pub(super) fn product_owner(product: &RetailProduct) -> Owner {
 /// The quantity of each order, by product and origin.
 type Contents<'a> = BTreeMap<(Subject, Option<String>), Vec<(&'a ConsumerOrder, Decimal)>>;
 
-/// What the parcels of a selection share is read once.
+/// Reads parcels, and caches the shops, products and lots that they share.
 #[derive(Default)]
 pub(super) struct ParcelReader {
     shops: BTreeMap<Subject, Rc<Shop>>,
@@ -121,13 +121,10 @@ impl ParcelReader {
         }
         let masses: Vec<Decimal> = lines.iter().filter_map(|line| line.net.max(line.gross)).collect();
         let net: Decimal = lines.iter().filter_map(|line| line.net).sum();
-        let packaging = form.ask(
-            &form.firm(ParcelEntryGroup::General),
-            "packaging-grams",
-            "",
-            Rule::Grams(0),
-        )?;
+        let firm = form.firm(ParcelEntryGroup::General);
+        let packaging = form.ask(&firm, "packaging-grams", "", Rule::Grams(0))?;
         let gross = masses.iter().copied().sum::<Decimal>() + kilograms(number(&packaging));
+        // The packaging is spread over the lines, so that their gross masses add up to the parcel's.
         for (line, share) in lines.iter_mut().zip(apportion(gross, &masses, 3)) {
             line.gross = Some(share);
         }
@@ -171,6 +168,7 @@ impl ParcelReader {
     }
 }
 
+/// A lot's country of origin: the stated one, or else the country in the UN/LOCODE of its place.
 fn origin_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<String>> {
     Ok(match pending.state(subject)?.as_deref() {
         Some(State::Lot(lot)) => lot
@@ -188,6 +186,7 @@ fn kilograms(grams: Decimal) -> Decimal {
     grams.pro_rata(1.into(), 1000.into()).rounded(3)
 }
 
+/// The customs value of a quantity of a product: its share of what the order paid, without VAT.
 fn value(form: &mut Form<'_>, order: &ConsumerOrder, product: &RetailProduct, quantity: Decimal) -> Result<Decimal> {
     let sale = &order.sale;
     let lines = order.valued_lines();
@@ -202,7 +201,7 @@ fn value(form: &mut Form<'_>, order: &ConsumerOrder, product: &RetailProduct, qu
     let total = if paid > Decimal::ZERO {
         paid.pro_rata(quantity, sold().map(|line| Decimal::from(line.quantity)).sum())
     } else {
-        // Customs accept no goods without a value.
+        // Customs accept no goods without a value, so one is asked for free goods.
         number(&form.ask(&owner, &format!("free-value.{}", sale.currency), "", Rule::Number)?).times(quantity)
     };
     Ok(total.rounded(digits))

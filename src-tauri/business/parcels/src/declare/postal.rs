@@ -43,7 +43,8 @@ impl<'a> PostalReader<'a> {
         })
     }
 
-    /// A value or mass that is not known is zero, and the gross mass is absent without that of the packaging.
+    /// What the postal form states of a box. An unknown value or mass is zero, and there is no gross mass until the
+    /// packaging's mass is entered.
     pub(crate) fn read(&mut self, packed: &ParcelBox) -> Result<DeclarationDocument> {
         let parcel = self.parcels.read(&mut self.form, packed)?;
         let mut document = parcel.document.clone();
@@ -59,7 +60,7 @@ impl<'a> PostalReader<'a> {
     pub(crate) fn read_items(&mut self, packed: &ParcelBox) -> Result<DeclarationDocument> {
         let mut document = self.read(packed)?;
         let route = packed.route(&self.form.pending)?;
-        // A sum would hide that a part of it is unknown.
+        // Incomplete lines are not joined, since their sum would hide the missing value.
         let is_complete = document.lines.iter().all(|line| {
             let has_code = line.tariff.as_ref().is_some_and(|code| !code.is_empty());
             has_code && line.total.min(line.net) > Some(Decimal::ZERO)
@@ -70,7 +71,8 @@ impl<'a> PostalReader<'a> {
         Ok(document)
     }
 
-    /// The IOSS number that its H7 states. There is none while the rate of its currency is among the gaps.
+    /// The IOSS number that the box's H7 would state. There is none while the exchange rate is missing, since the value
+    /// limit cannot be checked.
     pub(crate) fn ioss(&mut self, packed: &ParcelBox) -> Result<Option<String>> {
         let route = packed.route(&self.form.pending)?;
         if !route.crosses(ParcelBorder::Import) || !packed.has_one_seller() {

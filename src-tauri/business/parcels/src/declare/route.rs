@@ -51,7 +51,8 @@ impl Route {
         Self::read(pending, order, packings, declared, &|lot| eu_warehouse(pending, lot))
     }
 
-    /// For the read model, where one parcel's packing must not outdate all others of its lot.
+    /// Like [`Self::of`], for the read model. It depends only on a lot's details, so that packing one parcel does not
+    /// make every other parcel of the lot stale.
     pub(super) fn derived(
         derivation: &Derivation<'_>,
         order: &ConsumerOrder,
@@ -137,6 +138,8 @@ pub(super) fn usual_dispatch_country(pending: &PendingView<'_>) -> Result<String
     })
 }
 
+/// The country that a parcel is sent from: the EU warehouse of its lots if we are outside the EU, else its place of
+/// packing if that is outside the EU, else our usual country.
 fn dispatch_country(pending: &PendingView<'_>, packings: &[Packed], warehouse_of: WarehouseOf<'_>) -> Result<String> {
     let Some(packed) = packings.last() else {
         return usual_dispatch_country(pending);
@@ -153,7 +156,8 @@ fn dispatch_country(pending: &PendingView<'_>, packings: &[Packed], warehouse_of
     }
 }
 
-/// The member state in which we have entered a lot. Where a supplier has made it says nothing about where it lies.
+/// The EU member state in which one of our lots is stored, if any. A place that may be the supplier's does not count,
+/// since it says where the lot was made.
 pub(super) fn eu_warehouse(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<String>> {
     if subject.owner() != Some(pending.workspace.party()) {
         return Ok(None);
@@ -188,7 +192,7 @@ pub(crate) fn packing_country<'a>(
     lots: impl Iterator<Item = &'a Subject>,
 ) -> Result<String> {
     if is_in_eu(home) {
-        // The packing keeps it, so that a later change of our details leaves this parcel its declarations.
+        // The packing records the country, so that a later change of our details does not alter what this parcel needs.
         let usual = if_here(usual_dispatch_country(pending))?.filter(|country| country_name(country).is_some());
         return Ok(usual.unwrap_or_else(|| home.to_owned()));
     }

@@ -95,11 +95,14 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
     let scope = form.ask(&form.firm(ParcelEntryGroup::General), "scope", "both", scopes)?;
     let borders = Border::in_scope(if mode == Mode::Broker { "import" } else { &scope });
     let mut selected: BTreeSet<Subject> = orders.into_iter().flatten().cloned().collect();
-    for border in borders.iter().filter(|_| orders.is_none()) {
-        selected.extend(UNDECLARED_UNDER_WAY.subjects(workspace, border.target())?);
+    if orders.is_none() {
+        for border in borders {
+            selected.extend(UNDECLARED_UNDER_WAY.subjects(workspace, border.target())?);
+        }
     }
     let mut exceptions = Exceptions::default();
     let consignments = read_boxes(&form, selected, &mut exceptions)?;
+    // Counts the boxes of each tracking number, since two boxes with one number cannot be declared.
     let mut uses: BTreeMap<&Option<String>, u32> = BTreeMap::new();
     for packed in consignments.iter().filter(|packed| packed.lead.shipment.is_some()) {
         *uses.entry(&packed.lead.numbers.tracking).or_default() += 1;
@@ -135,7 +138,8 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
         let mut drafts = Vec::new();
         for (packed, (route, declared)) in chunk.iter().zip(known) {
             run.routes.insert(packed.lead.order.clone(), route);
-            drafts.extend(run.add(packed, declared, uses.get(&packed.lead.numbers.tracking) > Some(&1))?);
+            let shares_number = uses.get(&packed.lead.numbers.tracking) > Some(&1);
+            drafts.extend(run.add(packed, declared, shares_number)?);
         }
         run.write(drafts)?;
     }
@@ -174,22 +178,39 @@ fn read_boxes(form: &Form<'_>, selected: BTreeSet<Subject>, exceptions: &mut Exc
     Ok(by_lead.into_values().collect())
 }
 
-/// What keeps a parcel from both declarations.
+/// What keeps an order from being declared at either border.
 fn obstacle(order: &ConsumerOrder, shares_number: bool) -> Option<Cause> {
+    let is_cancelled = order.sale.is_cancelled || order.paid_sale().is_cancelled;
     let obstacles = [
         (order.shipment.is_none(), Cause::NotShipped),
         (order.is_lot_unknown(), Cause::LotUnknown),
         (order.consumer.is_none(), Cause::Erased),
-        (
-            order.sale.is_cancelled || order.paid_sale().is_cancelled,
-            Cause::Cancelled,
-        ),
+        (is_cancelled, Cause::Cancelled),
         (order.numbers.tracking.is_none(), Cause::NoTracking),
         (shares_number, Cause::SharedTracking),
     ];
     obstacles
         .into_iter()
         .find_map(|(applies, cause)| applies.then_some(cause))
+}
+
+/// Whether a declaration stays open because of this cause. The other causes only inform the user.
+const fn is_blocking(cause: Cause) -> bool {
+    !matches!(
+        cause,
+        Cause::Held
+            | Cause::FullDeclaration
+            | Cause::Changed
+            | Cause::DeclaredApart
+            | Cause::JoinedOrders
+            | Cause::AlikeItems
+            | Cause::NoVat
+            | Cause::OutsideEu
+            | Cause::Erased
+            | Cause::InsideEu
+            | Cause::PartlyInsideEu
+            | Cause::Arrived
+    )
 }
 
 impl Run<'_> {
@@ -225,6 +246,7 @@ impl Run<'_> {
         if parcel.has_eu_stock && declared.sent_from.is_none() {
             self.exceptions.add(order, Cause::PartlyInsideEu, None, "");
         }
+        // A detail that both declarations need stops both. One that only the export needs must not stop the import.
         let lacks_common_details = self.form.is_faulty;
         for border in due {
             self.form.is_faulty = lacks_common_details;
@@ -232,18 +254,21 @@ impl Run<'_> {
             let before = known.as_ref().and_then(|known| known.stated.as_ref());
             let checksum = checksum(self.form.pending.workspace, packed, border)?;
             let repeated = before.filter(|_| self.mode == Mode::Rejected);
-            let is_change = (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|one| one.is_change);
-            // Customs reject what they have already, so only a changed order repeats its accepted messages.
+            let is_change =
+                (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|stated| stated.is_change);
+            // Customs reject a message that they have already, so accepted messages are sent again only if the order
+            // has changed.
             let messages: &[AnsweredMessage] = match repeated {
-                Some(one) if one.checksum == checksum => &rejected,
+                Some(stated) if stated.checksum == checksum => &rejected,
                 _ => &ALL_MESSAGES,
             };
             let content = match border {
                 Border::Export => self.export(&parcel, before, messages)?,
-                Border::Import => self.import(
-                    &parcel,
-                    self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none()),
-                )?,
+                Border::Import => {
+                    let is_elsewhere =
+                        self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none());
+                    self.import(&parcel, is_elsewhere)?
+                }
             };
             if self.form.is_faulty {
                 self.exceptions.add(order, Cause::Details, Some(border), "");
@@ -425,6 +450,7 @@ impl Run<'_> {
         Ok(())
     }
 
+    /// The borders at which this run declares a box. Where it does not, any reason worth telling is listed.
     fn due_borders(
         &mut self,
         packed: &ParcelBox,
@@ -439,6 +465,7 @@ impl Run<'_> {
         }
         let mut due = Vec::new();
         for &border in self.borders {
+            // `None`: undeclared. `Some(None)`: declared by somebody else. `Some(Some(_))`: declared with our files.
             let known = declared.at(border).as_ref().map(|known| known.stated.as_ref());
             let is_due = match known {
                 None => true,
@@ -465,6 +492,7 @@ impl Run<'_> {
         Ok(due)
     }
 
+    /// The box's 9610 messages; `None` if details are missing. `before` is its earlier declaration.
     fn export(
         &mut self,
         parcel: &Parcel<'_>,
@@ -496,6 +524,7 @@ impl Run<'_> {
         }))))
     }
 
+    /// The box's H7 or H1; `None` if details are missing or a broker must declare it, who then gets its rows.
     fn import(&mut self, parcel: &Parcel<'_>, is_elsewhere: bool) -> Result<Option<Content>> {
         let order = parcel.order;
         let language = self.form.language;
@@ -529,9 +558,9 @@ impl Run<'_> {
         let mut own = import::importer(&order.consumer.clone().unwrap_or_default(), &order.sale.country);
         let mut reviewed = review_header(own.clone(), self.packs).into_iter();
         // Some platforms export names and streets masked with stars.
-        if let Some(wrong) = reviewed
-            .find(|one| one.name.starts_with("consignee") && (one.problem.is_some() || one.value.contains("**")))
-        {
+        if let Some(wrong) = reviewed.find(|element| {
+            element.name.starts_with("consignee") && (element.problem.is_some() || element.value.contains("**"))
+        }) {
             list(Cause::Address, &element_label(&wrong, language));
             return Ok(None);
         }
@@ -555,12 +584,8 @@ impl Run<'_> {
     }
 
     fn finish(mut self) -> Output {
-        let limit = self
-            .packs
-            .eu
-            .low_value
-            .iter()
-            .find(|limit| limit.rule.is_in_force(self.form.today));
+        let limits = &self.packs.eu.low_value;
+        let limit = limits.iter().find(|limit| limit.rule.is_in_force(self.form.today));
         let limit = Decimal::from_minor(limit.map_or(0, |limit| limit.cents), 2).to_string();
         for ((cause, border, detail), orders) in self.exceptions.0 {
             let key = format!(
@@ -570,21 +595,7 @@ impl Run<'_> {
             self.output.summary.exceptions.push(ParcelException {
                 cause,
                 border,
-                is_blocking: !matches!(
-                    cause,
-                    Cause::Held
-                        | Cause::FullDeclaration
-                        | Cause::Changed
-                        | Cause::DeclaredApart
-                        | Cause::JoinedOrders
-                        | Cause::AlikeItems
-                        | Cause::NoVat
-                        | Cause::OutsideEu
-                        | Cause::Erased
-                        | Cause::InsideEu
-                        | Cause::PartlyInsideEu
-                        | Cause::Arrived
-                ),
+                is_blocking: is_blocking(cause),
                 reason: translate(self.form.language, &key, &[("detail", &detail), ("limit", &limit)]),
                 orders: orders.iter().map(|order| (order.clone(), number_of(order))).collect(),
             });

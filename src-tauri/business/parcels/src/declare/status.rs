@@ -24,7 +24,8 @@ pub struct ParcelCustomsStatus {
     pub open: Vec<String>,
 }
 
-/// What is open comes from the read model, so it agrees with Home and the list's filters.
+/// The status of each order. What is open is taken from the read model, so that it agrees with Home and the list's
+/// filters.
 pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec<ParcelCustomsStatus>> {
     if orders.len() > MAX_ORDERS as usize {
         return Err(ErrorCode::ListTooLong.with("most", MAX_ORDERS));
@@ -43,7 +44,7 @@ pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec
     for (target, _) in PARCEL_UNDECLARED.targets(workspace, "")? {
         let mut query = RowQuery {
             type_filter: vec![SubjectType::Order],
-            among: Some(orders.iter().cloned().collect()),
+            among: Some(orders.to_vec()),
             sort: "number".to_owned(),
             limit: MAX_ORDERS,
             ..RowQuery::default()

@@ -24,7 +24,7 @@ fn order_in_barcode(workspace: &Workspace, code: &str) -> Result<Option<Subject>
     for digits in parts.filter(|part| part.iter().all(char::is_ascii_digit)) {
         found.extend(consumers::by_tracking(workspace, &String::from_iter(digits))?);
     }
-    Ok(found.pop_first().filter(|_| found.is_empty()))
+    Ok(if found.len() == 1 { found.pop_first() } else { None })
 }
 
 /// The token in the address of a consumer's page, on whichever website.
@@ -42,10 +42,10 @@ pub fn order_with_code(workspace: &Workspace, code: &str) -> Result<Option<Subje
     if let Some(token) = page_token(code) {
         return consumers::by_token(workspace, token);
     }
-    // Two shops may have declared the same order number.
+    // Two shops may have declared the same order number, and the code then names neither order.
     let mut quoted = QUOTED_AS.subjects(workspace, &code.to_uppercase())?;
     if quoted.is_empty() {
         return order_in_barcode(workspace, code);
     }
-    Ok(quoted.pop().filter(|_| quoted.is_empty()))
+    Ok(if quoted.len() == 1 { quoted.pop() } else { None })
 }

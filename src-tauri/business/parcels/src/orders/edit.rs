@@ -18,36 +18,32 @@ use workspace::query::pending::PendingView;
 /// Orders whose records are submitted together.
 const BATCH_ORDERS: usize = 200;
 
+/// A hash of what an edit can change, by which a colleague's edit in the meantime is noticed.
 pub(super) fn version_of(order: &ConsumerOrder) -> String {
-    Hash::of(
-        json!([order.sale, order.consumer, order.conflicts])
-            .to_string()
-            .as_bytes(),
-    )
-    .to_string()
+    let editable = json!([order.sale, order.consumer, order.conflicts]).to_string();
+    Hash::of(editable.as_bytes()).to_string()
 }
 
 pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelSheet> {
     let pending = workspace.pending();
     let order = consumers::require(&pending, order)?;
-    let products: BTreeSet<&Subject> = order
-        .sale
-        .lines
-        .iter()
-        .filter_map(|line| line.product.as_ref())
-        .collect();
+    let products = BTreeSet::from_iter(order.sale.lines.iter().filter_map(|line| line.product.as_ref()));
     let products = products
         .into_iter()
         .map(|product| names::row(workspace, product))
         .collect::<Result<_>>()?;
-    let seconds = order.parcels.iter().skip(1).map(|parcel| parcel.shipment.clone());
-    let shipments = seconds.chain(elsewhere::read(&pending, &order.order)?.shipments.into_keys());
+    let later_shipments = order.parcels.iter().skip(1).map(|parcel| parcel.shipment.clone());
+    let shipments = later_shipments.chain(elsewhere::read(&pending, &order.order)?.shipments.into_keys());
     let is_unpacked = order.parcels.iter().any(|parcel| parcel.is_lot_unknown);
     let unknown = unknown::of_order(&pending, &order)?;
     Ok(ParcelSheet {
         counts: Some(order.line_counts()),
         is_lot_unknown: Some(is_unpacked || unknown.iter().any(|goods| goods.cause == UnknownLotCause::Elsewhere)),
-        shipments: Some(shipments.map(|one| (one.clone(), names::number_of(&one))).collect()),
+        shipments: Some(
+            shipments
+                .map(|shipment| (shipment.clone(), names::number_of(&shipment)))
+                .collect(),
+        ),
         refund: super::refunds::question(&pending, &order)?,
         products,
         version: version_of(&order),
@@ -85,6 +81,8 @@ fn checked_address(mut person: Consumer) -> Result<Consumer> {
     Ok(person)
 }
 
+/// Applies an edit to a line, counted from 1. The number after the last line adds one, and an edit without a product or
+/// quantity leaves the line out of the parcel.
 fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) -> Result<()> {
     if edit.line as usize == sale.lines.len() + 1 {
         sale.lines.push(ShopLine {
@@ -117,7 +115,9 @@ fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) 
     if line.product.as_ref() != Some(&product) {
         // The packing slip must name what is in the parcel.
         let row = names::row(workspace, &product)?;
-        (line.title, line.sku, line.product) = (any_language(&row.name).to_owned(), row.number, Some(product));
+        any_language(&row.name).clone_into(&mut line.title);
+        line.sku = row.number;
+        line.product = Some(product);
     }
     line.quantity = edit.quantity;
     Ok(())
@@ -147,19 +147,15 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
     let mut person = edit.consumer.map(checked_address).transpose()?;
     if let Some((new, old)) = person.as_mut().zip(known.consumer.as_ref()) {
         new.shipping_method.clone_from(&old.shipping_method);
-        // An address that is typed now replaces the one that the shop has reported.
+        // A newly typed address supersedes a change of address that the shop has reported.
         let is_same = new.address_in(&sale.country) == old.address_in(&known.sale.country);
         new.new_address = old.new_address.clone().filter(|_| is_same);
     }
     let mut changes = Vec::from_iter(consumers::settle(&known));
     changes.extend(consumers::update(&pending, &known, &sale, person.as_ref())?);
     if let Some(recipient) = person.as_ref().or(known.consumer.as_ref()) {
-        changes.extend(consumers::readdress_further(
-            &pending,
-            &known,
-            recipient,
-            &sale.country,
-        )?);
+        let further = consumers::readdress_further(&pending, &known, recipient, &sale.country)?;
+        changes.extend(further);
     }
     consumers::sign_aligned(workspace, vec![(order.clone(), changes)])?;
     sheet(workspace, order)
@@ -181,7 +177,9 @@ pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: Parcel
                     marked.refused.push(shipped_error(&known))
                 }
                 ParcelMark::Reopened => {
-                    (sale.is_cancelled, sale.is_shipped_elsewhere, sale.is_on_hold) = (false, false, None)
+                    sale.is_cancelled = false;
+                    sale.is_shipped_elsewhere = false;
+                    sale.is_on_hold = None;
                 }
                 _ if known.shipment.is_some() => marked.refused.push(shipped_error(&known)),
                 ParcelMark::Cancelled => sale.is_cancelled = true,

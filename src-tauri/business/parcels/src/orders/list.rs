@@ -32,7 +32,7 @@ const FILE_COLUMNS: [&str; 15] = [
     "total", "discount", "refunded",
 ];
 
-/// The shops that a code, name or partner means; all without one.
+/// The shops with this code, name or partner subject; all shops if no text is given.
 pub(crate) fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<Vec<(Subject, Shop)>> {
     let mut shops = consumers::shops(workspace)?;
     let Some(text) = text else { return Ok(shops) };
@@ -69,7 +69,7 @@ fn order_numbered(workspace: &Workspace, shops: &[(Subject, Shop)], number: &str
     }
 }
 
-/// A misspelt choice would otherwise look like an empty list.
+/// Refuses a misspelt filter, which would otherwise just give an empty list.
 fn check_choices(filter: &ParcelFilter) -> Result<()> {
     let unknown = |field: &str, value: &str, expected: &str| {
         Err(ErrorCode::UnknownChoice
@@ -77,43 +77,33 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
             .with("value", value)
             .with("expected", expected))
     };
-    match (
-        filter.status.as_deref(),
-        filter.undeclared.as_deref(),
-        filter.sort.as_deref(),
-    ) {
-        (Some(status), ..)
-            if status != recalled::STATUS
-                && !tracking::is_concern(status)
-                && base::json::from_value::<ParcelStatus>(json!(status)).is_err() =>
-        {
-            unknown(
-                "status",
-                status,
-                "stuck, coming-back, in-transit, delivered, returning, lost …",
-            )
-        }
-        (_, Some(kind), _) if !matches!(kind, "9610" | "h7" | "rejected" | "held" | "changed") => {
-            unknown("undeclared", kind, "9610, h7, rejected, held, changed")
-        }
-        (.., Some(sort)) if !matches!(sort, "date" | "number" | "amount") => {
-            unknown("sort", sort, "date, number, amount")
-        }
-        _ => Ok(()),
+    if let Some(status) = filter.status.as_deref()
+        && status != recalled::STATUS
+        && !tracking::is_concern(status)
+        && base::json::from_value::<ParcelStatus>(json!(status)).is_err()
+    {
+        let expected = "stuck, coming-back, in-transit, delivered, returning, lost …";
+        return unknown("status", status, expected);
     }
+    if let Some(kind) = filter.undeclared.as_deref()
+        && !matches!(kind, "9610" | "h7" | "rejected" | "held" | "changed")
+    {
+        return unknown("undeclared", kind, "9610, h7, rejected, held, changed");
+    }
+    if let Some(sort) = filter.sort.as_deref()
+        && !matches!(sort, "date" | "number" | "amount")
+    {
+        return unknown("sort", sort, "date, number, amount");
+    }
+    Ok(())
 }
 
 fn rows(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -> Result<RowPage> {
     check_choices(filter)?;
+    let text = filter.text.as_deref().unwrap_or_default();
     let mut query = RowQuery {
         type_filter: vec![SubjectType::Order],
-        text: filter
-            .text
-            .as_deref()
-            .unwrap_or_default()
-            .trim()
-            .trim_start_matches('#')
-            .to_owned(),
+        text: text.trim().trim_start_matches('#').to_owned(),
         sort: filter.sort.clone().unwrap_or_else(|| "date".to_owned()),
         descending: filter.descending == Some(true),
         reader: Some(workspace.party()),
@@ -130,11 +120,11 @@ fn rows(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -
         (PARCEL_SHIPPED_ON, day.map(|day| day.to_string())),
     ];
     let related = &mut query.documents.related;
-    related.extend(
-        targets
-            .into_iter()
-            .filter_map(|(role, target)| Some((role.name, vec![target?]))),
-    );
+    for (role, target) in targets {
+        if let Some(target) = target {
+            related.push((role.name, vec![target]));
+        }
+    }
     if is_recalled {
         related.push((recalled::GOODS_UNDER_WAY.name, recalled::targets(workspace)?));
     }
@@ -145,18 +135,15 @@ fn rows(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -
             shops.iter().map(|(partner, _)| partner.to_string()).collect(),
         ));
         if let Some(numbers) = &filter.numbers {
-            query.among = Some(
-                numbers
-                    .iter()
-                    .map(|number| order_numbered(workspace, &shops, number))
-                    .collect::<Result<_>>()?,
-            );
+            let orders = numbers.iter().map(|number| order_numbered(workspace, &shops, number));
+            query.among = Some(orders.collect::<Result<_>>()?);
         }
     }
     if filter.shipped_only == Some(true) {
         let shipping_days = PARCEL_SHIPPED_ON.targets(workspace, "")?.into_iter();
         related.push((PARCEL_SHIPPED_ON.name, shipping_days.map(|(day, _)| day).collect()));
     }
+    // Without any such filter, the query would also find the orders of business customers.
     if related.is_empty() {
         related.push((PARCEL_STAGE.name, vec!["all".to_owned()]));
     }
@@ -184,7 +171,7 @@ fn shop_name(row: &Row) -> String {
     row.other.as_ref().map(any_language).unwrap_or_default().to_owned()
 }
 
-/// One order that cannot be read does not fail the list.
+/// An order that cannot be read gets a row with the error, so that it does not fail the list.
 fn list_row(pending: &PendingView<'_>, row: Row) -> ParcelRow {
     let order = consumers::require(pending, &row.subject);
     let events = order
@@ -268,7 +255,9 @@ pub(super) fn sheet(workspace: &Workspace, filter: &ParcelFilter, language: Lang
 /// One entry for all orders that are ready to ship.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let count = PARCEL_STAGE.page(workspace, ParcelStage::ToShip.name(), 0, 0)?.total;
-    home.now
-        .extend((count > 0).then(|| home_entry("parcels-to-ship", None, None, &[("count", count.to_string())])));
+    if count > 0 {
+        let values = [("count", count.to_string())];
+        home.now.push(home_entry("parcels-to-ship", None, None, &values));
+    }
     Ok(())
 }

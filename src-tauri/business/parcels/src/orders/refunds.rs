@@ -11,10 +11,10 @@ use workspace::query::pending::PendingView;
 
 /// Combinations of pieces that are tried for a proposal.
 const MAX_COMBINATIONS: usize = 5_000;
-/// Minor units by which a shop may round a refund otherwise.
+/// Minor units by which a shop's rounding of a refund may differ from ours.
 const ROUNDING: i64 = 3;
 
-/// With VAT.
+/// What was paid for some pieces of a line, with VAT.
 fn price(line: &ShopLine, pieces: u32) -> i64 {
     let share = line.share(pieces);
     share.net.saturating_add(share.vat)
@@ -24,14 +24,19 @@ fn price(line: &ShopLine, pieces: u32) -> i64 {
 fn explained_by(order: &ConsumerOrder) -> i64 {
     let lines = order.sale_before_refunds().lines.into_iter().zip(order.line_counts());
     let prices = lines.zip(&order.histories).map(|((line, count), history)| {
-        // Unlike a gift card, a line that was left out by hand once had a product.
-        let left_out = history.former_product.as_ref().map_or(0, |_| count.left_out);
+        // A line that was left out by hand once had a product, and explains a refund. A gift card never had one.
+        let left_out = if history.former_product.is_some() {
+            count.left_out
+        } else {
+            0
+        };
         price(&line, count.refunded + count.returned + left_out)
     });
     prices.fold(0, i64::saturating_add)
 }
 
-/// The pieces, of as few lines as possible, that cost this amount; each with the index of its line.
+/// Searches breadth first for pieces that together cost `amount`, so as few lines as possible are used. Returns pairs
+/// of line index and pieces; none if nothing fits.
 fn pieces_for(lines: &[ShopLine], amount: i64) -> Vec<(usize, u32)> {
     let mut combinations = vec![(0_i64, Vec::<(usize, u32)>::new())];
     let mut next = 0;
@@ -56,16 +61,14 @@ fn pieces_for(lines: &[ShopLine], amount: i64) -> Vec<(usize, u32)> {
     Vec::new()
 }
 
-/// `None` unless the order waits to be shipped and nothing explains a part of its refunds.
+/// The question of which pieces a refund was for. It arises only while the order waits to be shipped, and a part of its
+/// refunds is unexplained.
 pub(crate) fn question(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<RefundQuestion>> {
     let paid = order.paid_sale();
     let assigned = order.sale.refund_assigned.unwrap_or_default();
     let is_waiting = matches!(order.stage, ParcelStage::ToShip | ParcelStage::OnHold);
-    let is_replacement = order
-        .sale
-        .follows
-        .as_ref()
-        .is_some_and(|follows| follows.is_replacement);
+    let follows = order.sale.follows.as_ref();
+    let is_replacement = follows.is_some_and(|follows| follows.is_replacement);
     if paid.refunded() <= assigned || !is_waiting || is_replacement {
         return Ok(None);
     }
@@ -101,6 +104,8 @@ pub(crate) fn question(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resu
     }))
 }
 
+/// Takes the user's answer, as pairs of line index and pieces, out of the order. All refunds so far then count as
+/// explained.
 pub(super) fn assign(workspace: &Workspace, order: &Subject, version: &str, refunded: &[(u32, u32)]) -> Result<()> {
     let pending = workspace.pending();
     let known = consumers::require(&pending, order)?;
@@ -124,7 +129,7 @@ pub(super) fn assign(workspace: &Workspace, order: &Subject, version: &str, refu
             line.product = None;
         }
     }
-    // An order cannot be empty. What the shop has sent ahead still counts in a cancelled one.
+    // An order cannot be empty, so one that is wholly refunded keeps its lines and is cancelled.
     if sale.lines.iter().all(|line| line.product.is_none()) {
         sale.lines.clone_from(&known.sale.lines);
         sale.is_cancelled = true;

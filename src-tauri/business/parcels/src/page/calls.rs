@@ -52,6 +52,7 @@ calls!(
     ) -> Result<String> {
         let pending = workspace.pending();
         let mut data = content::current(&pending, &consumers::require(&pending, &order)?)?;
+        // Only a served page can take return requests, so the preview of a static page shows none.
         if site::target(workspace)?.is_some() || website::on_labels(workspace)?.is_some() {
             data["returns"] = serde_json::Value::Null;
         }
@@ -132,7 +133,9 @@ calls!(
         if workspace.is_locked() {
             return Err(ErrorCode::Locked.into());
         }
-        base_url.map(|typed| set_base_url(workspace, &typed)).transpose()?;
+        if let Some(typed) = base_url {
+            set_base_url(workspace, &typed)?;
+        }
         set_served(workspace, None)?;
         site::write(workspace, out.as_deref(), all == Some(true))
     }

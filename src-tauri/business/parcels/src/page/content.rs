@@ -14,7 +14,6 @@ use ledger::Subject;
 use serde_json::{Map, Value, json};
 use shipping::journey::times;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::marketplace::view::EU_COUNTRIES;
 use systems::shared::goods::PartyRef;
 use trade::consumers;
@@ -24,7 +23,7 @@ use workspace::query::names::display_name;
 use workspace::query::pending::PendingView;
 
 const LANGUAGES: [&str; 8] = ["en", "zh", "de", "fr", "it", "es", "pl", "nl"];
-/// Countries outside the EU with its right of withdrawal.
+/// Countries outside the EU whose consumers have the same right of withdrawal.
 const SAME_WITHDRAWAL: [&str; 4] = ["GB", "IS", "LI", "NO"];
 const POLICY: &str = "default-src 'none'; script-src 'self' file:; style-src 'unsafe-inline'; img-src data:; \
     connect-src 'self'; base-uri 'none'; form-action 'none'";
@@ -38,19 +37,11 @@ pub(super) fn title(line: &ShopLine) -> &str {
     if line.title.is_empty() { &line.sku } else { &line.title }
 }
 
-/// It reads only the shipment, so a derivation may call it.
+/// The lots in an order's parcel. It reads only the shipment, so a derivation may call it.
 pub(super) fn lots(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<BTreeSet<Subject>> {
     let mut lots = BTreeSet::new();
-    let Some(shipment) = &order.shipment else {
-        return Ok(lots);
-    };
-    let found = pending.find(shipment)?;
-    for decoded in found.iter().flat_map(|found| &found.records) {
-        if let Payload::Packed(packed) = &decoded.payload
-            && packed.shipment == *shipment
-        {
-            lots.extend(packed.total_contents().map(|content| content.subject));
-        }
+    for packing in packed::packings(pending, order)? {
+        lots.extend(packing.total_contents().map(|content| content.subject));
     }
     Ok(lots)
 }
@@ -170,7 +161,7 @@ pub(super) fn html(data: &Value) -> String {
     )
 }
 
-/// A file that only leads to the page with this token, so an erasure need not delete it.
+/// A file that redirects to the page with this token. It holds nothing else, so an erasure need not delete it.
 pub(super) fn redirect(token: &str) -> String {
     format!(
         r#"<!doctype html><meta charset="utf-8"><meta name="robots" content="noindex">

@@ -17,9 +17,9 @@ use workspace::hooks::traits::{DerivationHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
-/// Under `any`.
+/// Orders whose static page is missing or out of date, under the target `any`.
 pub(super) const OUTDATED_PAGE: Role = Role::new("outdated-parcel-page", &[SubjectType::Order]);
-/// Under `any`, and under `recall` if one began or ended.
+/// Lots whose static file is out of date, under the target `any`, and also under `recall` if a recall began or ended.
 pub(super) const OUTDATED_LOT: Role = Role::new("outdated-parcel-lot", &[SubjectType::Lot]);
 
 pub struct ParcelPages;
@@ -46,20 +46,15 @@ impl StorageHooks for ParcelPages {
 }
 
 fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
-    let Derivation {
-        workspace,
-        pending,
-        subject,
-        ..
-    } = *derivation;
+    let pending = derivation.pending;
     if !is_consumer_order(derivation) {
         return Ok(());
     }
-    if let Some(request) = return_request(pending, subject)? {
+    if let Some(request) = return_request(pending, derivation.subject)? {
         let entry = home_entry("parcel-return-request", None, Some(request.at.to_string()), &[]);
         derivation.add_task(HomeColumn::Now, entry);
     }
-    if site::target(workspace)?.is_some()
+    if site::target(derivation.workspace)?.is_some()
         && let Some(order) = derived_order(derivation)?
         && site::is_outdated(pending, &order)?
     {

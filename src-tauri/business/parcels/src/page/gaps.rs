@@ -19,7 +19,8 @@ pub(super) struct GapFinder {
     products: BTreeSet<Subject>,
 }
 
-/// Regulation (EU) 2023/988, Article 16(3), asks for the name and for a postal and an electronic address.
+/// The first empty field of a responsible person. Regulation (EU) 2023/988, Article 16(3), requires a name, a postal
+/// and an electronic address.
 fn missing_member(contact: &PassportContact) -> Option<&'static str> {
     let members = [
         ("name", &contact.name),

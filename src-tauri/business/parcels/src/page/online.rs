@@ -1,4 +1,5 @@
-//! Decides which parcel pages belong on the website and what state they have, and collects their files.
+//! Decides which parcel pages belong on the website and what state they have, and collects their files. What the pages
+//! of one lot's parcels share, its passport and recall notices, is a separate file: the lot's *part*.
 
 use super::site::LotVersion;
 use super::{DIRECTORY, SCRIPT, content, is_token, path, site};
@@ -27,7 +28,7 @@ use workspace::read_model::Derivation;
 /// The id of a page's data, by which a file is known as a parcel's page.
 pub const DATA_ID: &str = "parcel-data";
 
-/// The file of an order's page; `None` once it is erased.
+/// Where an order's page belongs on the website; `None` if its consumer is erased and the page was not kept.
 fn wanted_path(workspace: &Workspace, order: Option<&ConsumerOrder>) -> Result<Option<String>> {
     let Some(order) = order else { return Ok(None) };
     let token = &order.sale.page_token;
@@ -56,6 +57,7 @@ fn written_of_type(workspace: &Workspace, subject_type: SubjectType) -> Result<V
     Ok(subjects.filter(|subject| subject.is_a(subject_type)).collect())
 }
 
+/// Queues the parts of those lots that have never been uploaded.
 fn choose_lots(workspace: &Workspace, website: &Website, lots: impl IntoIterator<Item = Subject>) -> Result<()> {
     let mut intents = Vec::new();
     for lot in lots {
@@ -88,7 +90,7 @@ fn state_without_lots(
     };
     let wanted = wanted_path(workspace, Some(order))?;
     let uploaded = uploaded_path(workspace, subject)?;
-    // A slip may be printed just before shipping.
+    // An order that is ready to ship gets a page too, since its slip may be printed just before shipping.
     let gets_page = uploaded.is_some() || order.shipment.is_some() || order.stage == ParcelStage::ToShip;
     match website {
         Some(_) if wanted.is_none() && uploaded.is_some() => Ok(PageState::Outdated),
@@ -99,7 +101,7 @@ fn state_without_lots(
     }
 }
 
-/// The state of what the pages of a lot's parcels share.
+/// The state of a lot's part.
 pub fn lot_state(workspace: &Workspace, website: Option<&Website>, lot: &Subject) -> Result<PageState> {
     let change = |shown: LotVersion| shown.change(workspace, lot);
     match website {
@@ -120,6 +122,7 @@ pub fn state(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<PageSta
     Ok(state)
 }
 
+/// Queues an order's page for upload or deletion, if a website is connected.
 pub(super) fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
     let Some(website) = website::connected(derivation.workspace)? else {
         return Ok(());
@@ -156,7 +159,8 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     PageKind::ParcelLot.relate_origins(derivation)
 }
 
-/// The page of an order as of now. Its lots join their queue.
+/// The current files of an order's page, whose lots are queued too. There are none if the uploaded page must be
+/// deleted.
 pub fn page(pending: &PendingView<'_>, website: &Website, subject: &Subject) -> Result<Page> {
     let workspace = pending.workspace;
     let uploaded = uploaded_path(workspace, subject)?;
@@ -180,12 +184,12 @@ pub fn page(pending: &PendingView<'_>, website: &Website, subject: &Subject) -> 
     })
 }
 
-/// The file at which the website may hold what the pages of a lot's parcels share.
+/// The path of a lot's part on the website.
 pub fn lot_path(lot: &Subject) -> String {
     site::part_path(&content::part_name(lot))
 }
 
-/// What the pages of a lot's parcels share, as of now.
+/// The current files of a lot's part.
 pub fn lot_page(workspace: &Workspace, lot: &Subject) -> Result<Page> {
     let mut files = SiteFiles::for_storage();
     let version = site::add_lot(workspace, &mut files, lot)?;
@@ -230,7 +234,7 @@ pub fn check(pending: &PendingView<'_>, base_url: &str, public: &PublicSite, ord
     Ok(())
 }
 
-/// Checks what the parcels of a lot share, if this computer has written it.
+/// Checks a lot's part on the website, if this computer has written it.
 pub fn check_written_lot(workspace: &Workspace, base_url: &str, public: &PublicSite, lot: &Subject) -> Result<()> {
     if is_written(workspace, lot)? {
         check_lot(workspace, base_url, public, lot)

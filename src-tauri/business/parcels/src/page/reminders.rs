@@ -13,14 +13,18 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 
+/// Whether the QR code on an order's packing slip leads to a page. An erased or cancelled order needs none.
 fn slip_status(pending: &PendingView<'_>, subject: &Subject) -> Result<CodeStatus> {
-    Ok(match consumers::read(pending, subject)? {
-        Some(order) if order.consumer.is_some() && order.stage != ParcelStage::Cancelled => match order.shipment {
-            Some(_) => super::online::state(pending, &order)?.into(),
-            None => CodeStatus::NotDue,
-        },
-        _ => CodeStatus::Settled,
-    })
+    let Some(order) = consumers::read(pending, subject)? else {
+        return Ok(CodeStatus::Settled);
+    };
+    if order.consumer.is_none() || order.stage == ParcelStage::Cancelled {
+        return Ok(CodeStatus::Settled);
+    }
+    if order.shipment.is_none() {
+        return Ok(CodeStatus::NotDue);
+    }
+    Ok(super::online::state(pending, &order)?.into())
 }
 
 /// The printed codes whose pages are not known to be online, at most `most` of each kind.

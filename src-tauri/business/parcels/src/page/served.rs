@@ -19,7 +19,7 @@ pub fn file_name(path: &str) -> Option<&str> {
     (is_ours && segments.next()? == DIRECTORY).then_some(name)
 }
 
-/// Answers one request.
+/// Answers a request for the script, a parcel's page, the passport of one of its lots, or a return.
 pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<PassportReply> {
     let token = match file_name(&request.path) {
         None => return sightings::answer(workspace, request),
@@ -27,18 +27,19 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
         Some(SCRIPT) => return content::script().map(PassportReply::Script),
         Some(name) => name.strip_suffix(".html").filter(|token| is_token(token)),
     };
-    let subject = token
-        .map(|token| consumers::by_token(workspace, token))
-        .transpose()?
-        .flatten();
+    let subject = match token {
+        Some(token) => consumers::by_token(workspace, token)?,
+        None => None,
+    };
     let pending = workspace.pending();
-    let Some(order) = subject
-        .map(|subject| consumers::read(&pending, &subject))
-        .transpose()?
-        .flatten()
-    else {
+    let order = match subject {
+        Some(subject) => consumers::read(&pending, &subject)?,
+        None => None,
+    };
+    let Some(order) = order else {
         return Ok(PassportReply::Unknown(content::html(&json!(null))));
     };
+    // A posted form is a return request.
     if request.visit == PassportVisit::Code {
         let receipt = requests::take(&pending, &order, &request.body)?;
         return Ok(receipt.map_or(PassportReply::Refused, PassportReply::Json));
@@ -50,7 +51,10 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
     let lot = content::lots(&pending, &order)?
         .into_iter()
         .find(|lot| content::part_name(lot) == part);
-    match lot.map(|lot| PassportCopy::of(workspace, &lot)).transpose()?.flatten() {
+    let Some(lot) = lot else {
+        return Ok(PassportReply::NotFound);
+    };
+    match PassportCopy::of(workspace, &lot)? {
         Some(passport) => passport.render().map(PassportReply::Page),
         None => Ok(PassportReply::NotFound),
     }

@@ -29,12 +29,14 @@ use workspace::query::pending::PendingView;
 
 /// The local store's namespace for the [`Target`].
 const SITE: &str = "parcel-site";
-/// That for what was written there: by order a hash, by lot its version, and the parts of all shops.
+/// The namespace for what was written to the target: a hash for each order, a version for each lot, and the shops'
+/// parts.
 pub(super) const WRITTEN: &str = "parcel-pages";
 const SHOPS: &str = "shops";
-/// The key of the restore after which the parts were last read.
+/// The key that holds the time of the last restore from backup after which the folder was read.
 const READ_AFTER_RESTORE: &str = "restored";
 
+/// Where pages are written: a folder, or else an archive, for the website at `base_url`.
 #[derive(PartialEq, Serialize, Deserialize)]
 pub(super) struct Target {
     pub(super) base_url: String,
@@ -100,10 +102,12 @@ impl LotVersion {
         }
     }
 
+    /// A version that matches no real one, so that the lot stays out of date.
     fn outdated(workspace: &Workspace, lot: &Subject) -> Result<Self> {
         Ok(Self::new(CopyVersion::settle(workspace, lot)?, &Value::Null))
     }
 
+    /// How the lot has changed since this version was written, if it has.
     pub(super) fn change(&self, workspace: &Workspace, lot: &Subject) -> Result<Option<PassportChange>> {
         let notices = Value::Object(content::notices(workspace, lot)?).to_string();
         if self.notices.is_some_and(|shown| shown != Hash::of(notices.as_bytes())) {
@@ -115,12 +119,10 @@ impl LotVersion {
 
 /// Whether a parcel has no page yet, or its page says something else.
 pub(super) fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
-    Ok(
-        match pending.workspace.local_store.get(WRITTEN, order.order.as_str())? {
-            Some(written) => written != current_version(pending, order)?,
-            None => order.shipment.is_some() && is_token(&order.sale.page_token),
-        },
-    )
+    match pending.workspace.local_store.get(WRITTEN, order.order.as_str())? {
+        Some(written) => Ok(written != current_version(pending, order)?),
+        None => Ok(order.shipment.is_some() && is_token(&order.sale.page_token)),
+    }
 }
 
 fn shop_parts(workspace: &Workspace) -> Result<Map<String, Value>> {
@@ -151,7 +153,7 @@ pub(super) fn parse_part(script: &[u8]) -> Value {
     serde_json::from_slice(json).unwrap_or_default()
 }
 
-/// Without it a host might list the directory, and so give away every address.
+/// Adds an index page. Without one, a host might list the directory and give away the address of every page.
 pub(super) fn add_index(files: &mut SiteFiles) -> Result<()> {
     let role = FileRole::Optional {
         mark: DATA_ID.to_owned(),
@@ -202,7 +204,8 @@ pub(super) fn add_lot(workspace: &Workspace, files: &mut SiteFiles, lot: &Subjec
     Ok(LotVersion::new(version, &part["notices"]))
 }
 
-/// Starts with the files that all pages need. Another or an emptied target starts afresh.
+/// Starts the output with the files that all pages need. If the target is new or was emptied, all pages are written
+/// again.
 fn begin(workspace: &Workspace, wanted: &Target, all: bool) -> Result<SiteFiles> {
     let folder = wanted
         .folder
@@ -225,7 +228,8 @@ fn begin(workspace: &Workspace, wanted: &Target, all: bool) -> Result<SiteFiles>
     Ok(files)
 }
 
-/// The lots whose parts in the folder are not those that this computer remembers. They are read once after each restore.
+/// The lots whose files in the folder differ from what this computer remembers writing. The folder is read once after
+/// each restore from backup.
 fn forgotten_lots(workspace: &Workspace, files: &SiteFiles) -> Result<Vec<Subject>> {
     let Some(folder) = files.folder().map(|folder| folder.join(DIRECTORY)) else {
         return Ok(Vec::new());
@@ -278,7 +282,8 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
             let version = add_lot(workspace, &mut files, lot)?;
             written.push((lot.to_string(), json!(version)));
         } else {
-            // It counts as out of date, so it follows once its recall is entered again.
+            // The published file shows a recall that this computer has lost, so it is kept. The lot stays out of date,
+            // and is written once the recall is entered again.
             written.push((lot.to_string(), json!(LotVersion::outdated(workspace, lot)?)));
             kept.push(carton_number(&pending, lot)?);
         }

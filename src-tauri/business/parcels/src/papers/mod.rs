@@ -40,11 +40,11 @@ struct PickedLot {
 }
 
 struct Parcel {
-    /// With the lines of this parcel alone.
+    /// The order, reduced to the lines of this parcel.
     order: ConsumerOrder,
     /// The whole order, as if no other shared its box.
     single: ParcelBox,
-    /// Product, lot and quantity. Lots are chosen by shipping.
+    /// Product, lot and quantity. There is no lot until the order is shipped.
     goods: Vec<(Subject, Option<PickedLot>, Quantity)>,
     is_replacement: bool,
     /// The goods in the order's other parcels.
@@ -56,7 +56,8 @@ impl Parcel {
         let is_replacement = related::is_replacement(&order);
         let apart = related::goods_text(&related::other_parts(pending, &order)?);
         let single = ParcelBox::new(order.clone(), Vec::new());
-        (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
+        order.sale.lines = order.parcel_lines();
+        order.further.clear();
         order.histories.clear();
         let goods = if order.shipment.is_some() {
             let mut goods = Vec::new();
@@ -101,7 +102,10 @@ impl Parcel {
 }
 
 fn products(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<Products> {
-    let all = parcels.iter().flat_map(|parcel| &parcel.goods).map(|goods| &goods.0);
+    let all = parcels
+        .iter()
+        .flat_map(|parcel| &parcel.goods)
+        .map(|(product, ..)| product);
     let mut products = Products::new();
     for subject in all.collect::<BTreeSet<_>>() {
         if let Some(View::Product(view)) = pending.view_or_disclosure(subject)? {

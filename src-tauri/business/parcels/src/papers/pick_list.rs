@@ -40,16 +40,23 @@ fn add_instructions(printer: &Printer<'_>, parcels: &[Parcel], sheet: &mut Sheet
     }
 }
 
+/// How much of one product and lot is needed, and for which parcels.
+#[derive(Default)]
+struct Pick {
+    quantity: Decimal,
+    parcels: BTreeSet<usize>,
+}
+
 pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Products) -> Result<()> {
     let f = LocaleFormat::new(printer.language);
-    let mut sums = BTreeMap::<_, (Decimal, BTreeSet<usize>)>::new();
+    let mut sums = BTreeMap::<_, Pick>::new();
     for (at, parcel) in parcels.iter().enumerate() {
         for (product, lot, quantity) in &parcel.goods {
             let sum = sums
                 .entry((number_of(product), product, lot, quantity.unit))
                 .or_default();
-            sum.0 = sum.0 + Decimal::from_minor(quantity.value, quantity.scale.into());
-            sum.1.insert(at);
+            sum.quantity = sum.quantity + Decimal::from_minor(quantity.value, quantity.scale.into());
+            sum.parcels.insert(at);
         }
     }
     let lot_cell = |lot: &PickedLot| {
@@ -61,7 +68,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Pr
     };
     let rows = sums
         .into_iter()
-        .map(|((number, product, lot, unit), (quantity, parcels))| {
+        .map(|((number, product, lot, unit), Pick { quantity, parcels })| {
             let quantity = quantity.to_string().replace('.', f.pick([".", ".", ","]));
             vec![
                 Cell::new(Style::Strong, number),

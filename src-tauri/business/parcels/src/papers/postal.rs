@@ -29,10 +29,14 @@ const CN22_VALUES: [(&str, u32); 14] = [
 const CN22_KILOGRAMS: u32 = 2;
 /// More would not fit the label.
 const CN22_LINES: usize = 5;
+/// The UN/ECE code of the unit "piece", which is not printed.
+const PIECE: &str = "H87";
 const CERTIFICATION: &str = "I, the undersigned, whose name and address are given on the item, certify that the \
     particulars given in this declaration are correct and that this item does not contain any dangerous article or \
     articles prohibited by legislation or by postal or customs regulations.";
 
+/// Prints one form for each box that crosses a customs border: CN22 where it suffices, else CN23. Parcel post always
+/// needs CN23.
 pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_post: bool) -> Result<()> {
     let workspace = printer.workspace;
     let f = LocaleFormat::new(Language::En);
@@ -67,19 +71,18 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     let sender = reader.sender(f.localize(&us.name), us.address.as_deref().unwrap_or_default())?;
     let sender = format!("{sender}\n{}", f.country(&us.country));
     printer.reply.gaps = reader.gaps();
-    let (small, large): (Vec<_>, Vec<_>) = forms
+    let (cn22, cn23): (Vec<_>, Vec<_>) = forms
         .into_iter()
-        .partition(|form| !is_parcel_post && fits_cn22(&form.1));
-    for (name, paper, forms) in [("CN22", Paper::Label, small), ("CN23", Paper::Portrait, large)] {
-        let more = if paper == Paper::Label { 0 } else { 4 };
-        let [small, plain] = [12, 15].map(|size| Style::Label(size + more, false));
+        .partition(|(_, document, _)| !is_parcel_post && fits_cn22(document));
+    for (name, paper, forms) in [("CN22", Paper::Label, cn22), ("CN23", Paper::Portrait, cn23)] {
+        let extra_size = if paper == Paper::Label { 0 } else { 4 };
         let layout = Layout {
             name,
             paper,
             sender: &sender,
             f,
-            small,
-            plain,
+            small: Style::Label(12 + extra_size, false),
+            plain: Style::Label(15 + extra_size, false),
         };
         printer.write(name, Language::En, &forms, |(parcel, document, packed)| {
             layout.sheet(parcel, packed, document)
@@ -91,12 +94,13 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
 fn fits_cn22(document: &DeclarationDocument) -> bool {
     let limit = CN22_VALUES
         .iter()
-        .find(|limit| document.currency.as_deref() == Some(limit.0));
-    limit.is_some_and(|limit| document.goods <= Some(limit.1.into()))
+        .find(|(currency, _)| document.currency.as_deref() == Some(*currency));
+    limit.is_some_and(|&(_, most)| document.goods <= Some(most.into()))
         && document.gross.or(document.net) <= Some(CN22_KILOGRAMS.into())
         && document.lines.len() <= CN22_LINES
 }
 
+/// Zero stands for an unknown value or mass.
 fn known(value: Option<Decimal>) -> Option<Decimal> {
     value.filter(|value| *value > Decimal::ZERO)
 }
@@ -195,7 +199,7 @@ impl Layout<'_> {
 
     fn contents(&self, document: &DeclarationDocument, currency: &str) -> Section {
         let row = |line: &DeclaredLine| {
-            let unit = line.unit.as_deref().filter(|unit| *unit != "H87");
+            let unit = line.unit.as_deref().filter(|unit| *unit != PIECE);
             let unit = unit.map(|unit| format!(" {}", self.f.message(&format!("unit.{unit}"))));
             let cells = [
                 line.description.clone().unwrap_or_default(),

@@ -19,7 +19,7 @@ use workspace::query::parallel::read_each;
 /// Bounds the memory that writing takes, and the print job that a paper jam spoils.
 const SHEETS_IN_A_FILE: usize = 500;
 const FILES_AT_ONCE: usize = 2;
-/// A line in one of these styles keeps the room for a code free.
+/// A text line in one of these styles is a placeholder, which is replaced by the code after the layout.
 const BARCODE_ROOM: Style = Style::Label(44, false);
 const QR_ROOM: Style = Style::Label(136, false);
 const QR_SIDE: f32 = 78.0;
@@ -75,7 +75,7 @@ fn draw_barcode(page: &mut Page, barcode: &Barcode, [left, top]: [f32; 2], page_
     page.bars.extend(barcode.bars.iter().map(bar));
 }
 
-/// Joins the neighbours in a row, which halves the rectangles to write.
+/// Draws adjacent modules of a row as one rectangle, which halves their number.
 fn draw_qr(page: &mut Page, text: &str, square: [f32; 3]) -> Result<()> {
     let modules = writer::qr_modules(text, square)?;
     let runs = modules.chunk_by(|[at, size], [next, _]| next[1] <= at[1] && next[0] < at[0] + 1.5 * size[0]);
@@ -110,7 +110,7 @@ impl<'a> Printer<'a> {
         translate(self.language, &format!("parcel-papers.{code}"), values)
     }
 
-    /// Tells the user about so many parcels, if there are any.
+    /// Adds the note `code` about this number of parcels, unless it is zero.
     pub(super) fn note(&mut self, code: &str, parcels: usize) {
         if parcels > 0 {
             self.reply

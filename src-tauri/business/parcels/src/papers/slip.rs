@@ -37,6 +37,13 @@ struct Words {
     replacement: String,
 }
 
+struct Styles {
+    small: Style,
+    plain: Style,
+    strong: Style,
+    title: Style,
+}
+
 struct Slips<'a> {
     paper: Paper,
     products: &'a Products,
@@ -85,15 +92,24 @@ fn note_missing_pages(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<u
 }
 
 impl Slips<'_> {
-    /// Small, plain, strong and title.
-    fn styles(&self) -> [Style; 4] {
-        let more = if self.paper == Paper::Label { 0 } else { 4 };
-        [(13, false), (16, false), (17, true), (22, true)].map(|(size, is_bold)| Style::Label(size + more, is_bold))
+    fn styles(&self) -> Styles {
+        let extra_size = if self.paper == Paper::Label { 0 } else { 4 };
+        Styles {
+            small: Style::Label(13 + extra_size, false),
+            plain: Style::Label(16 + extra_size, false),
+            strong: Style::Label(17 + extra_size, true),
+            title: Style::Label(22 + extra_size, true),
+        }
     }
 
     fn sheet(&self, parcel: &Parcel, shop: &Shop, words: &Words) -> CodedSheet {
         let sale = &parcel.order.sale;
-        let [small, plain, strong, title] = self.styles();
+        let Styles {
+            small,
+            plain,
+            strong,
+            title,
+        } = self.styles();
         let qr = self
             .website
             .as_ref()
@@ -147,19 +163,15 @@ impl Slips<'_> {
 
     fn rows(&self, parcel: &Parcel) -> Vec<Vec<Cell>> {
         let sale = &parcel.order.sale;
-        let [small, plain, strong, _] = self.styles();
+        let Styles {
+            small, plain, strong, ..
+        } = self.styles();
         let f = LocaleFormat::new(Language::from_locale(language_of(&sale.country)));
         let rows = parcel.goods.iter().map(|(product, lot, quantity)| {
             // The consumer knows the shop's title. Variants that share a product each get their count.
-            let sold = sale
-                .lines
-                .iter()
-                .filter(|line| line.product.as_ref() == Some(product) && line.quantity > 0);
-            let name = match sold
-                .filter(|line| !line.title.is_empty())
-                .collect::<Vec<_>>()
-                .as_slice()
-            {
+            let mut sold = Vec::from_iter(&sale.lines);
+            sold.retain(|line| line.product.as_ref() == Some(product) && line.quantity > 0 && !line.title.is_empty());
+            let name = match sold.as_slice() {
                 [] => self
                     .products
                     .get(product)

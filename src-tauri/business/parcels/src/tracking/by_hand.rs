@@ -124,6 +124,7 @@ fn entry(at: Time, status: ParcelStatus, revision: u32) -> Entry {
     }
 }
 
+/// Sets the status of parcels by hand, now or at noon of an earlier day.
 pub(super) fn set(
     workspace: &Workspace,
     orders: &[Subject],
@@ -143,7 +144,7 @@ pub(super) fn set(
             Some(day) => resolve(workspace, order, &format!("{day}T12:00:00"), None)?,
             None => to_minute(workspace.clock.now()),
         };
-        // It is meant to be the parcel's status, so it follows all that is known.
+        // The event must become the parcel's status, so it is placed after all known events.
         let at = history
             .standing()
             .last()
@@ -157,6 +158,7 @@ pub(super) fn set(
     })
 }
 
+/// Removes an event by giving it the next, odd revision.
 pub(super) fn remove(
     workspace: &Workspace,
     order: Subject,

@@ -52,7 +52,8 @@ pub struct Resolution {
     pub rows: Vec<u32>,
 }
 
-/// The entries among `rest` that contradict the one just before them.
+/// The entries of `rest` that contradict `first`, which directly precedes them. Statuses are ordered along the journey:
+/// those below `Delivered` are on the way, and those above it are returns and losses.
 fn contradicting<'a>(first: &Entry, rest: &[&'a Entry]) -> Option<(ConflictKind, Vec<&'a Entry>)> {
     let next = *rest.first()?;
     let is_late = |entry: &Entry| entry.at > first.at.plus_millis(SLACK_MILLIS);
@@ -66,7 +67,7 @@ fn contradicting<'a>(first: &Entry, rest: &[&'a Entry]) -> Option<(ConflictKind,
             later.retain(|entry| entry.status <= Delivered && is_late(entry));
             ConflictKind::AfterReturn
         }
-        // The way back has its own round, but only after some transit.
+        // A returning parcel is also delivered or collected, but only after some transit.
         (Returning, OutForDelivery | AtPickupPoint) => {
             later.retain(|entry| entry.status <= Delivered);
             ConflictKind::AfterReturn
@@ -96,7 +97,7 @@ fn first_conflict(order: &Subject, history: &History, rows: &[(u32, Time)], acce
     let mut entries = Vec::from_iter(history.standing());
     entries.retain(|entry| !matches!(entry.status, Notice | Announced | Damaged));
     entries.retain(|entry| entry.label == Some(history.label.current));
-    // Entries on the way back are judged with its start.
+    // Entries after the first "returning" are checked against that entry, not against each other.
     let way_back = entries
         .iter()
         .find(|entry| entry.status == Returning)

@@ -16,10 +16,18 @@ use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
-/// By the name of its newest status, and under what needs attention.
+/// Orders by the name of their newest status, and by their concern: the reason why they need attention.
 pub const PARCEL_STATUS: Role = Role::new("parcel-status", &[SubjectType::Order]);
 const UNPRINTED: &str = "unprinted";
+/// Shipped, but the carrier has reported nothing.
 const UNREPORTED: &str = "unreported";
+const STUCK: &str = "stuck";
+const COMING_BACK: &str = "coming-back";
+/// Lost, and neither refunded nor replaced.
+const TO_SETTLE: &str = "to-settle";
+const EXCEPTION: &str = "exception";
+/// Delivered although the sale was cancelled.
+const UNWANTED: &str = "unwanted";
 /// Without any news for this long, a parcel is stuck.
 const SILENT_DAYS: i64 = 7;
 /// Pickup points commonly send a parcel back after a week, so there is still time to write to the consumer.
@@ -27,11 +35,11 @@ const WAITING_DAYS: i64 = 4;
 /// For how long Home shows what may have been settled elsewhere, or was sent without tracking.
 const REMINDER_DAYS: i64 = 30;
 
-/// Whether it is a target of [`PARCEL_STATUS`] beside the statuses.
+/// Whether a target of [`PARCEL_STATUS`] is a concern rather than a status.
 pub(crate) fn is_concern(name: &str) -> bool {
     matches!(
         name,
-        "stuck" | "coming-back" | "to-settle" | "exception" | "unwanted" | UNPRINTED | UNREPORTED
+        STUCK | COMING_BACK | TO_SETTLE | EXCEPTION | UNWANTED | UNPRINTED | UNREPORTED
     )
 }
 
@@ -79,12 +87,14 @@ fn is_still_here(derivation: &Derivation<'_>, order: &ConsumerOrder, events: &[P
         && !derivation.is_past(shipped.plus_millis(SILENT_DAYS * DAY_MILLIS))
 }
 
-/// Refunds name no parcel, so one of several counts as refunded once they cover its goods.
+/// Whether this is one of several parcels of a sale, and the sale's refunds cover its goods. Refunds name no parcel, so
+/// only the amounts can be compared.
 fn is_refunded_part(order: &ConsumerOrder) -> bool {
     let value = || order.parcel_lines().iter().map(|line| line.net + line.vat).sum::<i64>();
     !order.further.is_empty() && order.paid_sale().refunded() >= value().max(1)
 }
 
+/// Why a parcel needs attention, if it does. The first rule that applies decides.
 fn concern(
     derivation: &Derivation<'_>,
     order: &ConsumerOrder,
@@ -95,16 +105,18 @@ fn concern(
         AtPickupPoint, AttemptFailed, Damaged, Delivered, HeldByCustoms, InCustoms, Lost, Returned, Returning,
     };
     let is_older = |time: ledger::Time, days: i64| derivation.is_past(time.plus_millis(days * DAY_MILLIS));
+    // A sale that is called off, replaced or refunded leaves nothing to chase.
     let is_open = !order.paid_sale().is_called_off() && !order.is_replaced() && !is_refunded_part(order);
-    let has_turned = events.last().is_some_and(|last| last.status > Delivered);
+    let is_returning_or_lost = events.last().is_some_and(|last| last.status > Delivered);
     let trouble = history.open_trouble().filter(|at| !is_older(*at, REMINDER_DAYS));
-    if trouble.is_some() && is_open && !has_turned && order.stage != ParcelStage::Returned {
-        return Some("exception");
+    if trouble.is_some() && is_open && !is_returning_or_lost && order.stage != ParcelStage::Returned {
+        return Some(EXCEPTION);
     }
     let Some(last) = events.last() else {
-        let shipped = order
-            .shipped_at
-            .filter(|_| is_open && order.stage == ParcelStage::Shipped)?;
+        if !is_open || order.stage != ParcelStage::Shipped {
+            return None;
+        }
+        let shipped = order.shipped_at?;
         return (is_older(shipped, SILENT_DAYS) && !is_older(shipped, REMINDER_DAYS)).then_some(UNREPORTED);
     };
     let is_followed = match order.stage {
@@ -113,12 +125,8 @@ fn concern(
         _ => false,
     };
     // Daily reminders from a pickup point are no progress.
-    let since = events
-        .iter()
-        .rev()
-        .take_while(|event| event.status == last.status)
-        .last()?
-        .at;
+    let with_last_status = events.iter().rev().take_while(|event| event.status == last.status);
+    let since = with_last_status.last()?.at;
     let heard = history.standing().last().map_or(last.at, |entry| entry.at);
     // Later statuses do not mend the goods.
     let is_damaged = is_open
@@ -128,17 +136,17 @@ fn concern(
             .any(|entry| entry.status == Damaged && !is_older(entry.at, REMINDER_DAYS));
     match last.status {
         _ if order.stage == ParcelStage::Returned => None,
-        Delivered if order.paid_sale().is_cancelled => (!is_older(last.at, REMINDER_DAYS)).then_some("unwanted"),
-        Delivered if is_damaged => Some("exception"),
+        Delivered if order.paid_sale().is_cancelled => (!is_older(last.at, REMINDER_DAYS)).then_some(UNWANTED),
+        Delivered if is_damaged => Some(EXCEPTION),
         _ if !is_followed => None,
         Delivered => None,
-        Returning | Returned => (is_open || !is_older(last.at, REMINDER_DAYS)).then_some("coming-back"),
+        Returning | Returned => (is_open || !is_older(last.at, REMINDER_DAYS)).then_some(COMING_BACK),
         _ if !is_open => None,
-        Lost => (!is_older(last.at, REMINDER_DAYS)).then_some("to-settle"),
-        InCustoms | HeldByCustoms | AtPickupPoint | AttemptFailed if is_older(since, WAITING_DAYS) => Some("stuck"),
-        HeldByCustoms | AttemptFailed => Some("exception"),
-        _ if is_damaged => Some("exception"),
-        _ => is_older(heard, SILENT_DAYS).then_some("stuck"),
+        Lost => (!is_older(last.at, REMINDER_DAYS)).then_some(TO_SETTLE),
+        InCustoms | HeldByCustoms | AtPickupPoint | AttemptFailed if is_older(since, WAITING_DAYS) => Some(STUCK),
+        HeldByCustoms | AttemptFailed => Some(EXCEPTION),
+        _ if is_damaged => Some(EXCEPTION),
+        _ => is_older(heard, SILENT_DAYS).then_some(STUCK),
     }
 }
 
@@ -148,7 +156,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let has_statuses = counts.iter().any(|(target, _)| !is_concern(target));
     for (target, count) in &counts {
         let column = match target.as_str() {
-            "stuck" | "coming-back" | "to-settle" | "exception" | "unwanted" | UNPRINTED => &mut home.now,
+            STUCK | COMING_BACK | TO_SETTLE | EXCEPTION | UNWANTED | UNPRINTED => &mut home.now,
             // A firm that follows its parcels elsewhere has no status for any.
             UNREPORTED if has_statuses => &mut home.watch,
             _ => continue,

@@ -21,13 +21,13 @@ use workspace::records::private::read_private_field;
 /// The private field that holds a [`Label`], in each record that replaces a tracking number.
 pub(super) const LABEL_FIELD: &str = "parcel_label";
 
-/// Which of a parcel's tracking numbers is the current one. It counts them, since a number is erased with its consumer
-/// and the events are not. A stored form.
+/// Which of a parcel's tracking numbers is current, by position: the numbers are erased with the consumer, but the
+/// events that refer to them are not. This form is stored.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Label {
     /// 0 for the first number.
     pub(super) current: u32,
-    /// The oldest whose reports still count. It is the current one, unless they were kept.
+    /// The oldest number whose reports still count. It equals `current`, unless earlier reports were kept.
     pub(super) oldest: u32,
 }
 
@@ -45,9 +45,12 @@ pub(super) struct Entry {
     pub(super) by_hand: bool,
     /// The tracking number that it belongs to. Earlier releases state none, and mean that of their time.
     #[serde(default, skip_serializing_if = "is_default")]
+    // The position of its tracking number. Earlier releases store none, and mean the number current at signing.
     pub(super) label: Option<u32>,
     /// The highest counts. An odd one removes the event; if by hand, also from the files that repeat it.
     #[serde(default, skip_serializing_if = "is_default")]
+    // The highest revision of an event counts. An odd revision removes the event. A removal by hand also holds when a
+    // later file repeats the event.
     pub(super) revision: u32,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) reading: Option<UsedReading>,
@@ -56,6 +59,8 @@ pub(super) struct Entry {
     pub(super) wording: (String, String),
     /// The file that it came from. After the wordings, `parcel_places` has one for each entry, so every release erases it.
     #[serde(skip)]
+    // The name of the file that reported it. It is stored in `parcel_places`, after the wordings of all entries, so
+    // that every release erases it.
     pub(super) source: String,
     /// The record that holds it; none until it is signed.
     #[serde(skip)]
@@ -63,6 +68,10 @@ pub(super) struct Entry {
 }
 
 impl Entry {
+    pub(super) const fn is_removed(&self) -> bool {
+        !self.revision.is_multiple_of(2)
+    }
+
     pub(super) fn is_mere_notice(&self) -> bool {
         self.status == ParcelStatus::Notice && !self.needs_attention
     }
@@ -98,7 +107,7 @@ fn labels(pending: &PendingView<'_>, notes: &[DecodedRecord]) -> Result<Vec<(u64
 #[derive(Default)]
 pub(super) struct History {
     pub(super) label: Label,
-    /// Those that count: the reports of the current number, and all that a person has entered.
+    /// The entries that count: the reports of the current number, and all that a person has entered.
     pub(super) entries: BTreeMap<(Time, ParcelStatus), Entry>,
     /// The reports of replaced numbers, in all their revisions.
     pub(super) earlier: Vec<Entry>,
@@ -158,7 +167,8 @@ impl History {
         Ok(history)
     }
 
-    /// Returns whether it was unknown, or a later revision. Of two notices of one minute, that of trouble counts.
+    /// Adds an entry, and returns whether it is new or a later revision. Of two notices in the same minute, a notice of
+    /// trouble wins.
     pub(super) fn insert(&mut self, mut entry: Entry) -> bool {
         let label = *entry.label.get_or_insert(self.label.current);
         if !entry.by_hand && !(self.label.oldest..=self.label.current).contains(&label) {
@@ -199,19 +209,16 @@ impl History {
                 *known = entry;
             }
         }
-        let is_removed = |entry: &Entry| !entry.revision.is_multiple_of(2);
         newest.retain(|(at, status, _), entry| {
-            !is_removed(entry) && !self.entries.get(&(*at, *status)).is_some_and(is_removed)
+            !entry.is_removed() && !self.entries.get(&(*at, *status)).is_some_and(Entry::is_removed)
         });
         newest.into_values().collect()
     }
 
     /// Removes an event, also from the files that repeat it.
     pub(super) fn overrule(&mut self, key: (Time, ParcelStatus)) {
-        if let Some(entry) = self
-            .entries
-            .get_mut(&key)
-            .filter(|entry| entry.revision.is_multiple_of(2))
+        if let Some(entry) = self.entries.get_mut(&key)
+            && !entry.is_removed()
         {
             entry.revision += 1;
             entry.by_hand = true;
@@ -219,7 +226,8 @@ impl History {
         }
     }
 
-    /// The revision of a reported event. One that no person has removed, as after a changed reading, may come again.
+    /// The revision to give a reported event. It restores an event that a changed reading removed, but not one that a
+    /// person removed.
     pub(super) fn reported_revision(&self, key: (Time, ParcelStatus)) -> u32 {
         let known = self.entries.get(&key).filter(|known| !known.by_hand);
         known.map_or(0, |known| known.revision.saturating_add(known.revision % 2))
@@ -227,7 +235,7 @@ impl History {
 
     /// The entries that are not removed, by time.
     pub(super) fn standing(&self) -> impl Iterator<Item = &Entry> {
-        self.entries.values().filter(|entry| entry.revision.is_multiple_of(2))
+        self.entries.values().filter(|entry| !entry.is_removed())
     }
 
     /// Each standing entry with what it means after those before it; none if it came too late to mean anything.
@@ -239,7 +247,8 @@ impl History {
         for entry in self.standing() {
             // A new number is a new journey.
             if entry.label > label {
-                (label, current) = (entry.label, None);
+                label = entry.label;
+                current = None;
             }
             let meaning = match (current, entry.status) {
                 (_, Notice) | (Some(Delivered), Damaged) => None,
@@ -307,7 +316,7 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]
     Ok(losses.last().map(|event| day_of(event.at)))
 }
 
-/// Whether it replaces a parcel that was delivered after all.
+/// Whether the order is the replacement of a parcel that was delivered after all.
 pub(crate) fn has_original_arrived(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
     let Some(follows) = order.sale.follows.as_ref().filter(|follows| follows.is_replacement) else {
         return Ok(false);

@@ -19,7 +19,7 @@ use workspace::records::compose::Composer;
 const MAX_CHARS: usize = 200;
 /// New events of one parcel in one file.
 const MAX_NEW: usize = 40;
-/// A time may be a whole day, and of another zone than assumed.
+/// The tolerance for a reported time, which may lack the hour and be in another zone than assumed.
 const SLACK_MILLIS: i64 = 2 * DAY_MILLIS;
 
 /// A row of a carrier's sheet.
@@ -29,9 +29,9 @@ pub struct ParcelReport {
     pub status: ParcelStatus,
     /// It is a notice of trouble.
     pub needs_attention: bool,
-    /// With an offset, or local, or a day.
+    /// A time with an offset, a local time, or a day.
     pub time: String,
-    /// That of its place, if known.
+    /// The country of the place, if known.
     pub country: Option<String>,
     pub place: String,
     pub text: String,
@@ -98,7 +98,8 @@ pub(super) fn resolve(workspace: &Workspace, order: &ConsumerOrder, text: &str, 
     }
 }
 
-/// Of events in a row with one status, the first says since when, and the last how fresh the news is.
+/// Drops the unsigned events inside a run of one status. The first says since when the status holds, and the last how
+/// fresh the news is. Of a final status, only the first is kept.
 fn drop_repeats(history: &mut History) {
     // A notice matters only as the latest sign of life.
     let newest = history.standing().last().map(|entry| (entry.at, entry.status));
@@ -112,7 +113,8 @@ fn drop_repeats(history: &mut History) {
             run[0].status,
             ParcelStatus::Delivered | ParcelStatus::Returned | ParcelStatus::Lost
         );
-        let inner = run.iter().take(run.len() - usize::from(!is_final)).skip(1);
+        let end = if is_final { run.len() } else { run.len() - 1 };
+        let inner = run.iter().take(end).skip(1);
         repeats.extend(
             inner
                 .filter(|entry| entry.record.is_none())
@@ -139,7 +141,7 @@ impl ParcelIntake {
             let status = report.status;
             let is_mere_notice = status == ParcelStatus::Notice && !report.needs_attention;
             match resolve(run.workspace, order, &report.time, report.country.as_deref()) {
-                // Its time may be that of a forecast.
+                // A mere notice with a future or unreadable time is skipped, since the time may be a forecast.
                 Ok(at) if is_mere_notice && at > run.workspace.clock.now() => {}
                 Err(_) if is_mere_notice => {}
                 Ok(at) => {
@@ -147,7 +149,9 @@ impl ParcelIntake {
                         source: source.chars().take(MAX_CHARS).collect(),
                         ..report.entry(at, history)
                     };
-                    added.extend(history.insert(entry).then_some((report.row, (at, status))));
+                    if history.insert(entry) {
+                        added.push((report.row, (at, status)));
+                    }
                 }
                 Err(error) => {
                     self.refused
@@ -168,7 +172,7 @@ impl ParcelIntake {
                 self.unshipped.push(order.sale.number.clone());
             }
         }
-        // It was reported as delivered before it was shipped here.
+        // A parcel that was reported as delivered before it was shipped here still needs its delivery signed.
         if rows.is_empty() && order.stage == ParcelStage::Shipped && records::is_delivered(&events) {
             rows.extend(reports.last().map(|report| report.row));
         }

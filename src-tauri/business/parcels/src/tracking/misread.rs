@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Role;
 
-/// By the key of the reading of each status that stands.
+/// Orders by the key of each reading (the meaning given to a carrier's words) that their statuses rest on.
 pub const PARCEL_READING: Role = Role::new("parcel-reading", &[SubjectType::Order]);
 
 /// A signed status whose words mean something else now.
@@ -21,7 +21,7 @@ pub struct MisreadEvent {
     pub at: Time,
     /// Empty once erased.
     pub text: String,
-    /// Both by their names in message keys.
+    /// The signed and the intended status, by their names in message keys.
     pub signed: String,
     pub meant: String,
 }
@@ -34,7 +34,8 @@ pub fn status_of(meaning: &str) -> Option<ParcelStatus> {
     }
 }
 
-/// A forecast is no event. "Pending" and "failed" suit a parcel under way or in trouble, but deny an arrival.
+/// Whether a qualifier means that the status has not occurred. A forecast denies any status; "pending" and "failed"
+/// deny only the stages of arrival.
 pub const fn denies(qualifier: Qualifier, status: ParcelStatus) -> bool {
     use ParcelStatus::{AtPickupPoint, Delivered, OutForDelivery, WithLastMile};
     match qualifier {

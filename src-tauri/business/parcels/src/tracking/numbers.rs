@@ -8,6 +8,7 @@ pub(crate) fn normalise(text: &str) -> String {
     consumers::tracking_key(&to_half_width(text))
 }
 
+/// The main and the last-mile tracking number, normalised.
 pub(crate) fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
     numbers
         .tracking
@@ -16,7 +17,7 @@ pub(crate) fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
         .map(|number| normalise(number))
 }
 
-/// A number of the order that is not among these.
+/// A tracking number of the order that `numbers` would drop.
 pub(crate) fn lost_number(order: &ConsumerOrder, numbers: &ParcelNumbers) -> Option<String> {
     both(&order.numbers).find(|old| both(numbers).all(|new| new != *old))
 }

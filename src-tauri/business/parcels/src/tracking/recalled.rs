@@ -20,7 +20,7 @@ use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
-/// The status by which the list of parcels is filtered for them.
+/// The status filter that lists these parcels.
 pub(crate) const STATUS: &str = "recalled";
 /// Under each lot and item of a parcel that is on its way to the consumer, or under the product if its lot is unknown.
 pub(crate) const GOODS_UNDER_WAY: Role = Role::new("parcel-goods-under-way", &[SubjectType::Order]);
@@ -51,7 +51,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, last: O
         carried.extend(
             unknown::of_order(derivation.pending, order)?
                 .into_iter()
-                .map(|one| one.product),
+                .map(|dispatch| dispatch.product),
         );
     }
     for subject in &shipments {
@@ -78,7 +78,7 @@ fn products_in_recall(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
         for product in links
             .iter()
             .chain([&named])
-            .filter(|one| one.is_a(SubjectType::Product))
+            .filter(|subject| subject.is_a(SubjectType::Product))
         {
             products.insert(our_product(&pending, product)?);
         }
@@ -93,7 +93,7 @@ pub(crate) fn targets(workspace: &Workspace) -> Result<Vec<String>> {
         under_way.push(parse_subject(&target)?);
     }
     let mut recalled = recalled_at(workspace, under_way.iter(), workspace.clock.now())?;
-    if under_way.iter().any(|one| one.is_a(SubjectType::Product)) {
+    if under_way.iter().any(|subject| subject.is_a(SubjectType::Product)) {
         recalled.extend(products_in_recall(workspace)?);
     }
     Ok(recalled.iter().map(Subject::to_string).collect())

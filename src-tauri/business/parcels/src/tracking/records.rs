@@ -1,4 +1,5 @@
-//! Signs a parcel's new entries. They ride on its departure or delivery where one is due, else on one annotation.
+//! Signs a parcel's new tracking events. They are private fields of the shipment's departure or delivery record if one
+//! is due, and otherwise of an annotation on the order.
 
 use super::history::{Entry, History, LABEL_FIELD};
 use super::numbers::lost_number;
@@ -19,7 +20,7 @@ use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
 use workspace::signing::plan::Plan;
 
-/// An erased consumer gets no new places.
+/// The private fields that store entries. Places, wordings and file names are left out once the consumer is erased.
 fn fields(order: &ConsumerOrder, entries: &[&Entry]) -> PrivateValues {
     let mut private = PrivateValues::new();
     private.insert(EVENTS_FIELD.to_owned(), json!(entries));
@@ -37,7 +38,8 @@ pub(super) fn is_delivered(events: &[ParcelEvent]) -> bool {
         .is_some_and(|event| event.status == ParcelStatus::Delivered)
 }
 
-/// What the shipment lacks. The places are those of its plan, which names only countries.
+/// The departure, or arrival and delivery, that the events call for and the shipment lacks. Their places come from the
+/// shipment's plan, which names only countries.
 fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> Result<Vec<Payload>> {
     let event = if is_delivered(events) {
         events.last()
@@ -101,7 +103,7 @@ fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelE
     })
 }
 
-/// The delivery on the ledger, if the statuses no longer say so.
+/// The delivery record on the ledger, if the events contradict it.
 fn wrong_delivery(order: &ConsumerOrder, history: &History) -> Option<Hash> {
     let is_wrong = order.stage == ParcelStage::Delivered && !is_delivered(&history.events());
     history.delivery.filter(|_| is_wrong)
@@ -137,7 +139,7 @@ pub(super) fn sign(
     let movements = movements(pending, order, &history.events())?.into_iter();
     let mut changes = Vec::from_iter(movements.map(|payload| (payload, PrivateValues::new())));
     match changes.last_mut() {
-        Some(last) => last.1 = private,
+        Some((_, fields)) => *fields = private,
         None => changes.push(consumers::annotate(&order.order, private)),
     }
     selection::sign(workspace, composer, &changes)
@@ -156,7 +158,7 @@ pub(crate) fn sign_movements(
     sign(pending, composer, order, &history)
 }
 
-/// The note with an order's new numbers. If it replaces one, the history as it is afterwards comes with it.
+/// The annotation with an order's new numbers, and the resulting history if a number is replaced.
 fn renumber(
     pending: &PendingView<'_>,
     order: &ConsumerOrder,
@@ -173,7 +175,8 @@ fn renumber(
     Ok((note, Some(history)))
 }
 
-/// The note with numbers that a shop reports. The status stays until the new number has one.
+/// The annotation with numbers that a shop reports. The parcel keeps its status until one is reported for the new
+/// number.
 pub fn set_numbers(pending: &PendingView<'_>, order: &ConsumerOrder, numbers: &ParcelNumbers) -> Result<Change> {
     Ok(renumber(pending, order, numbers, true)?.0)
 }

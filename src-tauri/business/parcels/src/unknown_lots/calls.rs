@@ -1,4 +1,4 @@
-//! The calls of `unknown_lots`.
+//! The calls that list goods which were shipped with their lot unknown, and settle them.
 
 use super::types::{NamedLot, UnknownLotAnswer, UnknownLots, UnknownLotsSettled};
 use base::convert::parse_language;

@@ -41,11 +41,15 @@ fn describe_product(pending: &PendingView<'_>, product: &Subject, stocks: &[Held
 pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<UnknownLots> {
     let pending = workspace.pending();
     let products = match only {
-        Some(product) => unit_of(&pending, &product).map(|_| BTreeSet::from([product]))?,
+        Some(product) => {
+            // Fails if there is no such product.
+            unit_of(&pending, &product)?;
+            BTreeSet::from([product])
+        }
         None => unknown::products(workspace)?,
     };
     let mut all = unknown::of_products(workspace, &products)?;
-    // A shipment is packed whole.
+    // A shipment is packed as a whole, so the list includes the other products of a rejected packing.
     let rejected = all.iter().filter(|goods| goods.cause == UnknownLotCause::Rejected);
     for shipment in BTreeSet::from_iter(rejected.map(|goods| goods.subject.clone())) {
         let packed = unknown::of_shipment(&pending, &shipment)?.into_iter();
@@ -55,7 +59,7 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
     let mut reply = UnknownLots::default();
     let mut known = BTreeMap::new();
     for product in BTreeSet::from_iter(all.iter().map(|goods| &goods.product)) {
-        // The SKU of an unexplained line may be that of a gift card.
+        // A line of a shop order may have a SKU that is no product of ours, such as a gift card.
         if pending.state(product)?.is_some() {
             let stocks = stocks_of(&pending, product)?;
             let since = included_since(stock_model(workspace)?, &our_product(&pending, product)?)?;

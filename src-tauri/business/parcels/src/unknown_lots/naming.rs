@@ -1,4 +1,4 @@
-//! Builds the records that book goods which have left on their lots.
+//! Builds the records that book goods, which were shipped with their lot unknown, on the lots that a person has named.
 
 use super::shelf::{Shelf, Taken};
 use crate::batch::packing::{packages, plan};
@@ -24,15 +24,15 @@ use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
 
-/// How much younger than an order or packing its lot may be. Orders wait for goods, and lots are entered late.
+/// How long after an order or packing its lot may have been made. Orders wait for goods, and lots are entered late.
 const LEEWAY_MILLIS: i64 = 30 * DAY_MILLIS;
-/// Characters of an order's number that begin that of its shipment.
+/// How many characters of an order's number are reused in the number of its shipment.
 const STEM_CHARS: usize = 54;
 
 /// The records for one shipment or order.
 pub(super) struct Naming {
     pub(super) changes: Vec<Change>,
-    /// A later count of its lots must be entered again.
+    /// One of the lots was counted after the goods left, so that count must be entered again.
     pub(super) is_counted_since: bool,
     /// Some of the goods have come back since.
     pub(super) has_returns: bool,
@@ -42,7 +42,8 @@ fn public(payload: Payload) -> Change {
     (payload, PrivateValues::new())
 }
 
-/// When the goods left, or else as soon as their lots existed.
+/// The time of the packing: when the goods left, or when their youngest lot was made if that is later. Fails if the lot
+/// was made more than `leeway` milliseconds after the goods left.
 fn packed_at(pending: &PendingView<'_>, taken: &Taken, leeway: i64) -> Result<EventTime> {
     let mut time = taken.left_at;
     if let Some((made, lot)) = &taken.youngest {
@@ -113,6 +114,7 @@ pub(super) fn replacement(pending: &PendingView<'_>, mut packed: Packed, taken: 
     Ok(changes)
 }
 
+/// The records of a dispatch whose packing was rejected, with the named lots in the same cartons.
 fn repack(
     pending: &PendingView<'_>,
     shelf: &mut Shelf,
@@ -161,8 +163,8 @@ fn pack_parcel(
     })
 }
 
-/// The shipment for goods sent elsewhere, and whether it is yet to be planned. Two computers choose the same one, so
-/// only one of them books the goods.
+/// The shipment for an order that was shipped outside this application, and whether it still needs a plan. Two
+/// computers derive the same number, so only one of them can book the goods.
 fn next_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<(Subject, bool)> {
     let stem = String::from_iter(number_of(order).chars().take(STEM_CHARS));
     let mut suffix = 0_u32;
@@ -178,6 +180,7 @@ fn next_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<(Subject,
     }
 }
 
+/// Books an order that was shipped outside this application as a shipment that is packed and delivered at once.
 fn book_elsewhere(
     pending: &PendingView<'_>,
     shelf: &mut Shelf,
@@ -211,9 +214,11 @@ fn book_elsewhere(
         shipments: [(shipment, amounts)].into(),
         ..Booked::default()
     };
-    // The note comes first, and counts only with the packing.
+    // The note on the order is signed first, and takes effect only once the packing exists.
     let mut changes = vec![booked.change(&order.order)];
-    changes.extend(is_new.then(|| public(Payload::ShipmentPlanned(planned))));
+    if is_new {
+        changes.push(public(Payload::ShipmentPlanned(planned)));
+    }
     changes.extend(journey(pending, packed, movements, taken)?);
     Ok(changes)
 }

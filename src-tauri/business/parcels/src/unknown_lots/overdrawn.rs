@@ -12,7 +12,8 @@ use workspace::open_ledger::Workspace;
 use workspace::signing::late_entry;
 use workspace::signing::plan::Plan;
 
-/// The contents of one carton of a range. What it takes from the named lots is deducted from the overdrafts.
+/// The new contents of one carton of a range. The overdrawn quantity comes from the named lots instead, and is deducted
+/// from `overdrafts`.
 fn refill(shelf: &mut Shelf, range: &Package, overdrafts: &mut [Overdraft], taken: &mut Taken) -> Result<Vec<Content>> {
     let mut contents = Vec::new();
     for mut content in range.contents.clone() {
@@ -62,6 +63,7 @@ pub(super) fn replace(
         ..first.packed.clone()
     };
     let changes = naming::replacement(&workspace.pending(), packed, &taken)?;
+    // Unless the user says otherwise, a later stock count already reflects that the goods had left.
     let in_count = late_entry::answer(workspace).or(taken.is_counted_since.then_some(true));
     let signed = late_entry::answering(workspace, in_count, |workspace| {
         let mut correction = Plan::new(workspace);

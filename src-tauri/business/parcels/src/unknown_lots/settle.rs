@@ -1,4 +1,4 @@
-//! Signs what a person says of goods whose lot is unknown. A shipment or order that fails leaves the others alone.
+//! Signs a person's answer about goods shipped with their lot unknown. Each shipment or order succeeds or fails alone.
 
 use super::naming::{self, Naming};
 use super::overdrawn;
@@ -30,7 +30,7 @@ use workspace::signing::plan::Plan;
 /// Shipments in one correction of later counts. Each step is checked on top of all before it.
 const CORRECTION_SIZE: usize = 20;
 
-/// A shipment or order with its goods, of which there are some.
+/// A shipment or order, and its goods of unknown lot. The list is never empty.
 type Entry = (Subject, Vec<UnknownGoods>);
 
 fn goods_of(pending: &PendingView<'_>, subject: &Subject, products: Option<&[Subject]>) -> Result<Vec<UnknownGoods>> {
@@ -53,6 +53,7 @@ fn parcel_order(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<O
     order.map_or(Ok(None), |order| consumers::read(pending, order))
 }
 
+/// Submits the records of each subject, and returns how many subjects succeeded. The run notes the failures.
 fn submit(run: &mut Run<'_>, signed: Vec<(&Subject, Result<Signed>)>) -> Result<usize> {
     let named = signed
         .into_iter()
@@ -60,7 +61,8 @@ fn submit(run: &mut Run<'_>, signed: Vec<(&Subject, Result<Signed>)>) -> Result<
     Ok(run.submit_numbered(named.collect())?.len())
 }
 
-/// The goods had left when their lots were counted, so the counts stand and the stock stays.
+/// Books goods that left before a stock count. The count already reflects them, so the stock does not change. If the
+/// batch fails, each shipment is tried alone.
 fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) -> Result<usize> {
     let workspace = run.workspace;
     let in_count = late_entry::answer(workspace).or(Some(true));
@@ -78,6 +80,7 @@ fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) ->
     Ok(submit(run, Vec::from_iter(first))? * namings.len())
 }
 
+/// Books the goods of an order together with the returns that the consumer has made since.
 fn sign_with_returns(workspace: &Workspace, order: &Subject, naming: &Naming) -> Result<Signed> {
     let in_count = late_entry::answer(workspace).or(naming.is_counted_since.then_some(true));
     let attempt = |restocking: Restocking| {
@@ -125,7 +128,7 @@ fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<
     Ok(settled)
 }
 
-/// One at a time, since an older packing fits its stock only once the newer ones have left that.
+/// Replaces overdrawing packings one by one: an older packing fits its stock only after the newer ones have moved away.
 fn replace_packings(run: &mut Run<'_>, shelf: &mut Shelf, overdrafts: &[Overdraft]) -> Result<usize> {
     let mut replaced = BTreeSet::new();
     let mut settled = 0;
@@ -136,7 +139,7 @@ fn replace_packings(run: &mut Run<'_>, shelf: &mut Shelf, overdrafts: &[Overdraf
     Ok(settled)
 }
 
-/// An empty shipment could not depart, whatever the carrier reported.
+/// Signs the movements that carriers have already reported. They had to wait, since an unpacked shipment cannot depart.
 fn follow_tracking(run: &mut Run<'_>, entries: &[Entry]) -> Result<()> {
     let pending = run.workspace.pending();
     let mut composer = Composer::new(run.workspace);
@@ -162,9 +165,11 @@ fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Cha
         sale.is_shipped_elsewhere = false;
     }
     let is_open = order.shipment.is_none() && !sale.is_shipped_elsewhere;
-    for line in sale.lines.iter_mut().filter(|_| is_open) {
-        if let Some(product) = order.sale.product_ahead(line).filter(|product| is_meant(product)) {
-            line.product = Some(product.clone());
+    if is_open {
+        for line in &mut sale.lines {
+            if let Some(product) = order.sale.product_ahead(line).filter(|product| is_meant(product)) {
+                line.product = Some(product.clone());
+            }
         }
     }
     sale.sent_ahead
@@ -173,6 +178,7 @@ fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Cha
     consumers::update(pending, &order, &sale, None)
 }
 
+/// Undoes a dispatch whose goods never left. This is refused once the carrier has reported the parcel.
 fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
     let pending = workspace.pending();
     let subject = &entry.0;

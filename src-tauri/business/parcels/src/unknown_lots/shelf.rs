@@ -24,12 +24,12 @@ pub(super) struct Held {
     pub(super) unit: Unit,
     pub(super) left: i64,
     pub(super) made: Option<Time>,
-    /// When it was counted, and what was missing then; oldest first.
+    /// The time of each stock count and the quantity that it found missing, oldest first.
     pub(super) counts: Vec<(Time, i64)>,
 }
 
 impl Held {
-    /// What a later count has missed may be the very goods that left at this time.
+    /// How much can have left this stock at `at`: what is on hand, plus what later counts found missing.
     fn available(&self, at: Time) -> i64 {
         let later = self.counts.iter().filter(|(time, _)| *time > at);
         later
@@ -69,16 +69,16 @@ pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<
 /// The stocks of one product.
 #[derive(Clone)]
 struct Choice {
-    /// If so, they are only those of the named lots.
+    /// A person has named lots of this product, and `stocks` holds only those.
     is_named: bool,
     stocks: Vec<Held>,
 }
 
-/// What is left to take.
+/// A working copy of our stocks by product, from which shipped goods are deducted while their records are built.
 #[derive(Default)]
 pub(super) struct Shelf(BTreeMap<Subject, Choice>);
 
-/// What the lots of one packing mean for its records.
+/// What was taken from the shelf for one packing. It decides the time of the packing and how it is signed.
 pub(super) struct Taken {
     pub(super) left_at: Time,
     /// The youngest lot, and when it was made.
@@ -154,7 +154,7 @@ impl Shelf {
         self.0.get(product).is_some_and(|choice| choice.is_named)
     }
 
-    /// Takes from the named lots, or else from the one that was picked.
+    /// Takes a quantity from the named lots of a product or, if none is named, from the lot on the pick list.
     pub(super) fn take(
         &mut self,
         product: &Subject,
@@ -177,6 +177,7 @@ impl Shelf {
                 continue;
             }
             needed = Quantity::from_millionths(wanted - share, held.unit);
+            // A later count has already deducted these goods, so they explain its shortfall and the stock stays.
             if let Some((_, missing)) = held.counts.iter_mut().find(|(time, _)| *time > taken.left_at) {
                 *missing -= share;
                 taken.is_counted_since = true;
@@ -217,9 +218,9 @@ impl Shelf {
                 let product = products.get(&picked.subject).unwrap_or(&picked.subject);
                 if picked.subject.is_a(SubjectType::Lot) || self.is_named(product) {
                     let found = self.take(product, &picked.quantity, Some(&picked.subject), taken)?;
-                    found
-                        .into_iter()
-                        .for_each(|content| add_content(&mut contents, content));
+                    for content in found {
+                        add_content(&mut contents, content);
+                    }
                 } else {
                     contents.push(picked.clone());
                 }
@@ -230,7 +231,7 @@ impl Shelf {
     }
 }
 
-/// Adds the next carton of a range to its parts.
+/// Appends a carton to the last part of its range if the contents are equal, and otherwise starts a new part.
 pub(super) fn add_carton(parts: &mut Vec<Package>, range: &Package, mark: String, contents: Vec<Content>) {
     match parts.last_mut().filter(|last| last.contents == contents) {
         Some(last) => last.count = Some(last.count() + 1),

@@ -1,4 +1,4 @@
-//! Warns in the review of a packing or processing that takes goods which have left already.
+//! Warns before a packing or processing is signed if it needs stock that was already shipped with its lot unknown.
 
 use super::shelf::stocks_of;
 use base::error::Result;
@@ -38,10 +38,11 @@ impl ReviewHooks for UnknownLotWarning {
 fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Stock, i64>> {
     let mut taken = BTreeMap::<Stock, i64>::new();
     for used in uses(payload) {
-        // A consumer's return takes from the parcel.
-        let is_return = used
-            .received_in
-            .map_or(Ok(false), |source| is_shop_subject(pending, source))?;
+        // A consumer's return takes its goods from the parcel, not from our stock.
+        let is_return = match used.received_in {
+            Some(source) => is_shop_subject(pending, source)?,
+            None => false,
+        };
         if used.goods.is_a(SubjectType::Lot) && !is_return {
             let sum = taken.entry(Stock::new(used.goods, used.received_in)).or_default();
             *sum = sum.saturating_add(used.amount);
@@ -60,6 +61,7 @@ fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Sto
     Ok(taken)
 }
 
+/// Warns if the record needs more of a product than is left after deducting `gone`, the quantity shipped without a lot.
 fn warning(
     pending: &PendingView<'_>,
     product: &Subject,
@@ -71,7 +73,7 @@ fn warning(
     let mut needed = 0_i64;
     for held in stocks_of(pending, product)? {
         let converted = |amount: i64| Quantity::from_millionths(amount, held.unit).millionths_in(unit);
-        // What is sold afloat comes from no shelf.
+        // Anything beyond the stock on hand is sold while still in transit, and needs no stock.
         let from_shelf = taken.get(&held.stock).copied().unwrap_or_default().min(held.left);
         needed = needed.saturating_add(converted(from_shelf));
         left = left.saturating_add(converted(held.left));
@@ -110,7 +112,7 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
             found.push(effect_message("consequence.stock-left-by-events", []).with_value("lot", number));
         }
     }
-    // A packing settles its own shipment's dispatch, or the sale whose goods issue it is.
+    // A packing names the lots of its own dispatch or sale, so those goods must not be deducted a second time.
     let settled = match payload {
         Payload::Packed(packed) => sale_of(workspace, &packed.shipment)?.or_else(|| Some(packed.shipment.clone())),
         _ => None,
