@@ -1,4 +1,4 @@
-//! What a file tells a firm on another ledger. Subjects in it are the sender's unless they are called `yours`.
+//! The *advice*: what a file tells a firm on another ledger. Its subjects are the sender's unless called `yours`.
 //!
 //! Other programs read this form: rename no member, and make a new one optional.
 
@@ -139,7 +139,7 @@ pub enum Side {
 pub struct Ids {
     pub id: Subject,
     pub yours: Option<Subject>,
-    /// It stays when the document is corrected, and differs for another document with the same number.
+    /// The document's id. It survives a correction, and differs for another document with the same number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub document: Option<String>,
     /// What the recipient has stated as the `document` of `yours`.
@@ -182,13 +182,13 @@ pub struct Order {
     /// Without prices, its currency is empty.
     pub pricing: Pricing,
     pub delivery: Delivery,
-    /// All of a sale that are not void; none if the file says nothing of them.
+    /// All invoices of a sale that are not void. `None` if the file says nothing about invoices.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invoices: Option<Vec<StatedInvoice>>,
-    /// Their ids by their numbers, like [`Ids::document`].
+    /// The document id of each invoice by its number, like [`Ids::document`].
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub invoice_ids: BTreeMap<String, String>,
-    /// What the seller has booked on those, and as the deposit.
+    /// What the seller has booked on the invoices and as the deposit.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub bookings: Vec<Booking>,
 }
@@ -196,7 +196,7 @@ pub struct Order {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Shipment {
     pub ids: Ids,
-    /// The same for all firms that have it from one another: the hash of its first subject.
+    /// The id that all firms share for this shipment: the hash of its subject on the ledger where it began.
     pub thread: Hash,
     pub cancelled: bool,
     pub plan: Map<String, Value>,

@@ -1,4 +1,4 @@
-//! Business by file goes on after either firm has moved under a new party (decision 0094).
+//! Keeps files matching our records after either firm has moved to another ledger under a new party (decision 0094).
 
 use super::file::{PartnerFile, unreadable};
 use super::links::Link;
@@ -10,8 +10,9 @@ use serde_json::{Map, Value, json};
 use workspace::alias::{as_before, as_now};
 use workspace::open_ledger::Workspace;
 
-/// Gives our subjects their present names, and the sender's those under which we first knew them.
+/// Rewrites the subjects in a file: ours to our present party, the sender's to the party under which we first knew it.
 pub(super) fn resolve(workspace: &Workspace, mut file: PartnerFile) -> Result<PartnerFile> {
+    // A former party that the file merely claims counts only if we have pinned that party as a sender.
     file.advice.head.former = match (first_party(workspace, &file.party)?, file.advice.head.former) {
         (None, Some(claimed)) => Pin::read(workspace, &claimed.to_string())?.map(|_| claimed),
         (known, _) => known,
@@ -27,7 +28,7 @@ pub(super) fn resolve(workspace: &Workspace, mut file: PartnerFile) -> Result<Pa
     Ok(file)
 }
 
-/// The thread of a shipment that began with us.
+/// The id that all ledgers share for a shipment that we created: the hash of its subject under our first party.
 pub(super) fn thread(workspace: &Workspace, shipment: &Subject) -> Result<Hash> {
     Ok(Hash::of(as_before(workspace, shipment.as_str())?.as_bytes()))
 }

@@ -1,4 +1,4 @@
-//! Stores a customer's answer to one of our recalls.
+//! Stores what customers send about recalls: an answer to our recall, or a report of their own recall of our goods.
 
 use super::intake::Intake;
 use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
@@ -47,7 +47,7 @@ pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
     Ok(())
 }
 
-/// Follows the recalls of responsible persons that files have brought. A failure leaves their tasks on Home.
+/// Follows the recalls that buyers have reported as responsible persons. After a failure they remain tasks on Home.
 pub(crate) fn follow_reports(workspace: &Workspace) {
     if require_root(workspace).is_ok() {
         warn_on_error("follow buyers' recalls", responsible_buyers::follow_all(workspace));

@@ -1,4 +1,5 @@
-//! Reads an advice from the evidence of an order, a shipment or a lot.
+//! Builds an advice from *plain* evidence: the exported evidence of an order, shipment or lot, which contains no
+//! advice.
 
 use super::advice::{self, Advice, Firm, Ids, Lot, Order, Product, Shipment, Side};
 use super::file::unreadable;
@@ -81,7 +82,7 @@ pub(super) fn advice(file: &Disclosure, sender: Party) -> Result<Advice> {
     Ok(advice)
 }
 
-/// A lot of a third firm's product stands for that product, which is withheld.
+/// If the evidence withholds a third firm's product, its lot takes the place of the product.
 fn product(goods: &AttestedGoods) -> Product {
     let gtin = goods
         .code
@@ -124,8 +125,12 @@ fn event(event: &AttestedEvent) -> Option<StatusEvent> {
 }
 
 fn in_all_languages(key: &str) -> LocalText {
-    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(translate(language, key, &[])));
-    LocalText { en, zh, de }
+    let text = |language| Some(translate(language, key, &[]));
+    LocalText {
+        en: text(Language::En),
+        zh: text(Language::Zh),
+        de: text(Language::De),
+    }
 }
 
 impl Reader<'_> {
@@ -174,6 +179,7 @@ impl Reader<'_> {
         standing
     }
 
+    /// The order after all agreed changes, and its `terms`. `None` unless it is between the sender and the recipient.
     fn order(&self, terms: &mut Option<OrderTerms>) -> Option<Order> {
         let mut found = None;
         for (id, payload) in self.records() {
@@ -182,7 +188,10 @@ impl Reader<'_> {
                 Payload::ChangeAnswered(answer) => {
                     let (priced, order) = found.as_mut()?;
                     match answer.agreed {
-                        Some(Change::Lines(lines)) => (*priced, order.lines) = (answer.offer, lines),
+                        Some(Change::Lines(lines)) => {
+                            *priced = answer.offer;
+                            order.lines = lines;
+                        }
                         Some(Change::Delivery(delivery)) => order.delivery = delivery,
                         Some(Change::Partner(partner)) if order.seller == self.sender => {
                             order.buyer = PartyRef::Partner(partner)
@@ -313,8 +322,7 @@ impl Reader<'_> {
                 place: place(&shipment.origin),
                 serials: Vec::new(),
                 omitted_serials: None,
-                number: Some(attested_number(lot))
-                    .filter(|number| *number != workspace::query::names::number_of(&lot.subject)),
+                number: Some(attested_number(lot)).filter(|number| *number != names::number_of(&lot.subject)),
                 expires: None,
                 yours: None,
                 your_shipment: None,

@@ -1,4 +1,4 @@
-//! Names our own goods that a file has entered as a purchase, and moves them back into their lots.
+//! Finds customer returns that a file has entered as a purchase, and moves the goods back into our own lots.
 
 use super::links::{Link, Links};
 use super::returns::{Claim, held_of, is_claimed, sold_under, typed_returns};
@@ -36,6 +36,7 @@ struct Bought {
     number: String,
 }
 
+/// The bought-in lots of a shipment that may be our own goods, unless a person has confirmed the purchase.
 fn doubtful_lots(pending: &PendingView<'_>, partner: &Subject, link: &Link) -> Result<Vec<Bought>> {
     let workspace = pending.workspace;
     let mut found = Vec::new();
@@ -149,7 +150,7 @@ fn book(steps: &mut Plan, shipment: &Subject, customer: &PartyRef, claims: &[Cla
     advised::book(steps, shipment, &goods, at).map(drop)
 }
 
-/// Replaces bought-in lots by the return that they are. One that a person has typed as well stands.
+/// Replaces bought-in lots by a customer return. If a person has already entered that return, it is linked instead.
 fn put_right(
     steps: &mut Plan,
     shipment: &Subject,
@@ -210,10 +211,13 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: boo
     let mut steps = Plan::new(workspace);
     for (partner, link) in &mut links.by {
         let bought = doubtful_lots(&steps.after().pending(), partner, link)?;
-        match is_returned {
-            _ if bought.is_empty() => {}
-            true => put_right(&mut steps, shipment, partner, link, &bought)?,
-            false => link.is_purchase = true,
+        if bought.is_empty() {
+            continue;
+        }
+        if is_returned {
+            put_right(&mut steps, shipment, partner, link, &bought)?;
+        } else {
+            link.is_purchase = true;
         }
     }
     if links == before {

@@ -1,4 +1,4 @@
-//! The calls of `exchange`.
+//! The calls that preview and import a partner's file.
 
 use super::types::{PartnerFileChoices, PartnerFileReport};
 use base::convert::decode_base64;

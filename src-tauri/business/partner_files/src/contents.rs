@@ -1,4 +1,4 @@
-//! What the pages of a shipment and its order say of the lots that came by file.
+//! Tells the pages of a shipment and its order about the lots that a supplier's file has advised.
 
 use super::links::{Link, Links};
 use super::types::BoughtInLot;
@@ -16,7 +16,7 @@ use workspace::query::names::number_of;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
-/// The advised lots of a shipment with their recalled items. It has no packing from which it could inherit a recall.
+/// The advised lots of a shipment and their recalled items. A shipment from a file has no packing that would list them.
 pub(super) fn advised_goods(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
     let mut goods = Vec::new();
     for lot in advised_lots(workspace, shipment)? {
@@ -53,7 +53,7 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
     Ok(found)
 }
 
-/// The numbers of the packed lots that show their supplier's.
+/// The numbers of a shipment's packed lots that begin with the supplier's lot number, and so disclose it.
 pub fn supplier_numbers(workspace: &Workspace, view: &View) -> Result<Vec<String>> {
     let View::Shipment(view) = view else {
         return Ok(Vec::new());

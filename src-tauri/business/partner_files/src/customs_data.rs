@@ -13,7 +13,7 @@ use workspace::query::names::number_of;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 
-/// Ours may differ on purpose, so Home does not say it for good.
+/// How long Home shows a difference. Our value may differ on purpose, so the entry expires.
 const ON_HOME_MILLIS: i64 = 30 * DAY_MILLIS;
 
 impl CustomsData {
@@ -39,7 +39,7 @@ impl CustomsData {
     }
 }
 
-/// Warns once of each differing statement, and keeps it for Home.
+/// Warns the first time that a supplier states values which differ from ours, and stores them for Home.
 pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -> Result<()> {
     let workspace = intake.plan.after();
     let ours = own_subject(workspace, SubjectType::Product, number)?;
@@ -65,6 +65,7 @@ pub(super) fn is_difference(warning: &UserError) -> bool {
     warning.code == ErrorCode::PartnerFileProductCode || warning.code == ErrorCode::PartnerFileProductMass
 }
 
+/// Lists the recent differences of a product on Home.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let links = if_here(Links::read(derivation.workspace, derivation.subject))?.unwrap_or_default();
     for (stated, since) in links

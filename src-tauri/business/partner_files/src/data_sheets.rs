@@ -15,7 +15,7 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
 
-/// For the values of single units, within the megabyte of a private field.
+/// The space for the values of single units in one advice. A private field holds at most one megabyte.
 const UNIT_BYTES: usize = 600_000;
 
 pub(super) fn describe(workspace: &Workspace, advice: &mut Advice, partner: &Subject) -> Result<()> {
@@ -33,7 +33,7 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice, partner: &Sub
         let delivery = Delivery {
             lot: &lot.id,
             with_restricted: permissions.restricted_values == Some(true),
-            // Of a part of a lot, only the serial numbers that were entered are known to be the customer's.
+            // If only part of a lot is shipped, the customer gets the values of just the units entered as shipped.
             has_unit: &|serial| is_whole || shipped.contains(serial),
         };
         advice

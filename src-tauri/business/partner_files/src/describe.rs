@@ -73,6 +73,7 @@ fn firm(workspace: &Workspace, who: &PartyRef) -> Result<Firm> {
     })
 }
 
+/// The agreed pricing of an order. Fails if the order has prices that this computer cannot read.
 pub(super) fn pricing_of(sheet: &OrderSheet) -> Result<Pricing> {
     if sheet.calculation.is_none() && sheet.view.prices.is_some() {
         return Err(ErrorCode::DetailsNotHere.into());
@@ -80,7 +81,7 @@ pub(super) fn pricing_of(sheet: &OrderSheet) -> Result<Pricing> {
     Ok(sheet.agreed.clone())
 }
 
-/// The recipient packs nothing, so to it our packages are described cargo.
+/// Adds our packages to the plan as described cargo, because the recipient's copy has no packing records.
 pub(super) fn add_cargo(plan: &mut ShipmentPlanned, packed: Cargo) {
     match &mut plan.cargo {
         _ if packed.packages == 0 || packed.description.is_empty() => {}
@@ -266,7 +267,8 @@ impl<'a> Outgoing<'a> {
             line_details,
             ..advice::shared_terms(&sheet.terms)
         });
-        (self.advice.order, self.advice.head.note) = (Some(order), sheet.note);
+        self.advice.order = Some(order);
+        self.advice.head.note = sheet.note;
         Ok(())
     }
 
@@ -322,11 +324,9 @@ impl<'a> Outgoing<'a> {
 
     /// The figures of our receipts of a shipment and its parts, without remarks. Only the supplier gets the quantities.
     fn receipt(&mut self, ours: &Subject, sides: &[Side; 2]) -> Result<Option<Receipt>> {
-        let link = Links::read(self.workspace, ours)?
-            .of(&self.key)
-            .cloned()
-            .unwrap_or_default();
-        if sides[0] == Side::Sender {
+        let link = self.link_of(ours)?.unwrap_or_default();
+        let [consignor, consignee] = sides;
+        if *consignor == Side::Sender {
             return self.reported_count(ours, sides);
         }
         // The figures of some parts would report the others as missing.
@@ -335,7 +335,7 @@ impl<'a> Outgoing<'a> {
         }
         let shipments = Vec::from_iter(std::iter::once(ours).chain(&link.parts).cloned());
         let mut receipt = Receipt {
-            packages: receipts::counted_packages(self.workspace, &shipments, sides[1] == Side::Sender)?,
+            packages: receipts::counted_packages(self.workspace, &shipments, *consignee == Side::Sender)?,
             orders: Vec::new(),
             combined: Vec::new(),
             further: link.further.into_iter().filter_map(|one| one.theirs).collect(),
@@ -352,6 +352,8 @@ impl<'a> Outgoing<'a> {
         Ok(has_figures.then_some(receipt))
     }
 
+    /// Names the orders to a consignor or consignee. Where a third firm takes part, adds their threads, which it can
+    /// pass on.
     fn name_orders(&self, shipment: &mut Shipment, orders: &[Subject], sides: &[Side; 2]) -> Result<()> {
         if sides.contains(&Side::Recipient) {
             shipment.orders = orders.iter().map(|order| self.ids(order)).collect::<Result<_>>()?;
@@ -400,11 +402,15 @@ impl<'a> Outgoing<'a> {
         };
         add_cargo(&mut plan, packed);
         self.name_orders(shipment, plan.orders.as_deref().unwrap_or_default(), sides)?;
-        if sides[1] == Side::Recipient {
+        // Only the consignee learns the lots. A forwarder is told just the gravest recall of the cargo.
+        let [_, consignee] = sides;
+        if *consignee == Side::Recipient {
             self.name_supplied(&mut lots)?;
-            (self.advice.lots, self.advice.products) = (lots, products);
+            self.advice.lots = lots;
+            self.advice.products = products;
         }
-        (shipment.plan, shipment.events) = (advice::plan_fields(&plan), as_events(&pending, subject)?);
+        shipment.plan = advice::plan_fields(&plan);
+        shipment.events = as_events(&pending, subject)?;
         shipment.receipt = self.receipt(subject, sides)?;
         if sides.contains(&Side::Sender) && !sides.contains(&Side::Recipient) {
             shipment.recalled = gravest_recall(self.workspace, subject)?;
@@ -458,10 +464,16 @@ impl<'a> Outgoing<'a> {
             self.add_contents(&mut shipment, version.details, &sides)?;
         }
         let names_third_firm = sides.iter().any(|side| matches!(side, Side::Other(_)));
-        let sent_as = (self.is_by_person && names_third_firm).then(|| Standing::among(&sides));
-        let sent_as = is_booking.then_some(Standing::Forwarder).or(sent_as);
+        let sent_as = if is_booking {
+            Some(Standing::Forwarder)
+        } else if self.is_by_person && names_third_firm {
+            Some(Standing::among(&sides))
+        } else {
+            None
+        };
         self.link(subject, shipment.plan.clone(), sent_as)?;
-        (self.advice.shipment, self.advice.head.sides) = (Some(shipment), Some(sides));
+        self.advice.shipment = Some(shipment);
+        self.advice.head.sides = Some(sides);
         Ok(())
     }
 }
@@ -470,8 +482,9 @@ impl<'a> Outgoing<'a> {
 fn share_masses(line: &PackedLine, lots: &mut [Lot]) {
     let own = Vec::from_iter(lots.iter_mut().filter(|lot| lot.product == line.product));
     let quantities = Vec::from_iter(own.iter().map(|lot| lot.quantity.millionths_in(line.quantity.unit)));
-    let [net, gross] = [line.totals.net_grams, line.totals.gross_grams]
-        .map(|grams| grams.map(|grams| apportion(grams, &quantities)).unwrap_or_default());
+    let shares = |grams: Option<i64>| grams.map(|grams| apportion(grams, &quantities)).unwrap_or_default();
+    let net = shares(line.totals.net_grams);
+    let gross = shares(line.totals.gross_grams);
     for (at, lot) in own.into_iter().enumerate() {
         lot.net_grams = net.get(at).copied();
         lot.gross_grams = gross.get(at).copied();

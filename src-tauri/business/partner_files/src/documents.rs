@@ -1,4 +1,10 @@
-//! Tells a revised document from another one under the same number, which a sender's restore can make.
+//! Is a partner's file a revision of a known document, or another document under the same number?
+//!
+//! A sender that restores a backup may use a number twice, so a file gives each document an id as well.
+//!
+//! - The same number with another id is another document, and a conflict ([`reused_number`]).
+//! - If either id is unknown, the number alone decides ([`differ`]).
+//! - A file lists the periods that its sender has lost, which shows what it has forgotten ([`forgotten_by_sender`]).
 
 use super::advice::{Advice, Ids};
 use super::intake::Intake;
@@ -13,8 +19,8 @@ use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 
-/// The id of one of our documents: the start of the id of the first record under its number. A correction leaves that
-/// record in place, and after a move its copy names it. `None` until it is confirmed.
+/// The id of one of our documents: a prefix of the id of its first record, or `None` until that record is confirmed.
+/// The id survives a correction, and a move to another ledger, where the copied record names its original.
 fn id_of(workspace: &Workspace, subject: &Subject) -> Result<Option<String>> {
     let first = workspace.node.history(subject, 0, 1)?.pop().map(|stored| stored.record);
     let prefix = first.map(|record| brought::original(&record).unwrap_or_else(|| brought::prefix(&record.id())));
@@ -32,11 +38,10 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()>
     };
     order.ids.document = id_of(workspace, &order.ids.id)?;
     for invoice in order.invoices.iter().flatten() {
-        let id = id_of(
-            workspace,
-            &own_subject(workspace, SubjectType::Invoice, &invoice.number)?,
-        )?;
-        order.invoice_ids.extend(id.map(|id| (invoice.number.clone(), id)));
+        let subject = own_subject(workspace, SubjectType::Invoice, &invoice.number)?;
+        if let Some(id) = id_of(workspace, &subject)? {
+            order.invoice_ids.insert(invoice.number.clone(), id);
+        }
     }
     Ok(())
 }
@@ -44,7 +49,10 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()>
 /// Our subject that the sender names as `yours`, unless a restore has since given its number to another document.
 pub(super) fn named_copy(workspace: &Workspace, ids: &Ids) -> Result<Option<Subject>> {
     let Some(ours) = &ids.yours else { return Ok(None) };
-    Ok((!differ(&id_of(workspace, ours)?, &ids.your_document)).then(|| ours.clone()))
+    if differ(&id_of(workspace, ours)?, &ids.your_document) {
+        return Ok(None);
+    }
+    Ok(Some(ours.clone()))
 }
 
 /// Whether two ids are known to be those of different documents.
@@ -87,13 +95,22 @@ pub(super) fn reused_number(intake: &Intake<'_>) -> Result<Option<UserError>> {
             reused.push(number.clone());
         }
     }
-    Ok((!reused.is_empty()).then(|| ErrorCode::PartnerFileOtherDocument.with("number", reused.join(", "))))
+    if reused.is_empty() {
+        return Ok(None);
+    }
+    Ok(Some(
+        ErrorCode::PartnerFileOtherDocument.with("number", reused.join(", ")),
+    ))
 }
 
-/// The number of a document whose last file is from a time that the sender has lost. Ask before planning anything.
+/// The number of a document whose previous file dates from a period that the sender has lost in a restore. Call this
+/// before planning the import, which overwrites the time of the previous file.
 pub(super) fn forgotten_by_sender(intake: &Intake<'_>) -> Result<Option<String>> {
     let advice = &intake.file.advice;
-    for ids in main_documents(advice).filter(|_| !advice.head.lost.is_empty()) {
+    if advice.head.lost.is_empty() {
+        return Ok(None);
+    }
+    for ids in main_documents(advice) {
         let last_file = known_link(intake, ids)?.and_then(|link| link.as_of);
         if last_file.is_some_and(|time| advice.head.lost.iter().any(|period| period.contains(time))) {
             return Ok(Some(number_of(&ids.id)));

@@ -1,9 +1,10 @@
-//! Keeps an advice that goes by itself from repeating to a partner what that partner has said.
+//! Keeps an automatic advice from repeating to a partner what that partner has told us.
 
 use crate::advice::{Advice, Side};
 use crate::links::{Link, is_among};
 
-/// Takes out what we have from the recipient, which may have changed it since. A customer plans nothing.
+/// Removes the forecasts that came from the recipient, which may have changed them since. If we are the customer of a
+/// shipment that came from the recipient, the recipient does the planning, so the plan and all forecasts are removed.
 pub(crate) fn remove(advice: &mut Advice, link: &Link) {
     let Some(shipment) = &mut advice.shipment else { return };
     let is_customer = link.is_source && advice.head.sides.iter().flatten().any(|side| *side == Side::Sender);
@@ -17,7 +18,8 @@ pub(crate) fn remove(advice: &mut Advice, link: &Link) {
     }
 }
 
-/// Sets apart the statuses that we have from the recipient. Stated again, one that it has taken back would return.
+/// Moves the statuses that came from the recipient to `repeated_events`. Sent as ours, a status that the recipient has
+/// withdrawn would reappear on its ledger.
 pub(crate) fn mark_statuses(advice: &mut Advice, link: &Link) {
     if let Some(shipment) = &mut advice.shipment {
         let events = std::mem::take(&mut shipment.events).into_iter();

@@ -18,9 +18,10 @@ pub struct PartnerFile {
     pub audience: Audience,
     pub as_of: Time,
     pub advice: Advice,
-    /// It is evidence of the order or goods themselves: it lacks sealed values, and has all their open recalls.
+    /// The file is plain evidence of an order or goods, not an advice. It lacks sealed values, and shows all open
+    /// recalls.
     pub is_plain: bool,
-    /// The party's own key has signed for this network, which its validators cannot feign.
+    /// A record in the file is signed with the party's root key, which the network's validators cannot forge.
     pub proves_party: bool,
 }
 
@@ -63,7 +64,7 @@ impl PartnerFile {
         Self::unverified(&file)
     }
 
-    /// Reads a file without checking it. A fuzzer cannot sign its input, though a sender can.
+    /// Reads a file without verifying it. Fuzzers start here: they cannot sign their input, but a hostile sender can.
     pub fn unverified(file: &Disclosure) -> Result<Self> {
         let about = &file.statement.about;
         let audience = file.statement.audience.clone();
@@ -99,6 +100,7 @@ impl PartnerFile {
     }
 }
 
+/// Reads an advice from the private fields of the file's only record.
 fn signed_advice(file: &Disclosure, party: Party) -> Result<Advice> {
     let [shown] = file.records.as_slice() else {
         return Err(ErrorCode::PartnerFileNone.into());
@@ -107,7 +109,7 @@ fn signed_advice(file: &Disclosure, party: Party) -> Result<Advice> {
     if *shown.record.party() != party || fields.iter().all(|field| field.name != HEAD_FIELD) {
         return Err(ErrorCode::PartnerFileNone.into());
     }
-    // Evidence stays valid without an opening, which here would drop the lots or a recall.
+    // Evidence still verifies if an opening is removed, but the advice would silently lose its lots or a recall.
     if !fields
         .iter()
         .all(|field| file.openings.iter().any(|opening| opening.name == field.name))

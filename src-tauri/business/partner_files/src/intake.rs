@@ -22,13 +22,15 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details};
 use workspace::signing::plan::Plan;
 
+/// The import of one file while it is planned. In this crate, *theirs* is a subject on the sender's ledger and *ours*
+/// is its counterpart on our ledger.
 pub(super) struct Intake<'a> {
     pub file: &'a PartnerFile,
     /// The pinned partner, under which links are stored.
     pub partner: Subject,
-    /// The partner that new records name, which is another after a merge.
+    /// The firm that new records name. It differs from `partner` once that was merged into another partner.
     pub sender: PartyRef,
-    /// Ours by the sender's.
+    /// Our product for each of the sender's products.
     pub products: BTreeMap<Subject, Subject>,
     /// The file's lots without our own goods that come back.
     pub bought: Vec<Lot>,
@@ -161,7 +163,7 @@ impl<'a> Intake<'a> {
             .ok_or_else(|| ErrorCode::PartnerFileUnreadable.with("what", theirs))
     }
 
-    /// Fails if a newer file was taken.
+    /// Fails if `known`, the time of a file that was already imported, is later than this file.
     pub fn require_newer(&self, known: Option<Time>, number: &str) -> Result<()> {
         if known.is_some_and(|known| known > self.file.as_of) {
             Err(ErrorCode::PartnerFileOlder.with("number", number))
@@ -174,7 +176,8 @@ impl<'a> Intake<'a> {
         foreign_key(self.plan.after(), &format!("{} {theirs}", self.partner))
     }
 
-    /// Our subject that came from the sender's, or that we have sent to it. No other can be named by a file.
+    /// Our copy of the sender's document. A file can name only a subject that came from the sender or was sent to it. A
+    /// copy of another document with the same number is returned last, so that the conflict can be reported.
     pub fn find(&self, ids: &Ids) -> Result<Option<Subject>> {
         let workspace = self.plan.after();
         let target = details::read::<Target>(workspace, &self.key(&ids.id)?)?.map(|target| target.0);
@@ -205,7 +208,7 @@ impl<'a> Intake<'a> {
         Ok(links.of(&self.partner).cloned().unwrap_or_default())
     }
 
-    /// The sender's link of our subject, unless that is newer than the file.
+    /// The link of our subject to the sender's copy. Fails if a newer file has written it.
     pub fn link(&self, ours: &Subject) -> Result<Link> {
         let link = self.stored_link(ours)?;
         self.require_newer(link.as_of, &names::number_of(ours))?;
@@ -217,10 +220,11 @@ impl<'a> Intake<'a> {
         if link.theirs.as_ref() != Some(theirs) && !ours.is_a(SubjectType::Lot) {
             self.store(&self.key(theirs)?, &Target(ours.clone()))?;
         }
-        // Plain evidence and the files of earlier releases have no id, which does not take it back.
+        // Plain evidence and files of earlier releases state no document id, so the known id is kept.
         let known = link.document.take().filter(|_| link.theirs.as_ref() == Some(theirs));
         link.document = documents::stated_id(&self.file.advice, theirs).cloned().or(known);
-        (link.theirs, link.as_of) = (Some(theirs.clone()), Some(self.file.as_of));
+        link.theirs = Some(theirs.clone());
+        link.as_of = Some(self.file.as_of);
         self.store_link(ours, link, thread)
     }
 
@@ -241,7 +245,7 @@ impl<'a> Intake<'a> {
         self.store(ours, &links)
     }
 
-    /// Says in the report that something of our subject has changed, unless it says more already.
+    /// Reports our subject as changed if the report so far lists it as unchanged.
     pub fn report_change(&mut self, ours: &Subject) {
         let is_unchanged =
             |entry: &&mut PartnerFileEntry| entry.id == ours.as_str() && entry.outcome == PartnerFileOutcome::Same;

@@ -20,7 +20,7 @@ use workspace::records::details;
 /// With more, a sum of their amounts could overflow.
 const MAX_BOOKINGS: usize = 10_000;
 
-/// Adds those that are not void, unless this computer lacks one of their amounts.
+/// Adds the order's invoices, except void ones. If this computer cannot read an amount of any of them, none is stated.
 pub(super) fn describe(workspace: &Workspace, order: &mut Order) -> Result<()> {
     let pending = workspace.pending();
     let Some(book) = OrderBook::find(&pending, &order.ids.id)? else {
@@ -36,7 +36,8 @@ pub(super) fn describe(workspace: &Workspace, order: &mut Order) -> Result<()> {
     Ok(())
 }
 
-/// The file's bookings, and what only its difference from earlier files tells.
+/// The bookings to store: those that the file states, plus the withdrawals and replacements that only a comparison with
+/// earlier files reveals.
 fn bookings_after(link: &Link, invoices: &[StatedInvoice], stated: &[Booking]) -> Result<Vec<Booking>> {
     let is_valid = |one: &Booking| {
         let mut amounts = one.sent.into_iter().chain([one.amount]);
@@ -88,7 +89,7 @@ fn is_valid(invoice: &StatedInvoice) -> bool {
         && parse_day(&invoice.due, "due").is_ok()
 }
 
-/// The purchase whose file has last stated or dropped an invoice. One for several orders comes in the file of each.
+/// The purchase whose file last stated or dropped an invoice. An invoice for several orders is in each order's file.
 pub(super) fn newest_statement(
     workspace: &Workspace,
     partner: &Subject,

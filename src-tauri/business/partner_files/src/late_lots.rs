@@ -1,6 +1,7 @@
-//! Ties the sender's lots to those that our goods receipt has made before the file named them.
+//! Matches the lots of a *late* file, which arrives after our goods receipt, to the lots that the receipt has created.
 //!
-//! The receipt stands: such a file makes no stock and changes no quantity. It only says whose lots ours hold.
+//! The receipt stands: a late file creates no stock and changes no quantity. It only says which of the supplier's lots
+//! each of our lots contains.
 
 use super::advice::Lot;
 use super::intake::{Intake, entry};
@@ -26,7 +27,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::details::{self, Details, Merge};
 
-/// All lots of a late file, with our products, for when the receipt changes. In a link they would be nested too deep.
+/// The lots of a late file, named by our products, kept to match them again when the receipt changes. They are stored
+/// apart because inside a link they would be nested too deep.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Statement(Vec<Lot>);
 
@@ -56,7 +58,7 @@ pub(super) enum Cause {
 struct ReceivedLot {
     lot: Subject,
     product: Subject,
-    /// None if the receipt gave it none.
+    /// `None` if the receipt gave the lot no number.
     number: Option<String>,
     quantity: Quantity,
     origin: Option<String>,
@@ -70,12 +72,13 @@ impl ReceivedLot {
     }
 }
 
-/// A receipt without a lot number gives its lot that of the shipment.
+/// Whether a lot was received without a number, in which case the receipt gives it the shipment's number.
 pub(super) fn is_unnumbered(number: &str, shipment: &Subject) -> bool {
     number.is_empty() || number == number_of(shipment)
 }
 
-/// The lots that we have received of a linked shipment and its parts; none while a file may still advise lots.
+/// The lots that we have received of a linked shipment and its parts. `None` means that nothing is booked yet, so a
+/// file may still create lots.
 pub(super) fn received(workspace: &Workspace, shipment: &Subject, link: &Link) -> Result<Option<BTreeSet<Subject>>> {
     let mut lots = BTreeSet::new();
     let mut has_receipt = false;
@@ -140,7 +143,7 @@ fn describe(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) 
     Ok(found)
 }
 
-/// Those of the sender's lots of one product that a lot of ours may hold. `all` are ours of that product.
+/// The sender's lots that our lot may contain. `all` are our received lots of the product, and `sent` the sender's.
 fn contents<'a>(ours: &ReceivedLot, all: &[&ReceivedLot], sent: &[&'a Lot]) -> Vec<&'a Lot> {
     let unit = ours.quantity.unit;
     let sent_under = |number: &str| {
@@ -155,7 +158,7 @@ fn contents<'a>(ours: &ReceivedLot, all: &[&ReceivedLot], sent: &[&'a Lot]) -> V
     };
     let excess = |theirs: &Lot| received_of(theirs) - sent_under(&theirs.carton_number());
     let namesake = sent.iter().find(|theirs| ours.bears_number_of(theirs));
-    // What its own number does not explain is of the lots that are short under theirs.
+    // If we received more under this number than was sent, the excess must come from lots of which we received less.
     let has_others = namesake.is_none_or(|theirs| excess(theirs) > 0);
     let is_inside = |theirs: &&Lot| ours.bears_number_of(theirs) || (has_others && excess(theirs) < 0);
     sent.iter().copied().filter(is_inside).collect()
@@ -187,7 +190,7 @@ fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], number
     intake.plan.add(changes).map(drop)
 }
 
-/// What the file states of the lots in ours; nothing if that is what we have received.
+/// The advised numbers and quantities of the lots inside ours, if their total differs from what we have received.
 fn advised_otherwise(ours: &ReceivedLot, inside: &[&Lot]) -> Vec<(String, Quantity)> {
     let amount = |quantity: &Quantity| i128::from(quantity.millionths_in(ours.quantity.unit));
     if inside.iter().map(|theirs| amount(&theirs.quantity)).sum::<i128>() == amount(&ours.quantity) {
@@ -199,7 +202,8 @@ fn advised_otherwise(ours: &ReceivedLot, inside: &[&Lot]) -> Vec<(String, Quanti
         .collect()
 }
 
-/// Returns the supplier's numbers that our lot may hold.
+/// Gives our lot the numbers, expiry date and serial numbers of the sender's lots `inside` it. Returns the lot numbers
+/// that it may contain, joined by commas.
 fn adopt(
     intake: &mut Intake<'_>,
     ours: &ReceivedLot,
@@ -226,7 +230,7 @@ fn adopt(
         .collect::<Result<Vec<_>>>()?;
     let earliest = days.into_iter().flatten().min();
     let known = expiry::of(&intake.plan.after().pending(), &ours.lot)?;
-    // A date that is typed after the file corrects it.
+    // A changed receipt only fills in a missing date, so that a date which a person typed after the file stays.
     let may_date = cause == Cause::File || (is_new && known.is_none());
     if may_date && earliest.is_some() && known.is_none_or(|known| earliest < Some(known)) {
         intake.plan.add(vec![expiry::change(&ours.lot, earliest)])?;
@@ -254,7 +258,7 @@ fn adopt(
     Ok(holds)
 }
 
-/// Sets our lot of what the sender's shipment brought of one of its lots.
+/// Records which of our lots holds what the sender's `shipment` brought of its lot `theirs`. `None` removes the entry.
 pub(super) fn set_delivery(
     intake: &mut Intake<'_>,
     theirs: &Subject,
@@ -262,15 +266,15 @@ pub(super) fn set_delivery(
     ours: Option<&Subject>,
 ) -> Result<()> {
     let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, theirs)?;
-    // With void lots, whose subjects may go to other goods.
+    // Unlike `deliveries`, the stored value includes void lots, whose subjects may be reused for other goods.
     let stored: Deliveries = details::read(intake.plan.after(), &key)?.unwrap_or_default();
     if stored.0.get(shipment.as_str()) == ours {
         return Ok(());
     }
     deliveries.0.remove(shipment.as_str());
-    deliveries
-        .0
-        .extend(ours.map(|ours| (shipment.to_string(), ours.clone())));
+    if let Some(ours) = ours {
+        deliveries.0.insert(shipment.to_string(), ours.clone());
+    }
     intake.store(&key, &deliveries)
 }
 
@@ -340,7 +344,8 @@ pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut
         }
         let holding = holders.iter().filter(|(id, _)| **id == theirs.id);
         let ours = Vec::from_iter(holding.map(|(_, ours)| *ours));
-        // A lot with another number would draw all deliveries of that number into a recall, so the recall asks.
+        // Only a lot with the same number, or with none, is tied for certain. Tying another would draw all deliveries
+        // of its number into a recall, so the recall asks a person instead.
         let namesake = ours.iter().find(|one| one.bears_number_of(theirs));
         let certain = namesake.or_else(|| ours.iter().find(|one| one.number.is_none()));
         set_delivery(intake, &theirs.id, &theirs.shipment, certain.map(|one| &one.lot))?;

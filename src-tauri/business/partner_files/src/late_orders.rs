@@ -1,4 +1,5 @@
-//! Links a shipment to an order whose file comes after its own. A plan's orders are fixed, so it is entered again.
+//! Links a shipment to an order whose file arrives later. The orders of a shipment cannot be amended, so its plan is
+//! replaced by a correction.
 
 use super::advice::Ids;
 use super::describe::next_version;
@@ -22,7 +23,7 @@ pub(super) struct LateOrder {
     order: Subject,
 }
 
-/// The sender's shipments that came before its order, and the key under which the next is noted.
+/// The sender's shipments that wait for this order, and the first free key for noting another.
 fn waiting_for(intake: &Intake<'_>, order: &Subject) -> Result<(Vec<Subject>, Subject)> {
     let mut shipments = Vec::new();
     loop {

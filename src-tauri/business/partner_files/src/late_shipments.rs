@@ -27,16 +27,20 @@ use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
 
-/// Our shipments from partners to us with goods that no file of the consignor states, by consignor.
+/// Our incoming shipments with goods that no file has advised yet, by consignor.
 const UNADVISED: Role = Role::new("unadvised", &[SubjectType::Shipment]);
-/// The choice that the file's shipment is none of ours.
+/// The answer that the shipment in the file is none of those that we have entered.
 pub(super) const NEW: &str = "new";
-/// How long after its departure, or before its file, a delivery of an unknown order is looked for.
+/// Without a common order, a delivery is a candidate only within this time of the file's departure, or else its date.
 const WINDOW_MILLIS: i64 = 180 * DAY_MILLIS;
 /// Days are entered without a time, and in different zones.
 pub(super) const TOLERANCE_MILLIS: i64 = 2 * DAY_MILLIS;
 /// By how many per cent several receipts may differ from a file to be proposed as its parts.
 const PARTS_TOLERANCE: i128 = 10;
+/// By how many per cent a receipt may differ from a file to count as the same goods.
+const NEAR_TOLERANCE: i128 = 50;
+/// The deviation by which an awaited shipment is ranked, so that only a nearly equal receipt comes before it.
+const AWAITED_DEVIATION: i128 = 10;
 
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     let workspace = derivation.workspace;
@@ -56,7 +60,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     Ok(())
 }
 
-/// How much speaks for a shipment, the most first.
+/// How likely our shipment is the one in the file, the likeliest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likeness {
     /// It has the same transport document.
@@ -68,6 +72,7 @@ enum Likeness {
     Unlikely,
 }
 
+/// A shipment of ours that may be the one in the file.
 struct Candidate {
     likeness: Likeness,
     has_order: bool,
@@ -115,13 +120,13 @@ impl<'a> Stated<'a> {
         Ok(stated)
     }
 
-    /// Whether a number of our plan is that of the file; none unless both have it.
+    /// Whether our plan and the file have the same value in a field such as `container`. `None` if either lacks it.
     fn agrees_on(&self, plan: &Value, name: &str) -> Option<bool> {
         let theirs = self.shipment.plan.get(name)?.as_str()?;
         Some(number_key(plan.get(name)?.as_str()?) == number_key(theirs))
     }
 
-    /// Whether our orders leave no room for most of a product of the file.
+    /// Whether the file has more than twice the quantity that our orders still await of some product.
     fn exceeds_orders(&self, pending: &PendingView<'_>) -> Result<bool> {
         let mut open = Vec::new();
         for order in &self.orders {
@@ -181,7 +186,7 @@ fn may_be_ordered(intake: &Intake<'_>, stated: &Stated<'_>, orders: &[&Subject])
     Ok(false)
 }
 
-/// None for a delivery of another time and order.
+/// Rates our shipment against the file's. `None` if it has no order in common and was delivered at quite another time.
 fn compare(
     intake: &Intake<'_>,
     stated: &Stated<'_>,
@@ -200,7 +205,7 @@ fn compare(
     let has_file = link.theirs.is_some();
     let received = goods_of(intake.plan.after(), ours)?;
     let mut goods = link.late.surplus;
-    // With a file, its transport documents are those of the sender's other shipment.
+    // If our shipment already has a file, its transport documents belong to that file and are not compared.
     let mut plan = Value::Null;
     if !has_file {
         goods = received
@@ -218,7 +223,7 @@ fn compare(
         .or_else(|| stated.agrees_on(&plan, "tracking"));
     let container = stated.agrees_on(&plan, "container");
     let holds_all = beyond(&stated.goods, &goods).is_empty();
-    let is_near = deviation.is_none_or(|percent| percent <= 50);
+    let is_near = deviation.is_none_or(|percent| percent <= NEAR_TOLERANCE);
     let has_lots = has_file || !stated.lacks_lots_of(ours, &received);
     let has_goods = has_lots && (is_near || (has_order && holds_all && stated.exceeds_orders(&pending)?));
     // A forwarder's file has no goods, and a supplier's first file has articles that are not tied to ours yet.
@@ -275,8 +280,8 @@ fn candidates(intake: &Intake<'_>, stated: &Stated<'_>, known_consignor: Option<
     }
     found.sort_by_cached_key(|one| {
         let age = (one.shown.delivered.clone(), one.shown.number.clone());
-        // Only a receipt that is nearly equal says more than a shipment that is still awaited.
-        (one.likeness, Reverse(one.has_order), one.deviation.unwrap_or(10), age)
+        let deviation = one.deviation.unwrap_or(AWAITED_DEVIATION);
+        (one.likeness, Reverse(one.has_order), deviation, age)
     });
     Ok(found)
 }
@@ -322,7 +327,10 @@ fn propose<'a>(intake: &mut Intake<'_>, stated: &Stated<'_>, candidates: &'a [Ca
     };
     let warning = warning.map(|code| code.with("number", &best.shown.number));
     intake.report.warnings.extend(warning);
-    Vec::from_iter((best.likeness <= Likeness::Likely).then_some(best))
+    match best.likeness {
+        Likeness::Certain | Likeness::Likely => vec![best],
+        Likeness::Possible | Likeness::Unlikely => Vec::new(),
+    }
 }
 
 /// The candidates that a person has named. Of several, each must be received, and only one may have a file.

@@ -116,7 +116,7 @@ fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFile
     take_file(workspace, name, &read(workspace, bytes, choices)?, choices, true)
 }
 
-/// `can_ask`: whether to ask about goods that may be a return. A member's mail has no such choice.
+/// Imports a verified file. With `can_ask`, goods that may be a return stop the import until the user has answered.
 fn take_file(
     workspace: &Workspace,
     name: &str,
@@ -144,24 +144,26 @@ fn take_file(
     if let Some(question) = warnings.find(|one| can_ask && one.code == ErrorCode::PartnerFileMayBeReturned) {
         return Err(question.clone());
     }
-    let prepared = Some(plan)
-        .filter(|plan| !plan.added.is_empty())
-        .map(|plan| plan.review())
-        .transpose()?;
+    let prepared = if plan.added.is_empty() {
+        None
+    } else {
+        Some(plan.review()?)
+    };
     import_history::record(workspace, name, "evidence", None, |workspace| {
         if let Some(prepared) = prepared {
             review::sign(workspace, &prepared.review, None)?;
         }
-        for (events, overwrite) in events
-            .iter()
-            .zip([true, false])
-            .filter(|(events, _)| !events.is_empty())
-        {
+        // The sender's corrections overwrite what we have; its other statuses do not.
+        let [corrections, statuses] = &events;
+        for (events, overwrite) in [(corrections, true), (statuses, false)] {
+            if events.is_empty() {
+                continue;
+            }
             let outcome = tracking::apply(workspace, name, events, overwrite)?;
             let open = outcome.conflicts + outcome.unmatched;
-            report
-                .warnings
-                .extend((open > 0).then(|| ErrorCode::PartnerFileStatuses.with("value", open)));
+            if open > 0 {
+                report.warnings.push(ErrorCode::PartnerFileStatuses.with("value", open));
+            }
         }
         let received = receipts
             .into_iter()
@@ -208,7 +210,7 @@ fn needs_person(planned: &PartnerFileReport) -> bool {
     !planned.pinned || planned.conflict.is_some() || !planned.warnings.iter().all(is_repeated_later)
 }
 
-/// A computer that cannot sign for now, or a record that arrived meanwhile, is no question about the file.
+/// Whether an error is temporary and no fault of the file, so that the import is simply tried again.
 fn is_passing(error: &UserError) -> bool {
     let codes = ["node.clock-jump", "node.halted", "node.stopped", "shared.hearers"];
     error.is_storage_failure() || error.retry || codes.contains(&error.code.as_str())

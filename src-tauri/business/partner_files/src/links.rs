@@ -35,7 +35,7 @@ pub(super) struct CustomsData {
 pub(super) struct LateLots {
     /// The sender's lots of which we have made none.
     pub lots: Vec<Subject>,
-    /// Ours, each with the supplier's numbers that it may hold, joined by commas.
+    /// Each lot of ours with the supplier's lot numbers that it may contain, joined by commas.
     pub holds: Vec<(Subject, String)>,
     /// The subject of its `late_lots::Statement`.
     pub statement: Option<Subject>,
@@ -59,8 +59,9 @@ pub(super) struct Link {
     /// The id that the partner gives that document.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub document: Option<String>,
+    /// The time of the partner's latest file.
     pub as_of: Option<Time>,
-    /// Our subject was made from its file.
+    /// Our subject was created from the partner's file.
     pub is_source: bool,
     /// The hash of each value as the partner last stated it, or else as we first sent it.
     pub stated: BTreeMap<String, Hash>,
@@ -83,7 +84,7 @@ pub(super) struct Link {
     /// The packing of `lots`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub packing: Option<AdvisedPacking>,
-    /// Those that it named only after our receipt.
+    /// The lots that the partner named only after our goods receipt.
     #[serde(skip_serializing_if = "LateLots::is_empty")]
     pub late: LateLots,
     /// The partner's other shipments that we have received as this one.
@@ -98,7 +99,7 @@ pub(super) struct Link {
     /// The expiry date of a lot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expires: Option<String>,
-    /// Its data of a product, if they contradicted ours.
+    /// The partner's customs data of a product, if they contradict ours.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub customs_data: Option<CustomsData>,
     /// The runs of serial numbers in a lot.
@@ -106,23 +107,23 @@ pub(super) struct Link {
     /// How many serial numbers did not fit into the file.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub omitted_serials: Option<u32>,
-    /// The hash of its goods receipt.
+    /// The hash of the partner's goods receipt.
     pub receipt: Option<Hash>,
     /// Our orders and shipments for which that receipt states quantities.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub counted: BTreeSet<(Subject, Subject)>,
     /// The notes of the exceptions that we raised for that receipt.
     pub findings: Vec<String>,
-    /// Its thread of an order, or those that it states for a shipment.
+    /// The partner's thread of an order, or the order threads that it states for a shipment.
     pub order_threads: BTreeSet<Hash>,
-    /// Its recall of cargo that we forward.
+    /// The partner's recall of cargo that we forward.
     pub recalled: Option<Hazard>,
-    /// Its invoices for our purchase.
+    /// The partner's invoices for our purchase.
     pub invoices: Vec<StatedInvoice>,
-    /// The ids of all that it has stated, by their numbers.
+    /// The document id of every invoice that the partner has ever stated, by invoice number.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub invoice_ids: BTreeMap<String, String>,
-    /// What it has booked on those and as the deposit, and the invoices that it has withdrawn.
+    /// The partner's bookings on its invoices and the deposit, and the invoices that it has withdrawn.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bookings: Vec<Booking>,
 }
@@ -171,7 +172,7 @@ impl Link {
             .or_else(|| self.theirs.as_ref().map(names::number_of))
     }
 
-    /// Notes the values, and returns those that differ from the ones noted before.
+    /// Stores the hashes of the values, and returns the values that have changed since they were last stated.
     pub fn restate(&mut self, mut values: Map<String, Value>) -> Map<String, Value> {
         values.retain(|name, value| {
             let hash = Hash::of(&ledger::canonical::to_bytes(&*value).unwrap_or_default());
@@ -184,6 +185,7 @@ impl Link {
 /// The links of one of our subjects.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Links {
+    /// The id by which all ledgers know a shipment.
     pub thread: Option<Hash>,
     /// By our partner.
     pub by: BTreeMap<Subject, Link>,
@@ -198,7 +200,7 @@ pub(super) struct Links {
 /// Tells a receipt that came from a file from those that we have typed.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct ImportedReceipt {
-    /// Of its time and quantities, which stay when a correction signs it again.
+    /// The hash of the receipt's time and quantities, which stay the same when a correction signs it again.
     pub digest: Hash,
     /// The records of our own count that it has replaced, oldest first.
     pub replaced: Vec<Hash>,

@@ -40,6 +40,7 @@ impl Details for OwnLotNumbers {
     const MERGE: Merge = Merge::Latest;
 }
 
+/// Decides whether this supplier's lots get our own numbers: as the user has chosen, or else as for its last file.
 pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> Result<()> {
     let key = foreign_key(intake.plan.after(), intake.partner.as_str())?;
     let before = details::read::<OwnLotNumbers>(intake.plan.after(), &key)?.is_some_and(|own| own.0);
@@ -105,7 +106,7 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
     Ok(new.lot)
 }
 
-/// Applies another carton number or expiry date. A number of our own stays.
+/// Applies a changed lot number or expiry date. A lot to which we gave our own number keeps that number.
 fn follow_labels(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, link: &mut Link) -> Result<()> {
     let workspace = intake.plan.after();
     let pending = workspace.pending();
@@ -150,6 +151,7 @@ fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     };
     // The receipt of another delivery has made it.
     let delivery = receipts::delivery_of(&workspace.pending(), &Stock::new(&ours, None))?;
+    // A lot that the goods receipt of another delivery has created is not this delivery.
     if delivery.is_some() && shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
         return Ok(None);
     }
@@ -163,13 +165,17 @@ fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     Ok(is_equal.then_some(ours))
 }
 
-/// Ties a lot to the shipment that brings it. One that a person has entered is on hand already.
+/// Ties a lot to the shipment that brings it. A lot that a person has entered is already on hand, and is not tied.
 fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, shipment: Option<&Subject>, outcome: Outcome) -> Result<()> {
     let Some(shipment) = shipment.cloned() else {
         return Ok(());
     };
     let known = details::read::<ArrivesIn>(intake.plan.after(), ours)?;
-    if known.map_or(outcome == Outcome::New, |known| known.0 != shipment) {
+    let must_store = match known {
+        Some(known) => known.0 != shipment,
+        None => outcome == Outcome::New,
+    };
+    if must_store {
         intake.store(ours, &ArrivesIn(shipment))?;
     }
     Ok(())
@@ -195,9 +201,10 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
     Ok(())
 }
 
-/// `shipment` is ours that brings the lot.
+/// Creates or corrects our lot for one of the sender's. `shipment` is our shipment that brings it.
 pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
     let product = intake.product(&lot.product)?;
+    // A mass is converted to the unit of our product.
     let unit = match intake.plan.after().pending().state(&product)?.as_deref() {
         Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
         _ => lot.quantity.unit,
@@ -220,10 +227,12 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
                 .then_some(at_least_received(intake.plan.after(), &ours, &quantity)?);
         let corrected = restate_lot(intake.plan, &ours, made, origin);
         let corrected = corrected.and(follow_labels(intake, &ours, lot, &mut link));
-        match intake.or_warn(&ours, corrected)? {
-            true if intake.plan.added.len() > steps => (ours, link, Outcome::Changed),
-            true => (ours, link, Outcome::Same),
-            false => (ours, before, Outcome::Same),
+        if !intake.or_warn(&ours, corrected)? {
+            (ours, before, Outcome::Same)
+        } else if intake.plan.added.len() > steps {
+            (ours, link, Outcome::Changed)
+        } else {
+            (ours, link, Outcome::Same)
         }
     } else {
         let entered = if deliveries.0.is_empty() {
@@ -271,7 +280,8 @@ pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &S
     Ok(())
 }
 
-/// Ties our lot to the only new one of its product and quantity: the same goods, under another number.
+/// Recognises a lot that the sender has renumbered. If exactly one new lot of the file has the product and quantity of
+/// our lot, ties the two and returns the sender's lot.
 fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<Option<Subject>> {
     let mut found = Vec::new();
     for lot in &intake.bought {
@@ -289,8 +299,8 @@ fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<O
     intake.store(key, deliveries).map(|()| Some(theirs.clone()))
 }
 
-/// Drops the lots that the sender's shipment no longer holds, and notes those that it advises. Once we have `received`
-/// lots of it, it can neither take these away nor advise others.
+/// Drops the lots that the sender's shipment no longer holds, and notes those that it advises. After our goods receipt
+/// (`received`), the sender can no longer remove a received lot, and any new lot counts as late.
 pub(super) fn follow_contents(
     intake: &mut Intake<'_>,
     link: &mut Link,

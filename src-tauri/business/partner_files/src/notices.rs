@@ -9,7 +9,8 @@ use goods::supply_chain::recalls::supplier_notices::{StatedRecall, SupplierNotic
 use goods::supply_chain::recalls::supplier_recalls::deliveries_of;
 use workspace::query::names::number_of;
 
-/// Whether two statements are of one recall. Plain evidence does not have the id that an advice gives it.
+/// Whether two statements describe the same recall. Plain evidence lacks the recall's id and number, so it matches an
+/// advice by the reason and a common lot.
 fn is_same(known: &StatedRecall, stated: &StatedRecall) -> bool {
     known.id == stated.id
         || (known.number.is_some() != stated.number.is_some()
@@ -18,7 +19,7 @@ fn is_same(known: &StatedRecall, stated: &StatedRecall) -> bool {
             && !known.lots.is_disjoint(&stated.lots))
 }
 
-/// A recall with the goods of both statements: it never gets narrower.
+/// Merges two statements of a recall. The result covers the goods of both, because a recall never gets narrower.
 fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> StatedRecall {
     let items = stated.items.union(&known.items);
     let partial = items.filter(|one| !stated.covers_whole(&one.lot) && !known.covers_whole(&one.lot));
@@ -35,6 +36,7 @@ fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> 
     }
 }
 
+/// Merges a stated recall into its known notice, stores the result and reports it.
 fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&SupplierNotice>) -> Result<()> {
     let file = intake.file;
     let number = recall
@@ -43,7 +45,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         .or(recall.lots.first().map(number_of))
         .unwrap_or_default();
     if let Some(known) = known {
-        // The file of a shipment may be the newest about that, and still older than the recall's own.
+        // A shipment's latest file may be older than the recall's own file. It is ignored unless it adds lots.
         if known.as_of > file.as_of && !file.advice.lots.is_empty() && recall.lots.is_subset(&known.recall.lots) {
             return Ok(());
         }
@@ -120,22 +122,22 @@ pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
             by_id.or_else(|| known.iter().find(|notice| is_same(&notice.recall, recall))),
         )?;
     }
-    // Plain evidence has every open recall of its goods, so one that it lacks was withdrawn.
-    for notice in known.iter().filter(|_| file.is_plain && file.advice.recalls.is_empty()) {
+    if !file.is_plain || !file.advice.recalls.is_empty() {
+        return Ok(());
+    }
+    // Plain evidence shows every open recall of its goods. This file shows none, so the earlier ones were withdrawn.
+    for notice in &known {
         let is_shown = notice
             .recall
             .lots
             .iter()
             .all(|lot| file.advice.lots.iter().any(|shown| shown.id == *lot));
         if is_shown && notice.recall.number.is_none() && notice.recall.status != RecallStatus::Withdrawn {
-            store(
-                intake,
-                StatedRecall {
-                    status: RecallStatus::Withdrawn,
-                    ..notice.recall.clone()
-                },
-                Some(notice),
-            )?;
+            let withdrawn = StatedRecall {
+                status: RecallStatus::Withdrawn,
+                ..notice.recall.clone()
+            };
+            store(intake, withdrawn, Some(notice))?;
         }
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! Numbers what a file creates, such that two computers that import it while apart collide instead of entering it twice.
+//! Numbers the documents and partners that a file creates. Two computers that import the same file while offline derive
+//! the same number, so their records conflict and the document is not entered twice.
 
 use super::advice::Firm;
 use super::file::PartnerFile;
@@ -20,7 +21,7 @@ use workspace::signing::plan::Plan;
 /// Without vowels, so that they spell no word.
 const LETTERS: &[u8] = b"BCDFGHJKLMNPQRSTVWXZ";
 
-/// The first unused one of the numbers that follow from `source`.
+/// Hashes `source` again and again until `spell` turns the hash into an unused number.
 fn derived(
     workspace: &Workspace,
     subject_type: SubjectType,
@@ -68,8 +69,10 @@ pub(super) fn add_partner(plan: &mut Plan, file: &PartnerFile, firm: &Firm, role
     let id = partner_id(plan.after(), file, &firm.name)?;
     let subject = own_subject(plan.after(), SubjectType::Partner, &id)?;
     let mut named = new_partner(any_language(&firm.name), role, firm.country.clone());
-    (named.id, named.profile.visibility) = (Some(id), Some(Visibility::Unlisted));
-    (named.profile.name, named.profile.address) = (firm.name.clone(), firm.address.clone());
+    named.id = Some(id);
+    named.profile.visibility = Some(Visibility::Unlisted);
+    named.profile.name = firm.name.clone();
+    named.profile.address = firm.address.clone();
     named.profile.identifiers.clone_from(&firm.identifiers);
     plan.add(vec![(Payload::PartnerNamed(named), PrivateValues::new())])?;
     Ok(subject)

@@ -23,14 +23,14 @@ fn stated(links: Links) -> BTreeSet<Hash> {
     links.by.into_values().flat_map(|link| link.order_threads).collect()
 }
 
-/// Ours and the partner's, if it has a copy.
+/// The threads of an order that is linked to a partner: ours, and those that partners have stated.
 fn of_order(workspace: &Workspace, order: &Subject) -> Result<BTreeSet<Hash>> {
     let links = Links::read(workspace, order)?;
     let own = (!links.by.is_empty()).then_some(aliases::thread(workspace, order)?);
     Ok(stated(links).into_iter().chain(own).collect())
 }
 
-/// Those of a shipment's orders, and those that partners have stated for it.
+/// The threads of a shipment's orders, and those that partners have stated for the shipment.
 pub(super) fn of_shipment(workspace: &Workspace, shipment: &Subject, orders: &[Subject]) -> Result<BTreeSet<Hash>> {
     let mut threads = stated(Links::read(workspace, shipment)?);
     for order in orders {
@@ -46,7 +46,7 @@ fn order_of(workspace: &Workspace, thread: &Hash) -> Result<Option<Subject>> {
     })
 }
 
-/// The record that lets a thread find our order, unless it finds one already.
+/// The record that maps a thread to our order. There is none if the thread already maps to an order.
 pub(super) fn register(workspace: &Workspace, order: &Subject, thread: &Hash) -> Result<Vec<Change>> {
     Ok(match order_of(workspace, thread)? {
         Some(_) => Vec::new(),
@@ -65,8 +65,8 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, thread: Option<Hash>
     intake.plan.add(register(intake.plan.after(), ours, &thread)?).map(drop)
 }
 
-/// Our agreed orders of these threads between a consignor and a consignee. A side that we do not know by the
-/// forwarder's name for it becomes that of the order.
+/// Our agreed orders that have one of these threads and match `sides`, the consignor and consignee. A side that is
+/// `None`, because we did not recognise the forwarder's name for it, is filled in from the order.
 pub(super) fn find(
     workspace: &Workspace,
     threads: &BTreeSet<Hash>,

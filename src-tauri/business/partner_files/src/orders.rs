@@ -103,14 +103,12 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
     let Some(State::Order(state)) = state.as_deref() else {
         return Ok(None);
     };
-    let other = names::survivor(
-        workspace,
-        if order.sender_sells {
-            &state.seller
-        } else {
-            &state.buyer
-        },
-    )?;
+    let senders_side = if order.sender_sells {
+        &state.seller
+    } else {
+        &state.buyer
+    };
+    let other = names::survivor(workspace, senders_side)?;
     let is_free = Links::read(workspace, &ours)?
         .of(&intake.partner)
         .is_none_or(|link| link.theirs.is_none());
@@ -177,21 +175,15 @@ fn update(
         return Err(ErrorCode::PartnerFileNoPrices.into());
     }
     let own = sheet.terms.clone();
-    let terms = match intake
-        .file
-        .advice
-        .head
-        .terms
-        .as_ref()
-        .filter(|_| changed.contains_key("terms"))
-    {
-        Some(stated) => OrderTerms {
+    // The reference, bank account and language are our own, so the sender cannot change them.
+    let terms = match &intake.file.advice.head.terms {
+        Some(stated) if changed.contains_key("terms") => OrderTerms {
             reference: own.reference,
             bank_account: own.bank_account,
             language: own.language,
             ..shared_terms(stated)
         },
-        None => own,
+        _ => own,
     };
     let next = OrderInput {
         order: Some(ours.clone()),
@@ -240,7 +232,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
         intake.file.advice.head.terms.as_ref(),
         order.cancelled,
     );
-    // A cancelled order is entered too, or its older file would make work of it.
+    // A cancelled order is entered too. Otherwise an older file, imported later, would enter it as open.
     let (mut link, ours, mut outcome) = match find(intake, order)? {
         Some(ours) => (intake.link(&ours)?, ours, Outcome::Same),
         None => (
@@ -260,6 +252,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     let different = stated.iter().filter(|(name, value)| differs(name, value)).count();
     let mut changed = super::aliases::restate(intake.plan.after(), &mut link, stated)?;
     changed.retain(|name, value| differs(name, value));
+    // A part that differs although the sender has not changed it is kept as we have it, with a warning.
     if different > changed.len() && !order.cancelled && link.as_of != Some(intake.file.as_of) {
         intake
             .report
@@ -273,7 +266,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
         } else {
             Outcome::Changed
         };
-        // A buyer cannot change what we are to deliver, nor a seller what we have ordered, without a person's look.
+        // Only a seller's change to an order that came from its own file needs no review by a person.
         if !(link.is_source && order.sender_sells) {
             intake
                 .report

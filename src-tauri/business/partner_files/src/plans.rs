@@ -1,4 +1,4 @@
-//! The freight numbers of a shipment's plan, and which of its values came from a partner.
+//! Reads the freight details of a shipment (seals, marks, volume and the like), and tracks which came from a partner.
 
 use base::convert::any_language;
 use base::error::Result;
@@ -24,7 +24,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 
-/// Those of [`FREIGHT_FIELDS`] that a packing states.
+/// The [`FREIGHT_FIELDS`] that follow from a packing list.
 pub(super) fn of_packing(pending: &PendingView<'_>, list: &PackingList) -> Result<BTreeMap<String, String>> {
     let listed = |of: fn(&PackedContainer) -> Option<&str>| {
         let values = Vec::from_iter(list.containers.iter().map(|one| of(one).unwrap_or(NO_VALUE)));
@@ -50,7 +50,7 @@ pub(super) fn of_packing(pending: &PendingView<'_>, list: &PackingList) -> Resul
     Ok(stated.collect())
 }
 
-/// The name of the forwarder, unless that is us. It is empty once none is named any more.
+/// The forwarder's name. It is empty if the forwarder was removed, and `None` if it is us or there never was one.
 fn forwarder_name(workspace: &Workspace, history: &[DecodedRecord]) -> Result<Option<String>> {
     let mut named = history
         .iter()
@@ -63,7 +63,7 @@ fn forwarder_name(workspace: &Workspace, history: &[DecodedRecord]) -> Result<Op
     })
 }
 
-/// Those of [`FREIGHT_FIELDS`] that the plan or the packing has. A cleared one is empty.
+/// The [`FREIGHT_FIELDS`] of a shipment, from its plan or else its packing. A field that was cleared is an empty text.
 pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<PrivateValues> {
     let pending = workspace.pending();
     let history = pending.history(shipment)?;
@@ -79,7 +79,7 @@ pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<Priva
     }
     let packed_dangerous = texts.remove("dangerous_goods");
     texts.extend(fields.all().clone());
-    // What the products say is never overruled by a partner's copy of it.
+    // For dangerous goods the packed products overrule the plan, which may hold a partner's copy.
     texts.extend(packed_dangerous.map(|text| ("dangerous_goods".to_owned(), text)));
     texts.extend(forwarder_name(workspace, &history)?.map(|name| ("forwarder_name".to_owned(), name)));
     Ok(freight_in(
@@ -93,7 +93,7 @@ pub(super) fn freight_in(plan: &Map<String, Value>) -> PrivateValues {
     FREIGHT_FIELDS.into_iter().filter_map(text).collect()
 }
 
-/// The hash of each value that we took from a partner, until we tell it another.
+/// The hash of each plan value that we took from a partner. It is forgotten once we send that partner another value.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Adopted(pub BTreeMap<String, Hash>);
 
@@ -108,7 +108,7 @@ fn hash(value: &Value) -> Hash {
 }
 
 impl Adopted {
-    /// With the subject that they are about.
+    /// Also returns the subject under which the values are stored.
     pub fn read(workspace: &Workspace, partner: &Subject, thread: &Hash) -> Result<(Subject, Self)> {
         let key = foreign_key(workspace, &format!("{partner} {thread}"))?;
         let adopted = details::read(workspace, &key)?.unwrap_or_default();

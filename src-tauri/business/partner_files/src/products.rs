@@ -17,7 +17,9 @@ use workspace::open_ledger::Workspace;
 use workspace::query::{amendment, names};
 use workspace::records::compose::PrivateValues;
 
-/// Our article number for a product that no earlier file had, and whether only the number speaks for it.
+/// Proposes our article number for a product that is new from this sender, and says whether the match is doubtful. Our
+/// code or the GTIN matches for certain; the sender's number is doubtful if the names differ. Otherwise a number is
+/// made.
 fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, bool) {
     let fits = |ours: &&CatalogProduct| units_fit(ours.unit, product.unit);
     let mut codes = product.yours.iter().chain(&product.gtin);
@@ -64,6 +66,7 @@ fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<
     Ok(Payload::ProductDefined(defined))
 }
 
+/// Maps each product of the file to ours: by the user's choice (`chosen`), by an earlier file, or else by [`propose`].
 pub(super) fn take(
     intake: &mut Intake<'_>,
     mut ours: Vec<CatalogProduct>,
@@ -88,10 +91,12 @@ pub(super) fn take(
             Some(number) => (number.to_owned(), false),
             None => propose(&catalog, product, &theirs),
         };
-        intake
-            .report
-            .warnings
-            .extend(is_doubtful.then(|| ErrorCode::PartnerFileProduct.with("number", &number)));
+        if is_doubtful {
+            intake
+                .report
+                .warnings
+                .push(ErrorCode::PartnerFileProduct.with("number", &number));
+        }
         let known = catalog.by_code(&number);
         let number = known.map_or(number, |known| known.number.clone());
         if known.is_none() {

@@ -1,4 +1,4 @@
-//! Applies a file that came after a goods receipt again, when that receipt is corrected or voided.
+//! When a goods receipt is corrected or voided, applies again any supplier's file that arrived after the receipt.
 
 use super::advice::Advice;
 use super::file::PartnerFile;
@@ -41,7 +41,7 @@ impl CorrectionHooks for LateFiles {
     }
 }
 
-/// The lots that a link has kept, as a file that names our products.
+/// Rebuilds a file from the lots stored in a link. Unlike the original, it names our own products.
 fn kept_file(workspace: &Workspace, partner: &Subject, link: &Link) -> Result<PartnerFile> {
     let mut advice = Advice {
         lots: late_lots::stated_lots(workspace, link)?,

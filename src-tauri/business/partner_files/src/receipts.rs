@@ -1,4 +1,5 @@
-//! States our goods receipt to a partner, and enters a partner's as exceptions and as the receipt of our order.
+//! Sums up our goods receipts for a partner, and enters a customer's receipt as the receipt of our order and as
+//! exceptions on our shipment.
 
 use super::advice::{Counted, Receipt, Shipment};
 use super::intake::Intake;
@@ -129,7 +130,7 @@ fn sale(workspace: &Workspace, order: &Subject) -> Result<Option<OrderView>> {
     })
 }
 
-/// The sender's clock may be ahead of ours.
+/// Limits a time to the present, since the sender's clock may be ahead of ours.
 fn not_ahead(workspace: &Workspace, at: &EventTime) -> EventTime {
     EventTime {
         time: at.time.min(workspace.clock.now()),
@@ -137,6 +138,7 @@ fn not_ahead(workspace: &Workspace, at: &EventTime) -> EventTime {
     }
 }
 
+/// A quantity without its unit.
 fn digits(quantity: &Quantity) -> String {
     quantity.to_string().split(' ').take(1).collect()
 }
@@ -252,12 +254,16 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
                 &format!("receiving.note.{name}"),
                 &[("n", n.as_str()), ("all", all.as_str())],
             );
-            findings.extend((count > 0).then_some((code, note, &packages.at)));
+            if count > 0 {
+                findings.push((code, note, &packages.at));
+            }
         }
     }
     if let Some(first) = receipt.counts().next().filter(|_| !short.is_empty()) {
         let mut named = short[..short.len().min(MAX_NAMED)].join(", ");
-        named.extend((short.len() > MAX_NAMED).then_some('…'));
+        if short.len() > MAX_NAMED {
+            named.push('…');
+        }
         let note = translate(language, "partner-file.counted-less", &[("value", named.as_str())]);
         findings.push((ExceptionCode::Shortage, note, &first.at));
     }
@@ -295,7 +301,7 @@ fn digest(receipt: &Received) -> Hash {
     Hash::of(json!([receipt.at.time, quantities]).to_string().as_bytes())
 }
 
-/// What is noted of the standing receipt, unless we have typed or corrected it.
+/// The note that a file has entered the current receipt. `None` if we have typed or corrected that receipt.
 fn imported<'a>(links: &'a Links, standing: &[(Hash, Received)]) -> Option<&'a ImportedReceipt> {
     let [(_, only)] = standing else {
         return None;
@@ -379,7 +385,7 @@ fn note_count(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt) -> Res
     let mut stated = receipt.packages.clone().filter(|_| receipt.further.is_empty());
     let state = intake.plan.after().pending().state(ours)?;
     if let (Some(count), Some(facts)) = (&mut stated, state.as_deref().and_then(State::shipment)) {
-        // Only the consignee can say so, and the consignor that passes its count on.
+        // Only the consignee, or the consignor that passes its count on, may mark a count as the consignee's.
         count.by_consignee &= [facts.consignee, facts.consignor].contains(&&intake.sender);
     }
     if before == stated {
@@ -435,7 +441,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
     Ok(is_new || !intake.receipts.is_empty())
 }
 
-/// Signs a receipt in place of the earlier ones. The rules want the delivery first, so this follows the statuses.
+/// Signs a receipt in place of the earlier ones. Call it after the statuses: the rules require the delivery first.
 pub(super) fn sign(workspace: &Workspace, receipt: Received) -> Result<()> {
     let mut plan = Plan::new(workspace);
     let standing = signed(workspace, &receipt.order, &receipt.shipment)?;

@@ -28,7 +28,8 @@ impl CorrectionHooks for Renumbering {
             .iter()
             .find_map(|step| match (&replaced, &step.payload) {
                 (Payload::LotMade(old), Payload::LotMade(new)) => Some((SubjectType::Lot, &old.number, &new.number)),
-                // To a wrong consignee the shipment is cancelled.
+                // A shipment with another consignee does not inherit the links: for the first consignee it is
+                // cancelled.
                 (Payload::ShipmentPlanned(old), Payload::ShipmentPlanned(new)) if old.consignee == new.consignee => {
                     Some((SubjectType::Shipment, &old.number, &new.number))
                 }
@@ -47,7 +48,7 @@ impl CorrectionHooks for Renumbering {
             SubjectType::Lot => move_lot(correction.before(), &old, &new, &links),
             _ => move_shipment(correction.before(), &old, &new, links.clone()),
         }?;
-        // Whatever takes the old number is something else.
+        // A new thread keeps a later document under the old number from being mistaken for this one.
         let unlinked = Links {
             thread: Some(Hash::of(target.as_bytes())),
             ..Links::default()
@@ -82,11 +83,8 @@ fn move_shipment(workspace: &Workspace, old: &Subject, new: &Subject, mut links:
         .flat_map(|(partner, link)| link.with_further().map(move |one| (partner, one)))
         .filter_map(|(partner, link)| Some(format!("{partner} {}", link.theirs.as_ref()?)));
     for id in known.chain([thread.to_string()]) {
-        changes.push(details::change(
-            workspace,
-            &foreign_key(workspace, &id)?,
-            &Target(new.clone()),
-        )?);
+        let key = foreign_key(workspace, &id)?;
+        changes.push(details::change(workspace, &key, &Target(new.clone()))?);
     }
     for lot in advised_lots(workspace, old)? {
         if details::read::<ArrivesIn>(workspace, &lot)?.is_some() {

@@ -39,7 +39,7 @@ pub(super) struct Claim {
     pub delivery: Option<Subject>,
 }
 
-/// Our lots that went to a customer under a number. Of several products, this one is meant.
+/// Our lots that went to a customer under a lot number. If several products have that number, `product` is preferred.
 pub(super) fn sold_under(
     workspace: &Workspace,
     customer: &PartyRef,
@@ -85,7 +85,7 @@ impl Claim {
         }))
     }
 
-    /// Its goods, as far as the customer holds them. `held` keeps the rest.
+    /// Takes the claimed quantity out of `held`, the goods that the customer holds, starting with the named delivery.
     pub fn take_from(&self, held: &mut [Content]) -> Vec<Content> {
         let mut sources = Vec::from_iter(held.iter_mut().filter(|one| self.ours.contains(&one.subject)));
         sources.order_by_key(|one| one.received_in != self.delivery);
@@ -105,7 +105,7 @@ impl Claim {
         taken
     }
 
-    /// What it has beyond these goods.
+    /// The claimed quantity that `taken` does not cover.
     pub fn excess(&self, taken: &[Content]) -> Quantity {
         let unit = self.quantity.unit;
         Quantity::from_millionths(self.quantity.millionths_in(unit) - total(taken, unit), unit)
@@ -125,7 +125,7 @@ pub(super) fn held_of(workspace: &Workspace, customer: &PartyRef, claims: &[Clai
     Ok(held)
 }
 
-/// Whether goods are just what is claimed.
+/// Whether the goods have exactly the claimed lots and quantities.
 pub(super) fn is_claimed(goods: &[Content], claims: &[Claim]) -> bool {
     let is_equal = |claim: &Claim| {
         let unit = claim.quantity.unit;
@@ -146,7 +146,7 @@ pub(super) struct TypedReturn {
     pub last_event: Option<Time>,
 }
 
-/// Those that have any of the claimed lots, the newest first.
+/// The returns entered by hand that contain any of the claimed lots, newest first.
 pub(super) fn typed_returns(workspace: &Workspace, customer: &PartyRef, claims: &[Claim]) -> Result<Vec<TypedReturn>> {
     let mut found = Vec::new();
     for shipment in returns_of(workspace, customer, lots_of(claims))? {
@@ -317,7 +317,9 @@ pub(super) fn divide(
         let is_certain = is_likely && (excess.value == 0 || link.lots.contains(&claim.theirs));
         if !is_certain {
             intake.report.may_be_returned.push(claim.number.clone());
-            unanswered.extend(choices.returned.is_none().then(|| claim.number.clone()));
+            if choices.returned.is_none() {
+                unanswered.push(claim.number.clone());
+            }
             returned.is_purchase = choices.returned == Some(false);
         }
         if is_certain || choices.returned.unwrap_or(is_likely) {
@@ -335,7 +337,7 @@ pub(super) fn divide(
 }
 
 impl Returned {
-    /// Only what exceeds our shipments to the sender stays a purchase.
+    /// Books a claim as a return. Only the quantity beyond what we have shipped to the sender stays a purchase.
     fn accept(&mut self, intake: &mut Intake<'_>, claim: Claim, taken: Vec<Content>, excess: &Quantity) {
         let unit = excess.unit;
         if excess.value > 0 {

@@ -32,7 +32,7 @@ pub(super) struct Pin {
     pub network: Hash,
     pub party: Party,
     pub partner: Subject,
-    /// The ids that our firm has on its ledger.
+    /// The partner ids under which the sender's ledger knows our firm.
     pub audiences: Vec<String>,
 }
 
@@ -90,7 +90,7 @@ impl Pin {
         Ok(is_our_partner(workspace, &pin.partner)?.then_some(pin))
     }
 
-    /// That of a partner, or of a duplicate that was merged into it.
+    /// The pin of a partner, or of a duplicate that was merged into it.
     pub fn of_partner(workspace: &Workspace, partner: &PartyRef) -> Result<Option<Self>> {
         for alias in parties::with_duplicates(workspace, vec![names::subject_of(partner)])? {
             if let Some(pin) = Self::read(workspace, alias.as_str())? {
@@ -130,6 +130,7 @@ pub(super) fn known_partner(workspace: &Workspace, firm: &Firm) -> Result<Option
     Ok(found.pop().filter(|_| found.is_empty()))
 }
 
+/// The role of a new partner: the one that it states, or else what it is to the file's order or shipment.
 fn role_of(file: &PartnerFile) -> Role {
     if let Some(role) = file.advice.head.introduction.as_ref().and_then(|stated| stated.role) {
         return role;
@@ -142,7 +143,9 @@ fn role_of(file: &PartnerFile) -> Role {
     }
 }
 
-/// Returns the sender's partner, and plans its pin unless it has that one. `namesake` is the partner of its name.
+/// Returns our partner for the sender, and plans a pin if the sender is new or has changed. The partner is the one that
+/// the user chose, the pinned one, the one that the file names, `namesake` (which matches the sender's name or
+/// identifiers), or else a new one.
 pub(super) fn identify(
     plan: &mut Plan,
     (file, choices): (&PartnerFile, &PartnerFileChoices),
@@ -183,7 +186,8 @@ pub(super) fn identify(
         partner,
         audiences: Vec::new(),
     });
-    let has_moved = std::mem::replace(&mut pin.network, file.network) != file.network;
+    let has_moved = pin.network != file.network;
+    pin.network = file.network;
     if pin.audiences.contains(&file.audience.to_string()) {
         if has_moved {
             plan.add(pin.changes(plan.after())?)?;

@@ -91,7 +91,7 @@ pub fn sign(workspace: &Workspace, outgoing: Outgoing<'_>) -> Result<Vec<u8>> {
     file.to_bytes().map_err(UserError::bad_reply)
 }
 
-/// Goods never go out without their recalls.
+/// Adds every recall of the advice's lots that is not withdrawn, so that goods are never advised without their recalls.
 fn add_recalls(workspace: &Workspace, advice: &mut Advice, partner: &Subject) -> Result<()> {
     let lots = Vec::from_iter(advice.lots.iter().map(|lot| lot.id.clone()));
     // A lot does not inherit the recall of its items, but their shipment does.

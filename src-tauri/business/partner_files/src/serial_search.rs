@@ -15,6 +15,7 @@ use workspace::read_model::{Derivation, Role};
 /// Incoming shipments by the stems of their serial numbers. The data is a lot with its runs, in upper case.
 const ADVISED_SERIALS: Role = Role::new("advised-serials", &[SubjectType::Shipment]);
 
+/// Ranges of consecutive serial numbers, each as its first number and its length.
 type Runs = Vec<(String, u32)>;
 
 /// Lists the serial numbers of a shipment in the read model.
@@ -41,7 +42,9 @@ pub fn lots_advised_with(workspace: &Workspace, serial: &str) -> Result<Vec<Subj
     for related in ADVISED_SERIALS.page(workspace, &stem(&serial), 0, u32::MAX)?.rows {
         let (lot, runs): (Subject, Runs) =
             serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
-        found.extend(runs.iter().any(|run| run_contains(run, &serial)).then_some(lot));
+        if runs.iter().any(|run| run_contains(run, &serial)) {
+            found.push(lot);
+        }
     }
     Ok(found)
 }

@@ -19,7 +19,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
-/// Runs in one advice, which should still fit into a mail.
+/// The most ranges of serial numbers in one advice, so that it still fits into an email.
 const MAX_RUNS: usize = 1_000;
 /// Items made for one recall; each is a record.
 const MAX_ITEMS: usize = 200;
@@ -43,7 +43,8 @@ pub(super) fn add_shipped(
     for lot in lots {
         let runs = runs_of(by_lot.remove(&lot.id).unwrap_or_default());
         if let Some(rest) = room.checked_sub(runs.len()) {
-            (lot.serials, room) = (runs, rest);
+            lot.serials = runs;
+            room = rest;
         } else {
             lot.omitted_serials = Some(runs.iter().map(|(_, count)| count).sum());
         }
@@ -51,7 +52,8 @@ pub(super) fn add_shipped(
     Ok(())
 }
 
-/// The records of the items that our lot lacks. None once unnamed units have left it, which may have been these.
+/// The records that create items for the serial numbers which our lot lacks. There are none once units have left the
+/// lot without a serial number, because those may have been the recalled ones.
 fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result<Vec<Change>> {
     let records = LotRecords::read(&workspace.pending(), lot)?;
     let mut changes = Vec::new();

@@ -64,6 +64,7 @@ fn find(intake: &mut Intake<'_>, shipment: &Shipment) -> Result<Option<Subject>>
     }
 }
 
+/// Notes that these values of the plan came from the sender.
 fn adopt(intake: &mut Intake<'_>, shipment: &Shipment, values: &Map<String, Value>) -> Result<()> {
     let (key, mut adopted) = Adopted::read(intake.plan.after(), &intake.partner, &shipment.thread)?;
     adopted.add(values);
@@ -161,7 +162,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         changed.retain(|name, _| current(name).is_null() || (name == "eta" && !shipment.events.is_empty()));
         changed.retain(|_, value| !value.is_null());
     }
-    // The partner's cargo is what we have packed.
+    // If we have packed the shipment, our packing decides these values, and the partner only repeats them.
     if !shipments::shipment_view(&workspace.pending(), ours)?
         .packages
         .is_empty()
@@ -192,7 +193,8 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     Ok(Outcome::Same)
 }
 
-/// A forwarder that drops its job does not cancel our shipment, nor a customer the return that we have counted.
+/// Follows the sender's cancellation only if our shipment came from its file and is no return that we have counted. A
+/// forwarder that drops its job, for example, does not cancel our shipment.
 fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcome> {
     let number = names::number_of(ours);
     let history = intake.plan.after().pending().history(ours)?;
@@ -228,7 +230,8 @@ fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
     Ok(())
 }
 
-/// Keeps the statuses for the pipeline, under our number and no other.
+/// Collects the sender's statuses under our shipment number, to apply after signing. A movement that an earlier file
+/// stated and this one lacks becomes a correction: it is redated or withdrawn.
 fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<()> {
     let own = |event: &StatusEvent, withdrawn: bool| StatusEvent {
         number: Some(names::number_of(ours)),
@@ -272,14 +275,12 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
             new.find(|event| (event.kind, &event.place, &event.container) == (old.kind, &old.place, &old.container));
         own(redated.unwrap_or(old), redated.is_none())
     };
-    intake.events = [
-        dropped.map(correction).collect(),
-        stated.map(|event| own(event, false)).collect(),
-    ];
-    if intake.events[0]
+    let corrections: Vec<_> = dropped.map(correction).collect();
+    let withdraws_delivery = corrections
         .iter()
-        .any(|event| event.withdrawn && event.kind == StatusKind::Delivered)
-    {
+        .any(|event| event.withdrawn && event.kind == StatusKind::Delivered);
+    intake.events = [corrections, stated.map(|event| own(event, false)).collect()];
+    if withdraws_delivery {
         take_back_delivery(intake, ours)?;
     }
     if !intake.events[0].is_empty() {
@@ -331,7 +332,8 @@ fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut l
     intake.store_link(ours, link, None)
 }
 
-/// `others` are our partners for the consignor and the consignee, where these are third firms that we know.
+/// Applies the file to our linked shipment, to one that a person has entered, or else to a new one. `others` are our
+/// partners for the consignor and the consignee, where these are third firms that we know.
 pub(super) fn take(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
@@ -434,10 +436,12 @@ fn follow(
     if !intake.file.is_plain {
         link.order_threads.clone_from(&shipment.order_threads);
         link.packing = packing_of(shipment, &intake.bought);
-        has_news |= std::mem::replace(&mut link.recalled, shipment.recalled) != shipment.recalled;
+        has_news |= link.recalled != shipment.recalled;
+        link.recalled = shipment.recalled;
     }
-    let outcome = if outcome == Outcome::Same && (has_news || intake.report.events > 0 || !intake.events[0].is_empty())
-    {
+    let [corrected_statuses, _] = &intake.events;
+    has_news |= intake.report.events > 0 || !corrected_statuses.is_empty();
+    let outcome = if outcome == Outcome::Same && has_news {
         Outcome::Changed
     } else {
         outcome

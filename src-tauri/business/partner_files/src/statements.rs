@@ -1,4 +1,4 @@
-//! Statements between firms on different ledgers, which travel in the advice of their shipment.
+//! Sends and receives witness statements between firms on different ledgers. They travel in the advice of a shipment.
 
 use crate::describe::Outgoing;
 use crate::intake::Intake;
@@ -18,7 +18,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 
-/// What we did with a shipment that a partner sends or gets. A lot that came from the partner has its id.
+/// What we vouch for to the consignor or consignee of a shipment. A supplier's lots are named by the supplier's ids.
 fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -> Result<Vec<Witnessed>> {
     let workspace = pending.workspace;
     let state = pending.state(shipment)?;
@@ -42,16 +42,16 @@ fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -
         return Ok(all);
     }
     let mut named = Vec::new();
-    for one in all {
-        let links = one.lot.as_ref().map(|ours| Links::read(workspace, ours)).transpose()?;
-        match links.map(|links| links.of(partner).and_then(|link| link.theirs.clone())) {
+    for mut act in all {
+        if let Some(ours) = &act.lot {
+            let links = Links::read(workspace, ours)?;
             // A lot that only our receipt has named cannot be tied to one of the partner's.
-            Some(None) => {}
-            lot => named.push(Witnessed {
-                lot: lot.flatten(),
-                ..one
-            }),
+            let Some(theirs) = links.of(partner).and_then(|link| link.theirs.clone()) else {
+                continue;
+            };
+            act.lot = Some(theirs);
         }
+        named.push(act);
     }
     Ok(named)
 }
@@ -67,8 +67,11 @@ pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Re
     let Some(pin) = Pin::of_partner(workspace, &firm)? else {
         return Ok(());
     };
-    let all = is_agreed.then(|| witnessed(&workspace.pending(), &shipment.ids.id, outgoing.key()));
-    let all = all.transpose()?.unwrap_or_default();
+    let all = if is_agreed {
+        witnessed(&workspace.pending(), &shipment.ids.id, outgoing.key())?
+    } else {
+        Vec::new()
+    };
     outgoing.advice.statements = Some(sign(workspace, pin.party, Some(shipment.thread), all)?);
     Ok(())
 }
@@ -76,11 +79,8 @@ pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Re
 /// Reads what [`describe`] depends on, so that a new statement makes a letter.
 pub(crate) fn watch(derivation: &Derivation<'_>, partner: &Subject) -> Result<()> {
     let firm = PartyRef::Partner(partner.clone());
-    if Permissions::read(derivation.workspace)?
-        .of(derivation.workspace, &firm)?
-        .witnesses
-        == Some(true)
-    {
+    let permissions = Permissions::read(derivation.workspace)?.of(derivation.workspace, &firm)?;
+    if permissions.witnesses == Some(true) {
         witnessed(derivation.pending, derivation.subject, partner)?;
     }
     Ok(())

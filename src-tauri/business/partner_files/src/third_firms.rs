@@ -18,8 +18,8 @@ fn name_hash(side: &Side) -> Option<Hash> {
     Some(Hash::of(json!(firm.name).to_string().as_bytes()))
 }
 
-/// Amends our shipment if the file names another third firm than the one before, and returns whether it did. `known`
-/// are our partners for the firms that it names.
+/// Amends our shipment if the file names another consignor or consignee than the previous file, and returns whether it
+/// did. `known` holds our partners for the file's consignor and consignee, in that order.
 pub(super) fn follow(
     intake: &mut Intake<'_>,
     ours: &Subject,
@@ -27,13 +27,10 @@ pub(super) fn follow(
     link: &mut Link,
 ) -> Result<bool> {
     let file = intake.file;
-    let Some(sides) = file
-        .advice
-        .head
-        .sides
-        .as_ref()
-        .filter(|_| link.is_source && !file.is_plain)
-    else {
+    if !link.is_source || file.is_plain {
+        return Ok(false);
+    }
+    let Some(sides) = &file.advice.head.sides else {
         return Ok(false);
     };
     let stated = sides.each_ref().map(name_hash);
@@ -70,6 +67,7 @@ pub(super) fn follow(
             .warnings
             .push(ErrorCode::PartnerFileChangesOurs.with("number", number_of(ours)));
     } else {
+        // The next file then differs again, and retries the amendment.
         link.third_firms = Some(before);
     }
     Ok(is_amended)

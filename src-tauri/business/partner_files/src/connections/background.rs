@@ -32,7 +32,9 @@ pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
             let Some(workspace) = workspace.upgrade() else { return };
             let outcome = watcher.tick(&workspace, &is_stopped);
             // A lasting failure is logged once.
-            if !std::mem::replace(&mut has_failed, outcome.is_err()) {
+            let is_repeated = has_failed;
+            has_failed = outcome.is_err();
+            if !is_repeated {
                 warn_on_error("carry letters", outcome);
             }
         }
@@ -51,6 +53,8 @@ struct Watcher {
 }
 
 impl Watcher {
+    /// Whether to look for changes in this tick: there are new blocks, and the ledger is quiet or [`LONGEST_WAIT`] is
+    /// over.
     fn take_news(&mut self, height: u64) -> bool {
         let is_quiet = self.height.replace(height) == Some(height);
         if !is_quiet {
@@ -71,11 +75,11 @@ impl Watcher {
 
     fn tick(&mut self, workspace: &Arc<Workspace>, is_stopped: &dyn Fn() -> bool) -> Result<()> {
         let partners = channel::partners(workspace)?;
-        // Two computers would each enter a new shipment.
+        // Only the main computer carries letters, since two computers would each enter a new shipment.
         if partners.is_empty() || require_root(workspace).is_err() {
             return Ok(());
         }
-        // Closing the ledger waits for this thread, which therefore leaves a long backlog to the read model's own.
+        // Closing the ledger waits for this thread, so it must not be the one that works off a long read model backlog.
         if self.height != Some(workspace.height()) && read_model::long_backlog(workspace, documents::TYPES)?.is_some() {
             return Ok(());
         }

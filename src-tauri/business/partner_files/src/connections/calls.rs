@@ -1,4 +1,4 @@
-//! The calls of `connections`.
+//! The calls that invite, connect and disconnect partners, and show how far letters have got.
 
 use super::types::{LetterDelivery, LinkPreview, PartnerConnection, PartnerConnections};
 use super::{exchange, invitations, outbox, status, storage};

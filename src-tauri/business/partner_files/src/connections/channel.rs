@@ -24,19 +24,19 @@ const NAMESPACE: &str = "connection-channels";
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Channel {
-    /// It stays when that partner is merged into another.
+    /// The connected partner. It does not change when that partner is merged into another.
     pub partner: Subject,
-    /// Of our keys.
+    /// The seed from which our keys for this channel are derived.
     pub seed: Hash,
     pub link: InvitationLink,
-    /// If we have invited: the location of our storage then.
+    /// If we are the inviter: the location of our storage at the time of the invitation.
     pub own_storage: Option<String>,
     /// Known once the link is accepted.
     pub peer: Option<ChannelKeys>,
     pub stage: Stage,
     /// When the stage began.
     pub since: Time,
-    /// When there was last more to do than to look.
+    /// When the channel last did more than poll. The longer ago, the less often it is polled.
     pub active: Time,
     pub problem: Option<(UserError, Time)>,
     pub incoming: Incoming,
@@ -78,7 +78,7 @@ pub(super) struct Incoming {
     pub hash: Option<Hash>,
     pub serial: u64,
     pub written: Option<Time>,
-    /// Since when there is no usable one.
+    /// Since when the storage has had no usable mailbag of the partner.
     pub missing_since: Option<Time>,
     pub misses_ours: bool,
     pub uploads: Vec<Upload>,
@@ -86,7 +86,7 @@ pub(super) struct Incoming {
     pub restored: Option<Time>,
 }
 
-/// What we have to put into ours.
+/// What we have to put into our own mailbag.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Outgoing {
     pub serial: u64,
@@ -98,9 +98,9 @@ pub(super) struct Outgoing {
     pub checked_recalls: BTreeMap<String, Hash>,
     /// The topics that may need a letter.
     pub due: BTreeSet<String>,
-    /// Those for which none could be written.
+    /// The topics for which no letter could be written.
     pub failed: BTreeMap<String, UserError>,
-    /// Those whose newest letter a person at the partner has ignored.
+    /// The topics whose newest letter a person at the partner has ignored.
     pub ignored: BTreeSet<String>,
     /// How many letters have no receipt, and when the oldest, and the oldest with a recall, were written.
     pub waiting: u32,
@@ -108,10 +108,10 @@ pub(super) struct Outgoing {
     pub recall_since: Option<Time>,
 }
 
-/// By partner, when its storage is next looked at. Whoever works on a channel holds its lock.
 #[derive(Default)]
 struct Turns(Mutex<BTreeMap<Subject, Arc<Mutex<Option<Instant>>>>>);
 
+/// The lock that must be held to work on a partner's channel. It guards the time of the next poll; `None` means now.
 pub(super) fn turn_of(workspace: &Workspace, partner: &Subject) -> Arc<Mutex<Option<Instant>>> {
     let turns = workspace.extension::<Turns>();
     let mut turns = turns.0.lock();

@@ -1,4 +1,9 @@
-//! Decides which orders, shipments and recalls go to a connected partner, and what their letters say.
+//! What goes to a connected partner without a person sending it?
+//!
+//! - An order, shipment or recall that concerns the partner goes whenever it changes. Each is a *topic* of letters.
+//! - Business that ended before the firms connected stays unsent, since the partner has entered it long ago.
+//! - A shipment names a third firm only as [`address_shipment`] allows.
+//! - A member of our alliance gets none of these, since the alliance's mailbox carries them.
 
 use super::channel::Channel;
 use super::mailbag::RECALL_PREFIX;
@@ -27,7 +32,7 @@ pub(super) const TYPES: &[SubjectType] = &[SubjectType::Order, SubjectType::Ship
 const CONCERNS: Role = Role::new("concerns-connected", TYPES);
 /// Our open orders with connected partners, by [`likeness`].
 const OPEN_ORDERS: Role = Role::new("open-with-connected", &[SubjectType::Order]);
-/// The data of a document in [`CONCERNS`] that [`is_finished`].
+/// Marks an entry of [`CONCERNS`] whose document [`is_finished`].
 const FINISHED: &str = "finished";
 const PAGE_SIZE: u32 = 256;
 
@@ -36,7 +41,7 @@ pub(super) fn is_finished(row: &Row) -> bool {
     row.has_any_status(&[RowStatus::Delivered, RowStatus::Received, RowStatus::Cancelled])
 }
 
-/// What two firms' entries of one order share, even if their numbers and articles differ.
+/// A key that two firms' entries of the same order share even if their numbers differ: who sells, and the quantities.
 fn likeness<'a>(partner: &Subject, we_sell: bool, quantities: impl Iterator<Item = &'a Quantity>) -> String {
     let mut amounts = Vec::from_iter(quantities.map(Quantity::millionths));
     amounts.sort_unstable();
@@ -46,8 +51,8 @@ fn likeness<'a>(partner: &Subject, we_sell: bool, quantities: impl Iterator<Item
     )
 }
 
-/// Lists an order or shipment under those of `firms` that are connected. The rank is the time of this derivation, so
-/// whatever any system has read for the document brings it to the top.
+/// Lists an order or shipment under each of `firms` that is connected. The rank is the negated present time, so a
+/// change to anything that was read for the document brings it to the top of the list.
 pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<()> {
     let workspace = derivation.workspace;
     for firm in firms.iter().filter(|firm| matches!(firm, PartyRef::Partner(_))) {
@@ -71,7 +76,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
             let quantities = order.lines.iter().map(|line| &line.ordered);
             derivation.relate(OPEN_ORDERS, &likeness(partner, we_sell, quantities));
         }
-        // Read, so that a new one brings the document to the top.
+        // The results of the reads below are unused: reading makes the document derive again when they change.
         super::notes::shared_on(workspace, derivation.subject)?;
         // A shipment's letter passes on what another partner has counted, data sheets and our statements.
         if derivation.subject.is_a(SubjectType::Shipment) {
@@ -89,7 +94,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
     Ok(())
 }
 
-/// The numbers of our orders that may be the partner's, since both firms can enter one before they hear of each other's.
+/// The numbers of our unlinked orders that may duplicate the advised order. Both firms may have entered the same order.
 pub(super) fn orders_like(workspace: &Workspace, partner: &Subject, advice: &Advice) -> Result<Vec<String>> {
     let Some(order) = &advice.order else {
         return Ok(Vec::new());
@@ -105,7 +110,8 @@ pub(super) fn orders_like(workspace: &Workspace, partner: &Subject, advice: &Adv
     Ok(numbers)
 }
 
-/// Adds the recalls and documents that may have changed to the channel's `due`.
+/// Adds the recalls and documents that may have changed to the channel's `due`. A thorough round also adds every
+/// unfinished document and every topic that has failed.
 pub(super) fn find_due(
     workspace: &Workspace,
     channel: &mut Channel,
@@ -125,7 +131,11 @@ pub(super) fn find_due(
     let outgoing = &mut channel.outgoing;
     for recall in recalls.iter().filter(|recall| ids.contains(&recall.firm)) {
         let is_history = recall.ended.is_some_and(|ended| ended < channel.since);
-        if !is_history && outgoing.checked_recalls.insert(recall.id.clone(), recall.marker) != Some(recall.marker) {
+        if is_history {
+            continue;
+        }
+        let last_marker = outgoing.checked_recalls.insert(recall.id.clone(), recall.marker);
+        if last_marker != Some(recall.marker) {
             outgoing.due.insert(format!("{RECALL_PREFIX}{}", recall.id));
         }
     }
@@ -133,14 +143,15 @@ pub(super) fn find_due(
         outgoing.due.extend(outgoing.failed.keys().cloned());
     }
     // After the clock was set back, newer derivations have earlier times.
-    let checked_until = Some(outgoing.checked_until).filter(|until| *until <= workspace.clock.now().millis());
-    let page_size = if is_thorough || checked_until == Some(0) {
+    let clock_was_set_back = outgoing.checked_until > workspace.clock.now().millis();
+    let checked_until = outgoing.checked_until;
+    let page_size = if is_thorough || (!clock_was_set_back && checked_until == 0) {
         u32::MAX
     } else {
         PAGE_SIZE
     };
     let mut page = CONCERNS.page(workspace, channel.partner.as_str(), 0, page_size)?;
-    let is_new = |rank: i64| checked_until.is_none_or(|until| -rank > until);
+    let is_new = |rank: i64| clock_was_set_back || -rank > checked_until;
     if page.total > page_size && page.rows.last().is_some_and(|last| is_new(last.rank)) {
         page = CONCERNS.page(workspace, channel.partner.as_str(), 0, u32::MAX)?;
     }
@@ -171,9 +182,10 @@ pub(super) enum News<'a> {
     Advice(Box<Outgoing<'a>>),
 }
 
-/// A shipment goes by itself only between the two firms, and to its forwarder. Anything else could tell a customer its
-/// supplier's supplier, so a third firm is named only to a partner to which a person has sent the shipment, in the
-/// standing that it has now.
+/// Returns whether a shipment goes to the partner, and removes consignor and consignee if it must not name them.
+///
+/// A third firm's name could tell a customer who supplies its supplier. It is therefore disclosed only in a booking
+/// with a forwarder, or if a person has sent the shipment to this partner in the role that the partner still has.
 fn address_shipment(advice: &mut Advice, link: Option<&Link>) -> bool {
     let Some(sides) = &advice.head.sides else { return false };
     if advice.shipment.as_ref().is_some_and(|shipment| shipment.is_booking) {
@@ -191,7 +203,7 @@ fn address_shipment(advice: &mut Advice, link: Option<&Link>) -> bool {
     link.is_some_and(|link| link.is_source || standing == Standing::Side)
 }
 
-/// The last day on which an advice has the order placed or invoiced, or the goods moved.
+/// The latest day among the order date, the invoice dates and the actual transport events of an advice.
 fn last_business_day(advice: &Advice) -> Option<chrono::NaiveDate> {
     let ordered = advice.head.terms.as_ref().and_then(|terms| terms.ordered);
     let invoices = advice.order.iter().flat_map(|order| order.invoices.iter().flatten());
@@ -243,6 +255,7 @@ fn news_of_document<'a>(
     Ok(News::Advice(Box::new(outgoing)))
 }
 
+/// What to tell the partner about a topic. `was_sent` says whether an earlier letter had this topic.
 pub(super) fn news_of<'a>(
     workspace: &'a Workspace,
     channel: &Channel,
@@ -255,7 +268,7 @@ pub(super) fn news_of<'a>(
     let mut outgoing = Outgoing::to(workspace, &channel.partner)?;
     match sending::describe_recall(workspace, &mut outgoing, recall) {
         Ok(_) => Ok(News::Advice(Box::new(outgoing))),
-        // It may hold the goods, or a restore has lost the recall.
+        // The recall cannot be addressed to this partner, or a restore has lost it.
         Err(error) if error.code == ErrorCode::RecallHolder || error.code == ErrorCode::RecallUnknown => {
             Ok(News::Nothing)
         }
@@ -272,7 +285,7 @@ pub(super) fn topic_of(workspace: &Workspace, partner: &Subject, subject: &Subje
     }
 }
 
-/// Changes with what an advice says of its document. A firm's new address is no reason to send everything again.
+/// A hash of what an advice says about its document. It omits the firms' details, so a new address resends nothing.
 pub(super) fn version(advice: &Advice) -> Hash {
     let mut content = json!(advice);
     for member in ["sender", "recipient", "yours", "lost"] {

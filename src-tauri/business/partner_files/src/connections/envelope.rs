@@ -1,4 +1,4 @@
-//! Signs and seals what lies in the storage. Sealing alone names no sender.
+//! Signs and encrypts the files in the storage. Encryption alone would not prove who wrote a file.
 
 use crate::advice::ChannelKeys;
 use base::error::{Result, UserError};
@@ -32,7 +32,7 @@ impl KeyPair {
     }
 }
 
-/// The reader is signed too, so that it cannot pass the content on as if it were written to somebody else.
+/// The signature covers the reader's key, so that the reader cannot pass the content on as if written to another firm.
 fn signed_bytes(reader: &[u8; 32], content: &[u8]) -> Vec<u8> {
     [SIGNATURE_CONTEXT, reader, content].concat()
 }

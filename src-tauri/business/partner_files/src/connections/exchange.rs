@@ -37,8 +37,8 @@ pub(super) struct Round<'a> {
     pub is_asked: bool,
 }
 
-/// Changes when a file with the same letters must be posted again: daily, which tells the partner that we are there;
-/// hourly while a file is missing or a recall has no receipt; and with the addresses in it.
+/// A hash that changes when a file must be posted again although its letters are the same: daily as a sign of life,
+/// hourly if `is_urgent`, and whenever the upload addresses change.
 pub(super) fn edition(workspace: &Workspace, is_urgent: bool, uploads: &[Upload]) -> Hash {
     let period = workspace.clock.now().millis() / if is_urgent { HOUR_MILLIS } else { DAY_MILLIS };
     Hash::of(json!([period, uploads]).to_string().as_bytes())
@@ -60,10 +60,12 @@ fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     if channel.incoming.hash != hash {
         let author = channel.peer.map(|peer| peer.signing);
         let bag = envelope::open::<Mailbag>(&bytes, &channel.keys()?.reading, |_| author);
-        // Even an outdated one counts here, or two firms that have both been restored could each outdate the other.
+        // Even an outdated mailbag raises our serial. Otherwise two restored firms could reject each other's for good.
         channel.outgoing.serial = channel.outgoing.serial.max(bag.as_ref().map_or(0, |bag| bag.serial));
         let bag = bag.filter(|bag| bag.is_within_limits() && bag.serial >= channel.incoming.serial);
-        if bag.is_some() == channel.incoming.missing_since.is_some() {
+        // Our mailbag says whether the partner's is missing, so it is posted again when that changes.
+        let was_missing = channel.incoming.missing_since.is_some();
+        if bag.is_none() != was_missing {
             channel.outgoing.posted = None;
         }
         match bag {
@@ -73,7 +75,8 @@ fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
             }
         }
     }
-    (channel.incoming.hash, channel.incoming.etag) = (hash, etag);
+    channel.incoming.hash = hash;
+    channel.incoming.etag = etag;
     Ok(())
 }
 
@@ -155,8 +158,9 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     {
         return Err(own.not_public());
     }
-    // The mailbag after a failure has no notes, and is replaced at the next look.
-    channel.outgoing.posted = Some(edition).filter(|_| channel.problem.is_none() || channel.outgoing.waiting == 0);
+    // The mailbag after a failure leaves out notes, so it is posted again at the next poll.
+    let is_complete = channel.problem.is_none() || channel.outgoing.waiting == 0;
+    channel.outgoing.posted = is_complete.then_some(edition);
     Ok(())
 }
 
@@ -227,7 +231,7 @@ impl Round<'_> {
         taken.and(written)
     }
 
-    /// Returns whether the channel is done with.
+    /// Tries to tell the partner that we have disconnected. Returns whether the channel can be removed.
     fn go_on_leaving(&self, channel: &mut Channel) -> bool {
         let post = &self.post;
         let is_writable = |channel: &Channel| channel.own_storage.is_some() || !channel.incoming.uploads.is_empty();
@@ -246,7 +250,9 @@ impl Round<'_> {
         }
         let outcome = match channel.stage {
             Stage::Invited { .. } | Stage::ToConfirm { .. } => {
-                channel.outgoing.posted.take_if(|_| self.is_asked);
+                if self.is_asked {
+                    channel.outgoing.posted = None;
+                }
                 invitations::watch(&self.post, channel)
             }
             Stage::Accepted { .. } | Stage::Connected => self.exchange(channel),
@@ -313,7 +319,9 @@ pub(super) fn sync_now(workspace: &Workspace, partner: Option<&Subject>) -> Resu
         let recalls = by_file::addressed(workspace)?;
         for partner in &partners {
             let mut is_first = is_first_pass;
-            while sync_one(workspace, partner, &recalls, std::mem::take(&mut is_first))? {}
+            while sync_one(workspace, partner, &recalls, is_first)? {
+                is_first = false;
+            }
         }
         crate::follow_up(workspace);
         if workspace.height() == height {

@@ -16,7 +16,7 @@ use workspace::query::names;
 
 /// A storage that does not answer, or a recall that has not arrived, is a task after this long.
 const PATIENCE_MILLIS: i64 = HOUR_MILLIS;
-/// Other letters may wait for a long weekend.
+/// Other unacknowledged letters become a task only after this long, which allows for a long weekend.
 const SILENCE_MILLIS: i64 = 4 * DAY_MILLIS;
 
 /// An entry about a subject that names a partner.
@@ -127,7 +127,9 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             (QuestionKind::Change, None) => "partner-mail-letter",
         };
         let mut values = vec![("id", question.id), ("report", question.report.to_string())];
-        values.extend((!question.orders.is_empty()).then(|| ("orders", json!(question.orders).to_string())));
+        if !question.orders.is_empty() {
+            values.push(("orders", json!(question.orders).to_string()));
+        }
         let about = (question.ours.as_ref(), &question.partner);
         let list = if question.is_ignored {
             &mut home.waiting

@@ -1,4 +1,4 @@
-//! Takes a partner's letters as the watched folder takes files: what is in doubt waits on Home.
+//! Imports a connected partner's letters. A letter that needs a decision becomes a [`Question`] and waits on Home.
 
 use super::channel::{self, Channel};
 use super::mailbag::{self, Letter};
@@ -23,9 +23,9 @@ use workspace::records::details;
 
 /// Local store namespace of the [`Receipt`] for the newest letter of each topic.
 const RECEIPTS_NAMESPACE: &str = "letters-received";
-/// That of the letters that are neither entered nor ignored.
+/// Local store namespace of the letters that are neither entered nor ignored.
 const WAITING_NAMESPACE: &str = "letters-waiting";
-/// That of the [`Question`] about each of those that was tried.
+/// Local store namespace of the [`Question`] about each waiting letter that could not be entered.
 const QUESTIONS_NAMESPACE: &str = "letters-questions";
 /// The answer that a partner's order is none of ours.
 const NEW_ORDER: &str = "new";
@@ -60,9 +60,9 @@ pub(super) struct Question {
     pub ours: Option<Subject>,
     /// A [`PartnerFileReport`].
     pub report: serde_json::Value,
-    /// The numbers of our orders that the letter's may be.
+    /// The numbers of our orders that may be the same as the order in the letter.
     pub orders: Vec<String>,
-    /// The one of them that a person has named. Whose terms hold is the next question.
+    /// The order that a person has chosen from `orders`. The next question is then whose terms hold.
     pub same_as: Option<String>,
     /// A person has ignored the letter. It is kept, since the two firms' books differ until that is settled.
     pub is_ignored: bool,
@@ -74,7 +74,7 @@ pub(super) enum QuestionKind {
     Change,
     Recall,
     Withdrawn,
-    /// A note on a document that we have not entered. It follows that by itself.
+    /// A note on a document that we have not entered yet. It is entered automatically after the document.
     EarlyNote,
 }
 
@@ -130,7 +130,7 @@ pub(super) fn drop_lost_receipts(workspace: &Workspace, channel: &mut Channel) -
     channel.save(workspace)
 }
 
-/// Notes that our mailbag must change, before it does.
+/// Marks our posted mailbag as outdated. Call it before a receipt changes, so that a crash cannot lose the mark.
 fn expect_receipt(workspace: &Workspace, channel: &mut Channel) -> Result<()> {
     channel.active = workspace.clock.now();
     match channel.outgoing.posted.take() {
@@ -333,10 +333,10 @@ pub(super) fn take_waiting(workspace: &Workspace, channel: &mut Channel, is_stop
     if entered != Ok(false) {
         expect_receipt(workspace, channel)?;
     }
-    match entered? {
-        true => clear_questions(workspace, &channel.partner, is_stopped),
-        false => Ok(()),
+    if entered? {
+        clear_questions(workspace, &channel.partner, is_stopped)?;
     }
+    Ok(())
 }
 
 /// The order of ours that a person has named as the letter's, if that was the question.

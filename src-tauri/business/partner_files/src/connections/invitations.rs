@@ -41,7 +41,7 @@ pub(super) struct Invitation {
 #[derive(Serialize, Deserialize)]
 pub(super) struct Acceptance {
     card: String,
-    /// That of the link.
+    /// The secret of the link, which proves that the sender has received it.
     secret: Hash,
 }
 
@@ -136,7 +136,7 @@ pub(super) fn watch(post: &Post<'_>, channel: &mut Channel) -> Result<()> {
     };
     let own = Own::of(workspace, channel)?.ok_or(ErrorCode::ConnectionsNoStorage)?;
     let name = channel.link.name();
-    // What a backup has as an open link may have been used or withdrawn since.
+    // After a restore the link expires, since it may have been used or withdrawn after the backup was made.
     if restores != restores::all_letters(workspace)?.len() {
         channel.enter(workspace, Stage::Expired);
         return own.delete_both(post, &name);
@@ -166,7 +166,7 @@ pub(super) fn watch(post: &Post<'_>, channel: &mut Channel) -> Result<()> {
         channel.enter(workspace, Stage::Expired);
         return own.delete_both(post, &name);
     }
-    // It is lost with an emptied bucket, and its addresses with a new secret.
+    // The invitation is posted again from time to time: the bucket may have been emptied, or its secret key changed.
     let edition = exchange::edition(workspace, true, &[own.grant(PUT_BINARY, &name, channel.since)?]);
     if channel.outgoing.posted != Some(edition) {
         post_invitation(post, &own, channel)?;
@@ -187,7 +187,7 @@ fn read_invitation(post: &Post<'_>, link: &InvitationLink) -> Result<Invitation>
     Ok(invitation)
 }
 
-/// The channel that has this link already.
+/// The channel in which we have already accepted this link. Fails if the link is our own.
 fn channel_with(workspace: &Workspace, link: &InvitationLink) -> Result<Option<Channel>> {
     for partner in channel::partners(workspace)? {
         match Channel::load(workspace, &partner)?.filter(|channel| channel.link == *link) {

@@ -7,9 +7,9 @@ use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// What the topic of a recall begins with, before its id.
+/// The topic of a recall is `recall:<id>`.
 pub(super) const RECALL_PREFIX: &str = "recall:";
-/// Likewise that of a note, before its id, a colon and its document.
+/// The topic of a note is `note:<id>:<document>`.
 pub(super) const NOTE_PREFIX: &str = "note:";
 /// No letter is added to a mailbag of this size, so that a slow line uploads it within the time limit of a request.
 pub(super) const FULL_BYTES: usize = 2 << 20;
@@ -27,9 +27,10 @@ pub(super) struct Mailbag {
     /// Above that of every mailbag which its writer has written or read.
     pub serial: u64,
     pub written: Time,
-    /// Those without a receipt, recalls first.
+    /// The letters that the reader has not yet acknowledged, recalls first.
     pub letters: Vec<Letter>,
-    /// By id, the newest letter of each topic that the writer holds. A restore shortens it, and so asks for the rest.
+    /// By letter id, the state of the newest letter of each topic that the writer has received. A receipt that is
+    /// missing after a restore makes the reader send that letter again.
     pub receipts: BTreeMap<String, DeliveryState>,
     /// The writer has found no usable mailbag of the reader.
     pub is_yours_missing: bool,

@@ -1,4 +1,4 @@
-//! Carries partner files by itself, as sealed letters in the S3 storage of the firm that has invited (decision 0102).
+//! Exchanges partner files automatically, as encrypted *letters* in the inviting firm's S3 storage (decision 0102).
 
 pub mod background;
 pub mod calls;

@@ -17,7 +17,8 @@ pub(super) fn shared_on(workspace: &Workspace, document: &Subject) -> Result<Vec
     Ok(records.iter().map(ledger::Record::id).collect())
 }
 
-/// The topics of a document's notes for a partner. A forwarder is no side, and a shared file may have prices.
+/// The topics of a document's shared notes for a partner. Only buyer and seller, or consignor and consignee, get notes.
+/// A forwarder gets none, because an attached file may show prices.
 pub(super) fn topics(workspace: &Workspace, document: &Subject, partner: &Subject) -> Result<Vec<String>> {
     let sides = match workspace.pending().state(document)?.as_deref() {
         Some(State::Order(order)) => [order.buyer.clone(), order.seller.clone()],
@@ -40,7 +41,7 @@ pub(super) fn named_by(topic: &str) -> Option<(Hash, &str)> {
     Some((note.parse().ok()?, document))
 }
 
-/// `None` if it is no longer for this partner.
+/// The note that a topic names, or `None` if it is no longer shared with this partner.
 pub(super) fn read(workspace: &Workspace, topic: &str, partner: &Subject) -> Result<Option<SharedNote>> {
     let Some((note, document)) = named_by(topic) else {
         return Ok(None);

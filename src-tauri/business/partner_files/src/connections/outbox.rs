@@ -23,7 +23,7 @@ use workspace::signing::review::sign_changes;
 /// Local store namespace of the newest [`Sent`] of each topic. It outlasts a connection, so that the next one knows what
 /// the partner has.
 pub(super) const SENT_NAMESPACE: &str = "letters-sent";
-/// That of the letters without a receipt.
+/// Local store namespace of the letters that the partner has not yet acknowledged.
 const UNSENT_NAMESPACE: &str = "letters-unsent";
 /// After this long, what is written goes out, and other partners get their turn.
 const WRITING_TIME: Duration = Duration::from_secs(5);
@@ -31,7 +31,7 @@ const WRITING_TIME: Duration = Duration::from_secs(5);
 #[derive(Serialize, Deserialize)]
 pub(super) struct Sent {
     id: String,
-    /// None once the letter is lost.
+    /// The hash of what the letter says. `None` marks it as lost, so that it is written again.
     version: Option<Hash>,
     pub state: DeliveryState,
     pub written: Time,
@@ -114,7 +114,7 @@ fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()
     Ok(workspace.local_store.put(SENT_NAMESPACE, &key, &json!(noted))?)
 }
 
-/// Works off the channel's `due` for a while. A topic that cannot be written holds up no other.
+/// Writes the letters of the channel's `due` topics for up to [`WRITING_TIME`]. A topic that fails holds up no other.
 pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
     let started = Instant::now();
     let last_active = channel.active;
@@ -173,10 +173,13 @@ pub(super) fn note_receipts(
             sent.version = None;
             channel.outgoing.due.insert(topic.clone());
         }
-        let before = std::mem::replace(&mut sent.state, state);
+        let before = sent.state;
+        sent.state = state;
         if before != state {
             changed.push((key_of(&channel.partner, topic), json!(sent)));
-            channel.outgoing.posted.take_if(|_| before == DeliveryState::UnderWay);
+            if before == DeliveryState::UnderWay {
+                channel.outgoing.posted = None;
+            }
         }
     }
     count_waiting(channel, &all);
@@ -196,8 +199,8 @@ fn under_way(workspace: &Workspace, partner: &Subject) -> Result<Vec<(String, Se
     Ok(all)
 }
 
-/// The letters without a receipt, as far as one mailbag holds them. A large file may be what a slow line has failed on,
-/// so notes neither go beside a recall nor right after a failure.
+/// The unacknowledged letters that fit into one mailbag. Notes may have large files, which can fail on a slow line, so
+/// they wait while a recall is under way or the last round has failed.
 pub(super) fn unsent(workspace: &Workspace, channel: &Channel) -> Result<Vec<Letter>> {
     let partner = &channel.partner;
     let mut waiting = under_way(workspace, partner)?;
@@ -246,7 +249,7 @@ pub(super) fn share(workspace: &Workspace, about: &Subject, partner: &Subject) -
     if !outgoing.changes.is_empty() {
         sign_changes(workspace, outgoing.changes)?;
     }
-    // Noted as lost, it is due even if its business is finished.
+    // Marking the letter as lost gets it written even if the order or shipment is finished.
     let topic = documents::topic_of(workspace, &partner, about)?.to_string();
     let lost = Sent {
         id: String::new(),

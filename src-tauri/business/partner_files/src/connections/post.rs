@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 const BINARY_TYPE: &str = "application/octet-stream";
 pub(super) const PUT_BINARY: Action = Action::Put(BINARY_TYPE);
 
-/// One for each storage, since building a client reads the system's certificates.
+/// One HTTP client for each storage, kept because building a client reads the system's certificates.
 #[derive(Default)]
 struct Clients(Mutex<Vec<KnownClient>>);
 

@@ -1,4 +1,4 @@
-//! Says in a review which connected partners will receive what is signed.
+//! Tells the user, before signing, which connected partners will receive the records.
 
 use super::{Connections, documents, outbox, status};
 use crate::links::Links;
@@ -24,7 +24,8 @@ fn other_side(workspace: &Workspace, sides: [&PartyRef; 2]) -> Option<PartyRef> 
     other.filter(|_| sides.contains(&&us)).cloned()
 }
 
-/// The firms that follow an existing order or shipment.
+/// The firms that will hear of a change to an order or shipment: its other side, unless it is finished and no invoice
+/// is being signed, and every partner that already got a letter about it.
 fn followers(workspace: &Workspace, row: &Row, is_invoiced: bool) -> Result<Vec<PartyRef>> {
     let subject = &row.subject;
     let side = match workspace.pending().state(subject)?.as_deref() {

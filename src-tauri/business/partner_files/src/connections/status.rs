@@ -1,4 +1,4 @@
-//! How each connection stands, for all of the firm's computers.
+//! Publishes the state of each connection in the local store, so that all of the firm's computers can show it.
 
 use super::channel::{Channel, Stage};
 use super::mailbag::RECALL_PREFIX;
@@ -16,8 +16,8 @@ use workspace::query::names;
 
 /// Local store namespace of each channel's [`PartnerConnection`], without name and link.
 pub(super) const NAMESPACE: &str = "connections";
-/// That of the channel's partner for each connected partner, which is another after a merge. The read model depends on
-/// it, so it holds nothing that changes often.
+/// Local store namespace that maps each connected partner to the partner of its channel; the two differ after a merge.
+/// The read model depends on it, so it holds nothing that changes often.
 pub(super) const CONNECTED_NAMESPACE: &str = "connected-partners";
 
 /// The partner of the channel, if a firm is connected.
@@ -157,6 +157,8 @@ pub(super) fn list(workspace: &Workspace) -> Result<PartnerConnections> {
     })
 }
 
+/// How far the letter about a document or recall has got with each connected partner. `about` is a subject or a recall
+/// id.
 pub(super) fn deliveries(workspace: &Workspace, about: &str) -> Result<Vec<LetterDelivery>> {
     let mut deliveries = Vec::new();
     for (survivor, partner) in workspace

@@ -22,7 +22,7 @@ const UPLOADS_AHEAD: i64 = 10;
 /// They overlap by a day, since the two firms' clocks differ.
 const UPLOAD_STEP_MILLIS: i64 = VALIDITY_MILLIS - DAY_MILLIS;
 
-/// Who writes a file. Only the inviter's need to be public.
+/// Who writes a file. Only the inviter's files need to be publicly readable.
 #[derive(Clone, Copy)]
 pub(super) enum Writer {
     Inviter,
@@ -36,7 +36,7 @@ fn path(writer: Writer, name: &Hash) -> String {
     }
 }
 
-/// An address in the inviter's storage. Only a link to this computer may lead to this computer.
+/// An address in the inviter's storage. A loopback address is accepted only if the link itself has one.
 pub(super) fn foreign(link: &InvitationLink, url: &str) -> Result<Address<'static>> {
     let is_local_link = WebUrl::parse(&link.public).is_some_and(|public| public.is_loopback());
     let url = WebUrl::parse(url).filter(|url| is_local_link || !url.is_loopback());
@@ -54,7 +54,7 @@ pub(super) fn public(link: &InvitationLink, name: &Hash) -> Result<Address<'stat
     foreign(link, &format!("{}/{}", link.public, path(Writer::Inviter, name)))
 }
 
-/// The one of the inviter's addresses that holds now.
+/// The presigned upload address to use now. One that began at least 12 hours ago is preferred, since clocks differ.
 pub(super) fn current_upload(uploads: &[Upload], now: Time) -> Result<&Upload> {
     let has_begun = |upload: &&Upload| upload.from <= now.plus_millis(-12 * HOUR_MILLIS);
     let upload = uploads.iter().rfind(has_begun).or(uploads.first());

@@ -1,4 +1,4 @@
-//! Keeps the packing data and recalls current that our shipments give to forwarders in the alliance.
+//! Keeps forwarders in the alliance up to date on the packing data and recalls of the shipments that we book with them.
 
 use crate::advice::cargo_description;
 use crate::describe::{add_cargo, gravest_recall, next_version};
@@ -21,7 +21,7 @@ use workspace::signing::review::sign_changes;
 
 /// Our shipments whose forwarder lacks their present packing data, under the empty target.
 const OUTDATED: Role = Role::new("booking-outdated", &[SubjectType::Shipment]);
-/// A round waits for the block of their records, and the thread has other work.
+/// A round waits until its records are confirmed, so it is kept short for the other work of the background thread.
 const BOOKINGS_PER_ROUND: u32 = 50;
 
 /// The booking of a shipment, if it differs from the one that is signed.
@@ -65,7 +65,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Resu
     let shipment = derivation.subject;
     let is_outdated = match state.stage {
         Stage::Cancelled => false,
-        // Of finished business only a recall is news.
+        // After delivery, only a change of the recall is worth a new booking.
         Stage::Delivered => {
             let signed = details::read::<Booking>(workspace, shipment)?.unwrap_or_default();
             signed.recalled != gravest_recall(workspace, shipment)?
@@ -79,7 +79,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Resu
 }
 
 pub(super) fn sign_outdated(workspace: &Workspace) -> Result<()> {
-    // Other firms do not wait for the read model.
+    // A firm that has never booked with a member need not wait for the read model.
     if workspace.local_store.get(IN_USE.0, IN_USE.1)?.is_none() {
         return Ok(());
     }

@@ -1,4 +1,4 @@
-//! The calls of `members`.
+//! The call that answers a question on Home about mail from a member or a letter from a connected partner.
 
 use super::{Progress, inbox, meeting};
 use crate::connections::inbox::{self as letters, Decision};
@@ -44,9 +44,10 @@ calls!(
         }
         let progress = workspace.extension::<Mutex<Progress>>();
         let _between_rounds = progress.lock();
-        match meeting::answer(workspace, &id, accept)? || inbox::answer(workspace, &id, accept, shipment)? {
-            true => Ok(()),
-            false => Err(ErrorCode::PartnerMailGone.at("id")),
+        if meeting::answer(workspace, &id, accept)? || inbox::answer(workspace, &id, accept, shipment)? {
+            Ok(())
+        } else {
+            Err(ErrorCode::PartnerMailGone.at("id"))
         }
     }
 );

@@ -25,7 +25,7 @@ pub(super) const MAILED_TO: Role = Role::new(
     &[SubjectType::Order, SubjectType::Shipment, SubjectType::Invoice],
 );
 
-/// Business of which two firms each have a copy.
+/// The hooks for *twins*: orders and shipments of which two firms each have their own copy.
 pub struct Twins;
 
 fn sides(state: Option<&State>) -> Vec<PartyRef> {
@@ -37,12 +37,17 @@ fn sides(state: Option<&State>) -> Vec<PartyRef> {
     }
 }
 
+/// Our partner for the member that owns a subject.
+fn partner_of_owner(workspace: &Workspace, subject: &Subject) -> Result<Option<Subject>> {
+    match subject.owner() {
+        Some(owner) => twins::partner_of(workspace, &owner),
+        None => Ok(None),
+    }
+}
+
 /// Our copy of a member's order or shipment.
 fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> {
-    let Some(partner) = theirs
-        .owner()
-        .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
-    else {
+    let Some(partner) = partner_of_owner(workspace, theirs)? else {
         return Ok(None);
     };
     let theirs = as_first_known(workspace, theirs)?;
@@ -64,14 +69,14 @@ fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
             return Ok(false);
         }
     }
-    // A carrier is neither side.
+    // We may still take part as a carrier, which is neither consignor nor consignee.
     let history = workspace.pending().history(theirs)?;
     let id = us.to_string();
     let mut records = history.iter().map(|decoded| &decoded.stored.record);
     Ok(!records.any(|record| *record.party() == us || record.body_json().contains(&id)))
 }
 
-/// The member stands for its partner, unless it keeps its name from us.
+/// Hides a partner that has become a member, so that the firm is listed once, unless the member keeps its name from us.
 fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
     let workspace = derivation.workspace;
     if let PartyRef::Party(member) = names::resolve(workspace, &PartyRef::Partner(derivation.subject.clone()))?
@@ -188,11 +193,7 @@ pub fn repeats_ours(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     {
         return Ok(true);
     }
-    if subject
-        .owner()
-        .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
-        .is_none()
-    {
+    if partner_of_owner(workspace, subject)?.is_none() {
         return Ok(false);
     }
     let us = PartyRef::Party(workspace.party());

@@ -1,4 +1,4 @@
-//! Takes a member's advices as the watched folder takes files: what is in doubt waits on Home.
+//! Imports the advices that alliance members mail to us. An advice that needs a decision waits on Home.
 
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC, is_done, mark_done};
 use crate::file::{PartnerFile, unreadable};
@@ -22,7 +22,7 @@ use workspace::records::transport_numbers;
 
 /// Local store namespace of each [`Question`], by the sender's subject.
 const QUESTIONS_NAMESPACE: &str = "partner-mail-questions";
-/// Each may wait for a block, and the thread has other work.
+/// Each import may wait for a block, so a round is kept short for the other work of the background thread.
 const ADVICES_PER_ROUND: usize = 10;
 
 /// A mail on which a person must decide.
@@ -84,7 +84,7 @@ fn take(
     take_file(workspace, &name, file, &choices, false)
 }
 
-/// Returns the preview instead if a person must look at it.
+/// Imports an advice and returns `None`, or returns its preview if a person must decide.
 fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<Option<PartnerFileReport>> {
     let file = file_of(workspace, mail)?;
     let mut report = preview_file(workspace, &file, &PartnerFileChoices::default())?;
@@ -92,7 +92,7 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
     report
         .warnings
         .retain(|warning| warning.code != ErrorCode::PartnerFileDiffers);
-    // Anything else that is new may have been entered by hand.
+    // Only a new shipment for an order is added unasked. Any other new document may duplicate one entered by hand.
     let is_ordered = file
         .advice
         .shipment

@@ -1,4 +1,5 @@
-//! Links a partner to the member that has sent its files, or that says it has taken ours.
+//! Links a partner to an alliance member once we know that they are the same firm: the member has sent us its files, or
+//! a person confirms its claim to have imported ours.
 
 use super::{is_done, mark_done, outbox};
 use crate::file::sender_code;
@@ -54,6 +55,7 @@ fn is_linked(workspace: &Workspace, pin: &Pin) -> Result<bool> {
     Ok(names::resolve(workspace, &PartyRef::Partner(pin.partner.clone()))? == PartyRef::Party(pin.party))
 }
 
+/// Links each pinned sender that is a member to its partner, and tells it so by mail. Only the main computer signs.
 pub(super) fn advance(workspace: &Workspace, network: &Network, is_main: bool) -> Result<()> {
     for (_, pin) in claims(workspace)? {
         // A link made by hand is the confirmation.

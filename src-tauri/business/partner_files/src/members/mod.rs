@@ -1,4 +1,4 @@
-//! Goes on with business that began by file once both firms are in one alliance: the mailbox carries the advices.
+//! Continues business that began by file once both firms are in one alliance, whose mailbox then carries the advices.
 
 mod bookings;
 pub mod calls;
@@ -61,7 +61,7 @@ pub(crate) fn mark_done(workspace: &Workspace, mail: &node::Mail) -> Result<()> 
 }
 
 fn round(workspace: &Workspace, network: &node::Network, progress: &mut Progress) -> Result<()> {
-    // Two computers would each enter a new shipment.
+    // Only the main computer imports, since two computers would each enter a new shipment.
     let is_main = require_root(workspace).is_ok();
     let linked = meeting::advance(workspace, network, is_main);
     if twins::members_met(workspace)? > 0 {

@@ -62,7 +62,10 @@ fn send_amounts(workspace: &Workspace, network: &Network, subject: &Subject, mem
             !private::is_internal(opening)
                 && PrivateValue::from_opening(opening).is_some_and(|value| !value.readers.contains(&member))
         });
-        for opening in openings.iter().filter(|_| readers.contains(&member)) {
+        if !readers.contains(&member) {
+            continue;
+        }
+        for opening in &openings {
             let about = format!("{} {}", record.id(), opening.name);
             let body = json!(opening);
             if body.to_string().len() <= MAX_BYTES {
@@ -116,14 +119,11 @@ fn send_advice(
     let mut advice = outgoing.advice;
     let is_known = link.theirs.is_some();
     crate::echo::remove(&mut advice, &link);
-    // An erasure does not reach this mail, so it names no third firm, and can then only update a copy.
-    if advice
-        .head
-        .sides
-        .iter()
-        .flatten()
-        .any(|side| matches!(side, Side::Other(_)))
-    {
+    // Personal data cannot be erased from a mail, so it names no third firm. Without consignor and consignee, an advice
+    // can only update a copy that the member already has.
+    let mut sides = advice.head.sides.iter().flatten();
+    let names_third_firm = sides.any(|side| matches!(side, Side::Other(_)));
+    if names_third_firm {
         if !is_known {
             return Ok(());
         }
@@ -152,7 +152,8 @@ fn send_receipts(workspace: &Workspace, network: &Network, order: &Subject, to: 
     Ok(())
 }
 
-/// One subject that fails does not hold up the others.
+/// Mails each linked member what has changed. A subject that fails does not hold up the others. `finished` remembers
+/// the rank at which a finished subject was last sent, so that it is skipped until it changes.
 pub(super) fn send(
     workspace: &Workspace,
     network: &Network,

@@ -1,4 +1,4 @@
-//! Statements between members of an alliance, which travel through its mailbox.
+//! Sends and receives witness statements between members of an alliance, through its mailbox.
 
 use super::{is_done, mark_done};
 use crate::advice::Vouched;
@@ -33,7 +33,7 @@ const MAILS_PER_ROUND: u32 = 50;
 /// All that the sender states on the ground of one subject.
 #[derive(Serialize, Deserialize)]
 pub struct WitnessMail {
-    /// A shipment, lot or declaration.
+    /// The shipment, lot or declaration on whose records the statements rest.
     ground: Subject,
     /// The recipient's shipment or lot.
     about: Subject,
@@ -153,13 +153,14 @@ impl DerivationHooks for Statements {
 }
 
 fn send(workspace: &Workspace, network: &Network) -> Result<()> {
-    // Other firms do not wait for the read model.
+    // A firm that has granted no permissions need not wait for the read model.
     if Permissions::read(workspace)?.is_empty() {
         return Ok(());
     }
     for row in UNSENT.page(workspace, "", 0, MAILS_PER_ROUND)?.rows {
         if let Some(draft) = Draft::of(&workspace.pending(), &row.subject)? {
-            let (brand, digest) = (draft.brand, draft.digest);
+            let brand = draft.brand;
+            let digest = draft.digest;
             network.send_mail(&[brand], TOPIC, json!(draft.sign(workspace, &row.subject)?))?;
             workspace
                 .local_store

@@ -1,4 +1,7 @@
-//! Answers what we can vouch for ourselves. What another firm has told us is no ground for a statement of ours.
+//! What can we vouch for in another firm's product passport?
+//!
+//! Only what we have done and recorded ourselves: making, inspecting, carrying or receiving goods, or releasing them
+//! through customs. What we have copied from a partner's file or entered for another firm does not count.
 
 use crate::links::{Links, is_among};
 use base::error::Result;
@@ -13,8 +16,7 @@ use shipping::containers::events::event_time;
 use shipping::journey::types::StatusEvent;
 use shipping::receiving::outcome::own_receipt;
 use systems::customs::records::Decision;
-use systems::logistics::view::MovementKind;
-use systems::logistics::view::{MovementView, ShipmentView};
+use systems::logistics::view::{MovementKind, MovementView, ShipmentView};
 use systems::shared::goods::{EventTime, Outcome, PartyRef, Place};
 use systems::view::Stage;
 use systems::{KindId, Payload, State};
@@ -62,21 +64,21 @@ fn own_movements<'a>(
             MovementKind::Arrived => &[StatusKind::Arrived, StatusKind::Discharged],
             _ => &[StatusKind::Delivered, StatusKind::GateOut],
         };
-        let status = |kind: &StatusKind| StatusEvent {
-            kind: *kind,
-            time: event_time(&movement.at),
-            ..StatusEvent::default()
-        };
-        kinds
-            .iter()
-            .map(status)
-            .any(|status| links.by.values().any(|link| is_among(&link.events, &status)))
+        kinds.iter().any(|&kind| {
+            let status = StatusEvent {
+                kind,
+                time: event_time(&movement.at),
+                ..StatusEvent::default()
+            };
+            links.by.values().any(|link| is_among(&link.events, &status))
+        })
     };
     let own = view.movements.iter().filter(|movement| movement.author == us);
     Ok(own.filter(|movement| !is_copied(movement)).collect())
 }
 
-/// As a forwarder or carrier: our first departure and our last arrival. The place of delivery would name the customer.
+/// As forwarder or carrier we vouch for our first departure and last arrival. The delivery is left out, because its
+/// place would reveal the customer.
 fn carried(movements: &[&MovementView]) -> Option<Witnessed> {
     let departure = movements
         .iter()
@@ -89,14 +91,18 @@ fn carried(movements: &[&MovementView]) -> Option<Witnessed> {
         what: Some(movement.event.name().to_owned()),
         ..stop(&movement.at, Some(&movement.place))
     }));
-    (!stops.is_empty()).then_some(Witnessed {
+    if stops.is_empty() {
+        return None;
+    }
+    Some(Witnessed {
         act: Act::Carried,
         lot: None,
         stops,
     })
 }
 
-/// As the consignee: each lot of which a goods receipt has accepted anything, or else our count or record of delivery.
+/// As consignee we vouch for each lot that a goods receipt has accepted, wholly or in part. Without a goods receipt,
+/// our carton count or else our record of delivery proves the arrival, but of no particular lot.
 fn received(pending: &PendingView<'_>, shipment: &Subject, movements: &[&MovementView]) -> Result<Vec<Witnessed>> {
     let receipts = receipts::read(pending, shipment)?;
     let mut found: Vec<Witnessed> = Vec::new();
@@ -123,7 +129,7 @@ fn received(pending: &PendingView<'_>, shipment: &Subject, movements: &[&Movemen
     Ok(found)
 }
 
-/// What we did with a shipment that another firm has consigned, or awaits.
+/// What we did with a shipment as consignee or carrier. A cancelled shipment, or one that we consigned, yields nothing.
 pub(crate) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Witnessed>> {
     let workspace = pending.workspace;
     let Some(View::Shipment(view)) = pending.view(shipment)? else {
@@ -143,17 +149,18 @@ pub(crate) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Resu
 
 /// A lot that we have made ourselves on a known day.
 pub(crate) fn made(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
-    let records = LotRecords::read(pending, lot)?.filter(|records| records.maker.is_none() && records.making.is_dated);
-    Ok(records.map(|records| {
-        single(
-            Act::Made,
-            Some(lot),
-            stop(&records.making.booked, records.making.place.as_ref()),
-        )
-    }))
+    let Some(records) = LotRecords::read(pending, lot)? else {
+        return Ok(None);
+    };
+    let making = &records.making;
+    if records.maker.is_some() || !making.is_dated {
+        return Ok(None);
+    }
+    let stop = stop(&making.booked, making.place.as_ref());
+    Ok(Some(single(Act::Made, Some(lot), stop)))
 }
 
-/// Our last inspection of a lot, if the lot passed it and we did not only enter it for an inspector.
+/// Our latest inspection of a lot, if the lot passed. Inspections that we entered on another firm's behalf are ignored.
 pub(crate) fn inspected(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
     let workspace = pending.workspace;
     let mut records = timeline::history_of_kinds(workspace, lot, &[KindId::Inspected])?;
@@ -186,11 +193,8 @@ pub(crate) fn released(pending: &PendingView<'_>, filing: &Subject) -> Result<Op
             && in_force.is_some_and(|entry| entry.record == record.id())
             && *record.party() == pending.workspace.party()
         {
-            return Ok(Some(single(
-                Act::Released,
-                None,
-                stop(&decided.at, decided.place.as_ref()),
-            )));
+            let stop = stop(&decided.at, decided.place.as_ref());
+            return Ok(Some(single(Act::Released, None, stop)));
         }
     }
     Ok(None)
