@@ -55,14 +55,17 @@ pub(super) fn event(workspace: &Arc<Workspace>, request: &Request) -> Result<Res
     let sent = document.events.first().map(|(_, event)| event);
     let stored = sent.and_then(|sent| {
         let stored = all.iter().rev().find(|stored| stored.event.hash == sent.hash)?;
-        let declaration = stored.declaration.as_ref().filter(|_| sent.summary.declares_error);
-        Some(declaration.unwrap_or(stored))
+        match &stored.declaration {
+            Some(declaration) if sent.summary.declares_error => Some(declaration),
+            _ => Some(stored),
+        }
     });
     let stored = stored.ok_or_else(|| Problem::new(&problem::NOT_ONE_EVENT, ""))?;
     let location = request.url(&format!("{BASE_PATH}/events/{}", encode(events::event_id(stored))));
     Ok(Response::new(201, "application/json", to_text(&events::as_stored(stored))).with("location", location))
 }
 
+/// Imports a document, and remembers and returns its capture job.
 fn run(workspace: &Arc<Workspace>, request: &Request, bytes: Vec<u8>) -> Result<Value, Problem> {
     let media_type = request.header("content-type").to_lowercase();
     if !media_type.contains("json") && !media_type.contains("xml") {

@@ -29,7 +29,7 @@ const MAX_PARAMETERS: usize = 50;
 pub(super) struct Page {
     /// The query of the first page.
     query: String,
-    /// The number of stored events at the first page; later ones would shift the pages.
+    /// How many events were stored when the first page was read. Later events are left out, or the pages would shift.
     known: usize,
     pub(super) offset: usize,
     pub(super) size: usize,
@@ -96,7 +96,9 @@ struct Query {
     conditions: Vec<Condition>,
     order_by: Option<String>,
     is_ascending: bool,
+    /// `eventCountLimit`: further events are cut off.
     limit: Option<usize>,
+    /// `maxEventCount`: a query that finds more events is refused.
     max: Option<usize>,
 }
 
@@ -123,7 +125,7 @@ impl Query {
         if parsed.limit.is_some() && (parsed.order_by.is_none() || parsed.max.is_some()) {
             return Err(Problem::new(&problem::LIMIT, ""));
         }
-        // Those that need the event's JSON come last.
+        // Conditions that must parse the event's JSON are tested last.
         parsed.conditions.order_by_key(Condition::is_costly);
         Ok(parsed)
     }
@@ -270,7 +272,7 @@ pub(super) fn exists(workspace: &Workspace, name: &str, value: &str) -> Result<b
     Ok(stored(workspace)?.iter().any(matches))
 }
 
-/// The values that the stored events have of a query parameter.
+/// Lists the distinct values of a query parameter's field in the stored events, such as all business steps.
 pub(super) fn members(workspace: &Workspace, request: &Request, parameter: &str) -> Result<Response, Problem> {
     let name = parameter.split_once('_').map_or(parameter, |(_, name)| name);
     let field = Field::parse(name, &Context::default()).ok_or_else(|| Problem::new(&problem::NOT_FOUND, name))?;

@@ -65,8 +65,10 @@ pub(super) enum Field {
     Members(Vec<String>),
     Extension {
         scope: &'static str,
-        /// The name as it was asked for, and with its namespace.
-        names: [String; 2],
+        /// As the client wrote it.
+        name: String,
+        /// With its prefix replaced by the namespace.
+        qualified_name: String,
         /// It is nested in another extension.
         is_inner: bool,
     },
@@ -93,7 +95,8 @@ impl Field {
         let (name, scope) = SCOPES.iter().find_map(scoped)?;
         name.contains(':').then(|| Self::Extension {
             scope,
-            names: [name.to_owned(), qualified(name, context)],
+            name: name.to_owned(),
+            qualified_name: qualified(name, context),
             is_inner: inner.is_some(),
         })
     }
@@ -118,8 +121,13 @@ impl Field {
         let mut found = Vec::<&Json>::new();
         match self {
             Self::Members(paths) => found.extend(paths.iter().flat_map(|path| at_path(event, path))),
-            Self::Extension { scope, names, is_inner } => {
-                let is_wanted = |name: &str| name == names[0] || qualified(name, &context) == names[1];
+            Self::Extension {
+                scope,
+                name,
+                qualified_name,
+                is_inner,
+            } => {
+                let is_wanted = |member: &str| member == name || qualified(member, &context) == *qualified_name;
                 let members = at_path(event, scope).into_iter().flat_map(Json::members);
                 let mut members: Vec<(bool, &(String, Json))> = members.map(|member| (false, member)).collect();
                 members.retain(|(_, (name, _))| name.contains(':'));
@@ -191,6 +199,7 @@ fn summarised<'a>(name: &str, event: &'a EventSummary) -> Vec<&'a str> {
     }
 }
 
+/// The identifiers of the event's business transactions, sources or destinations that are of this `kind`.
 fn typed<'a>(list: &str, kind: &str, event: &'a EventSummary) -> Vec<&'a str> {
     if list == "bizTransaction" {
         let found = event
@@ -215,20 +224,22 @@ fn qualified(name: &str, context: &Context) -> String {
     format!("{}#{local}", namespace.trim_end_matches([':', '/', '#']))
 }
 
+/// The form in which values are compared: a normalised number or time, a bare CBV term, or a canonical identifier.
 fn canonical(text: &str, context: &Context) -> String {
     let text = text.trim();
     // `007` is a lot number, and not the same as `7`.
     let is_code = matches!(text.as_bytes(), [b'0', b'0'..=b'9', ..]) || text.contains(['e', 'E']);
-    let number = canonical_decimal(text).filter(|_| !is_code);
-    number
-        .or_else(|| Instant::parse(text).map(Instant::text))
-        .unwrap_or_else(|| {
-            let id = canonical_id(text, context);
-            let term = VOCABULARIES
-                .iter()
-                .find_map(|list| list.bare_term(&id).map(str::to_owned));
-            term.unwrap_or(id)
-        })
+    if !is_code && let Some(number) = canonical_decimal(text) {
+        return number;
+    }
+    if let Some(time) = Instant::parse(text) {
+        return time.text();
+    }
+    let id = canonical_id(text, context);
+    let term = VOCABULARIES
+        .iter()
+        .find_map(|list| list.bare_term(&id).map(str::to_owned));
+    term.unwrap_or(id)
 }
 
 enum Test {
@@ -343,14 +354,11 @@ fn fits(pattern: &str, id: &str) -> Option<bool> {
     let fields: Vec<&str> = fields.split('.').collect();
     let own: Vec<&str> = own.split('.').collect();
     let is_complete = fields.len() == own.len() || fields.last() == Some(&"*");
-    Some(
-        is_kind
-            && is_complete
-            && fields
-                .iter()
-                .zip(own)
-                .all(|(field, own)| *field == "*" || *field == own),
-    )
+    let fields_match = fields
+        .iter()
+        .zip(own)
+        .all(|(field, own)| *field == "*" || *field == own);
+    Some(is_kind && is_complete && fields_match)
 }
 
 /// Compares two times or two decimal numbers exactly.
@@ -358,6 +366,7 @@ fn compare(one: &str, other: &str) -> Option<Ordering> {
     if let (Some(one), Some(other)) = (Instant::parse(one), Instant::parse(other)) {
         return Some(one.cmp(&other));
     }
+    // Whether the number is negative, and its magnitude: first the count of whole digits, then the digits.
     let key = |text: &str| {
         let number = canonical_decimal(text)?;
         let digits = number.trim_start_matches('-');

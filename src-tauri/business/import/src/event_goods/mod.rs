@@ -22,7 +22,8 @@ use steps::GoodsPlan;
 use systems::supply_chain::epcis::{EventSummary, Json};
 use workspace::open_ledger::Workspace;
 
-/// What the events of a document come to, each given with the subject that it has once it is stored.
+/// Plans the records for the goods that a document's events describe. `file` pairs each event with the subject that
+/// it will have once it is stored.
 pub(crate) fn plan(
     workspace: &Workspace,
     file: Vec<(Subject, &EventSummary)>,
@@ -40,7 +41,9 @@ pub(crate) fn plan(
             && !is_echo(workspace, &event)?
         {
             if let Some(earlier) = events.get(&event.subject) {
-                (event.retraction, event.arrival) = (event.retraction.or(earlier.retraction), earlier.arrival);
+                // An event that is sent again stays retracted, and keeps its place in the order of arrival.
+                event.retraction = event.retraction.or(earlier.retraction);
+                event.arrival = earlier.arrival;
             }
             in_file.insert(event.subject.clone());
             events.insert(event.subject.clone(), event);
@@ -61,7 +64,7 @@ pub(crate) fn plan(
     planner.plan(&log, &in_file)
 }
 
-/// The user's value for a product, as `origin.GTIN`, or else for all, as `origin`.
+/// What the user chose for a field: for this product (key `origin.GTIN`), or else for all products (key `origin`).
 fn choice<'a>(choices: &'a BTreeMap<String, String>, field: &str, product: &str) -> Option<&'a str> {
     let value = choices.get(&format!("{field}.{product}")).or(choices.get(field));
     value.map(|value| value.trim()).filter(|value| !value.is_empty())

@@ -31,7 +31,7 @@ use workspace::query::views;
 use workspace::reads::Lookups;
 use workspace::signing::versions;
 
-/// The message code of why nothing is created.
+/// The message code of a remark in the report, such as why nothing is created.
 type Reason = &'static str;
 
 /// One of our products, stored or new.
@@ -56,6 +56,7 @@ pub(super) struct Planner<'a> {
     names: BTreeMap<String, String>,
     /// The subject and unit of each new lot, by its identifier.
     pub(super) created: BTreeMap<String, (Subject, Unit)>,
+    /// The subjects of the new lots, so that no two get the same number.
     taken: BTreeSet<Subject>,
     pub(super) plan: GoodsPlan,
 }
@@ -205,7 +206,7 @@ impl<'a> Planner<'a> {
         name.origin.as_deref().or(stated).and_then(countries::parse_exact)
     }
 
-    /// The user's origin, or else the product's, with a remark.
+    /// The origin of a lot whose events state none: the user's choice, or else the product's origin with a remark.
     fn other_origin(&self, lot: &LotTotals<'_>) -> Result<Option<(String, Option<Reason>)>> {
         let Some(key) = lot.name.product_key() else {
             return Ok(None);
@@ -252,11 +253,12 @@ impl<'a> Planner<'a> {
         let place = self.place(first);
         let stated = self.stated_origin(name).map(|origin| (origin, None));
         self.plan.lines[line].option = stated.is_none().then(|| format!("origin.{key}"));
-        let (origin, remark) = match stated {
-            None => self.other_origin(lot)?,
-            stated => stated,
-        }
-        .unzip();
+        let found = if stated.is_some() {
+            stated
+        } else {
+            self.other_origin(lot)?
+        };
+        let (origin, remark) = found.unzip();
         if origin.is_none() && lot.is_bought_in {
             return Ok(self.plan.skip(line, "mapping.no-origin"));
         }
@@ -266,7 +268,9 @@ impl<'a> Planner<'a> {
         };
         let quantity = Quantity::from_millionths(amount, product.unit);
         let shown = &mut self.plan.lines[line];
-        (shown.state, shown.number, shown.origin) = (New, number.clone(), origin.clone());
+        shown.state = New;
+        shown.number.clone_from(&number);
+        shown.origin.clone_from(&origin);
         if let Some(remark) = remark.flatten() {
             self.plan.remark(line, remark, "");
         }
@@ -341,7 +345,7 @@ impl<'a> Planner<'a> {
         let quantity = larger(lot.quantity.clone(), Some(units).filter(|_| !lot.serials.is_empty()));
         let amount = quantity.and_then(|quantity| amount_in(&quantity, state.unit));
         let amount = amount.filter(|amount| *amount > 0);
-        // The events that filled a lot which the user numbered do not name it.
+        // Earlier events do not name a lot that the user numbered, so a smaller total is only a part of the lot.
         let is_partial = self.chosen_lots.contains(&lot.name.id) && amount < Some(state.made);
         match (lot.first, amount.filter(|_| !is_partial), lot.retraction) {
             (Some(first), Some(amount), _) if is_managed && (amount != state.made || first.at.time < state.at) => {
@@ -370,7 +374,8 @@ impl<'a> Planner<'a> {
             None => (Voided, CorrectionReason::DidNotOccur),
         };
         let shown = &mut self.plan.lines[line];
-        (shown.state, shown.quantity) = (outcome, quantity.clone());
+        shown.state = outcome;
+        shown.quantity.clone_from(&quantity);
         let correction = Corrected {
             about: lot.clone(),
             record: state.founded,
@@ -414,16 +419,14 @@ impl<'a> Planner<'a> {
         }
         let line = (self.plan).add_line("serials", New, &Row::from_subject(subject).number, product);
         self.plan.lines[line].quantity = Some(pieces(serials.len()));
-        let key = lot
-            .name
-            .gtin
-            .as_ref()
-            .filter(|_| self.chosen_lots.contains(&lot.name.id));
-        self.plan.lines[line].option = key.map(|gtin| format!("lot.{gtin}"));
-        if !matches!(unit, Unit::H87 | Unit::PR | Unit::SET) {
-            self.plan.skip(line, "supply-chain.piece-unit");
-        } else {
+        if self.chosen_lots.contains(&lot.name.id) {
+            self.plan.lines[line].option = lot.name.gtin.as_ref().map(|gtin| format!("lot.{gtin}"));
+        }
+        let is_counted_in_pieces = matches!(unit, Unit::H87 | Unit::PR | Unit::SET);
+        if is_counted_in_pieces {
             self.plan.add_series(subject.clone(), serials, line, lot_line);
+        } else {
+            self.plan.skip(line, "supply-chain.piece-unit");
         }
     }
 
@@ -458,7 +461,8 @@ impl<'a> Planner<'a> {
                     self.product(&name, total.as_ref().map_or(Unit::H87, |total| total.unit))?;
                     let line = self.plan.add_line("lot", Skipped, "", &label);
                     let shown = &mut self.plan.lines[line];
-                    (shown.quantity, shown.option) = (total, Some(format!("lot.{key}")));
+                    shown.quantity = total;
+                    shown.option = Some(format!("lot.{key}"));
                     self.plan.skip(line, "mapping.no-lot");
                 }
                 (None, None) if is_known => drop(self.product(&name, Unit::H87)?),

@@ -13,8 +13,8 @@ use systems::shared::goods::{Quantity, Unit};
 use systems::supply_chain::epcis::EventType;
 use systems::supply_chain::records::{LotOutput, LotUse, Processed};
 
-/// One record for the new lots that the same transformations made, oldest first. Lots that get none are recorded as
-/// made, and events alone connect them with their inputs.
+/// One processing for each group of new lots that the same transformations made, oldest first. A lot without a
+/// processing is recorded as made, and only the events connect it with its inputs.
 pub(super) fn runs(planner: &mut Planner<'_>, log: &EventLog, lots: &[NewLot]) -> Result<Vec<Run>> {
     let mut transformations = BTreeMap::<&String, Vec<&Event>>::new();
     for event in &log.events {
@@ -39,8 +39,11 @@ pub(super) fn runs(planner: &mut Planner<'_>, log: &EventLog, lots: &[NewLot]) -
         let (inputs, is_complete) = inputs(planner, &events, &outputs)?;
         let last = events.iter().max_by_key(|event| event.at.time);
         let Some(last) = last.filter(|_| is_whole && !inputs.is_empty()) else {
-            for lot in outputs.iter().filter(|_| !inputs.is_empty() || !is_complete) {
-                planner.plan.remark(lot.line, "mapping.by-events", "");
+            let has_inputs = !inputs.is_empty() || !is_complete;
+            if has_inputs {
+                for lot in &outputs {
+                    planner.plan.remark(lot.line, "mapping.by-events", "");
+                }
             }
             continue;
         };
@@ -70,7 +73,8 @@ pub(super) fn runs(planner: &mut Planner<'_>, log: &EventLog, lots: &[NewLot]) -
 
 /// The inputs that are lots of ours, and whether that is all of them.
 fn inputs(planner: &mut Planner<'_>, events: &[&Event], outputs: &[&NewLot]) -> Result<(Vec<LotUse>, bool)> {
-    // For each lot its unit, its amounts and its single units, which may be the same goods.
+    // For each lot: its unit, the sum of its quantities, and the sum of its serialised items. An event may list the
+    // same goods both ways, so the larger sum counts.
     let mut used = BTreeMap::<Subject, (Unit, i64, i64)>::new();
     let mut is_complete = true;
     for goods in events.iter().flat_map(|event| &event.inputs) {
@@ -97,7 +101,9 @@ fn own_lot(planner: &mut Planner<'_>, goods: &Goods) -> Result<Option<(Subject, 
         return Ok(Some(new.clone()));
     }
     let us = Some(planner.workspace.party());
-    let lot = planner.resolver.lot_of(goods)?.filter(|lot| lot.owner() == us);
-    let state = lot.as_ref().map_or(Ok(None), |lot| planner.resolver.lot_state(lot))?;
-    Ok(lot.zip(state.map(|state| state.unit)))
+    let Some(lot) = planner.resolver.lot_of(goods)?.filter(|lot| lot.owner() == us) else {
+        return Ok(None);
+    };
+    let state = planner.resolver.lot_state(&lot)?;
+    Ok(state.map(|state| (lot, state.unit)))
 }

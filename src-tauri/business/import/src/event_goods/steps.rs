@@ -1,4 +1,4 @@
-//! Checks the records that events come to against the rules, signs them, and reports each line's outcome.
+//! Checks the records planned from events against the rules, signs them, and reports each line's outcome.
 
 use base::error::{Result, UserError};
 use base::i18n::{self, Language};
@@ -27,7 +27,7 @@ const BATCH_SIZE: usize = 100;
 /// Rounds of checking after which a refused processing no longer waits for the one that made its input.
 const MAX_ROUNDS: usize = 8;
 
-/// A record, with the lines that it stands for.
+/// A record to sign, with the positions of its lines in the report.
 #[derive(Clone)]
 pub(super) struct Step {
     payload: Payload,
@@ -48,7 +48,7 @@ pub(super) struct NewLot {
     pub(super) subject: Subject,
     pub(super) line: usize,
     pub(super) transformations: BTreeSet<String>,
-    /// Its record, unless a processing makes it, which needs no origin. An unknown origin is empty.
+    /// The record to sign if no processing makes the lot. An unknown origin is empty; a processing needs none.
     pub(super) made: LotMade,
     pub(super) unstated: Stocktaking,
 }
@@ -127,11 +127,14 @@ impl GoodsPlan {
     pub(super) fn remark(&mut self, line: usize, code: &str, value: &str) {
         let sentence = i18n::translate(self.language, code, &[("value", value)]);
         let line = &mut self.lines[line];
-        let sentences: Vec<String> = line.reason.take().into_iter().chain([sentence]).collect();
-        (line.code, line.reason) = (Some(code.to_owned()), Some(sentences.join(" ")));
+        line.code = Some(code.to_owned());
+        line.reason = Some(match line.reason.take() {
+            Some(earlier) => format!("{earlier} {sentence}"),
+            None => sentence,
+        });
     }
 
-    /// Says why a line creates no lot, or nothing else.
+    /// Marks a line as skipped, with the reason. Always `None`, which a caller can return as "no new lot".
     pub(super) fn skip(&mut self, line: usize, code: &str) -> Option<NewLot> {
         self.lines[line].state = EventGoodsState::Skipped;
         self.remark(line, code, "");
@@ -141,8 +144,10 @@ impl GoodsPlan {
     fn refuse(&mut self, lines: &[usize], error: &UserError) {
         for line in lines {
             let line = &mut self.lines[*line];
-            (line.state, line.origin) = (EventGoodsState::Skipped, None);
-            (line.code, line.reason) = (Some(error.code.clone()), Some(error.message(self.language)));
+            line.state = EventGoodsState::Skipped;
+            line.origin = None;
+            line.code = Some(error.code.clone());
+            line.reason = Some(error.message(self.language));
         }
     }
 
@@ -180,13 +185,19 @@ impl GoodsPlan {
                 .into_iter()
                 .zip(problems.into_iter().skip(first_run))
             {
-                let waits = round < MAX_ROUNDS && run.record.inputs.iter().any(|one| missing.contains(&one.lot));
-                missing.extend(run.lots.iter().filter(|_| problem.is_some()).cloned());
-                match problem.filter(|_| !waits) {
-                    Some(problem) => lines_of(&run).into_iter().for_each(|line| {
-                        self.remark(line, "mapping.not-processed", &problem.message(self.language));
-                    }),
-                    None => runs.push(run),
+                let Some(problem) = problem else {
+                    runs.push(run);
+                    continue;
+                };
+                // An input whose own processing was refused may be recorded as made in the next round.
+                let waits = round < MAX_ROUNDS && run.record.inputs.iter().any(|input| missing.contains(&input.lot));
+                missing.extend(run.lots.iter().cloned());
+                if waits {
+                    runs.push(run);
+                    continue;
+                }
+                for line in lines_of(&run) {
+                    self.remark(line, "mapping.not-processed", &problem.message(self.language));
                 }
             }
         }
@@ -274,7 +285,9 @@ impl GoodsPlan {
             *count = count.saturating_add(more);
             let listed = listed.entry(line.state).or_default();
             *listed += 1;
-            report.lines.extend((*listed <= MAX_LINES).then(|| line.clone()));
+            if *listed <= MAX_LINES {
+                report.lines.push(line.clone());
+            }
         }
         report.lines.order_by_key(|line| (line.state, line.kind != "product"));
         (report.containers > 0 || !report.lines.is_empty()).then(|| Box::new(report))

@@ -19,11 +19,11 @@ pub(super) struct LotTotals<'a> {
     pub(super) first: Option<&'a Event>,
     /// No event made it.
     pub(super) is_bought_in: bool,
-    /// None if an event gives none.
+    /// `None` if the events leave the quantity unknown.
     pub(super) quantity: Option<Quantity>,
-    /// Those that were made, sorted.
+    /// The serial numbers that were made, sorted.
     pub(super) serials: Vec<&'a String>,
-    /// Those that only retracted events have made.
+    /// The serial numbers that only retracted events have made.
     pub(super) retracted_serials: Vec<&'a String>,
     /// The transformations that made it.
     pub(super) transformations: BTreeSet<&'a String>,
@@ -123,7 +123,7 @@ fn sum<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Option<Quantity> {
     larger(amount.flatten(), (!units.is_empty()).then(|| pieces(units.len())))
 }
 
-/// The first, unless the second can be compared with it and is more.
+/// The larger quantity, in the unit of `first`. A `second` that cannot be converted to that unit is ignored.
 pub(super) fn larger(first: Option<Quantity>, second: Option<Quantity>) -> Option<Quantity> {
     let Some(first) = first else { return second };
     let second = second.and_then(|second| event::amount_in(&second, first.unit));

@@ -87,15 +87,15 @@ impl<'a> Credentials<'a> {
     /// The headers that a carrier's gateway checks. The secret ones are for the endpoint's own origin alone.
     fn gateway_headers(&self, is_own_origin: bool) -> Headers {
         let mut headers = vec![header("Accept", "application/json")];
-        let names = self.setting.secret_headers.iter().flatten().filter(|_| is_own_origin);
-        headers.extend(names.map(|name| header(name, self.secret(name))));
-        let id_header = self
-            .setting
-            .oauth
-            .as_ref()
-            .map(|oauth| &oauth.id_header)
-            .filter(|name| !name.is_empty());
-        headers.extend(id_header.map(|name| header(name, self.secret(CLIENT_ID))));
+        if is_own_origin {
+            let names = self.setting.secret_headers.iter().flatten();
+            headers.extend(names.map(|name| header(name, self.secret(name))));
+        }
+        if let Some(oauth) = &self.setting.oauth
+            && !oauth.id_header.is_empty()
+        {
+            headers.push(header(&oauth.id_header, self.secret(CLIENT_ID)));
+        }
         headers
     }
 
@@ -114,8 +114,10 @@ impl<'a> Credentials<'a> {
 
     /// The headers and the body of a request for a token.
     pub(super) fn token_request(&self, oauth: &FeedOAuth, is_own_origin: bool) -> (Headers, String) {
-        let texts = [self.secret(CLIENT_ID), self.secret(CLIENT_SECRET), oauth.scope.as_str()];
-        let [id, secret, scope] = texts.map(|text| utf8_percent_encode(text, ESCAPED).to_string());
+        let escape = |text: &str| utf8_percent_encode(text, ESCAPED).to_string();
+        let id = escape(self.secret(CLIENT_ID));
+        let secret = escape(self.secret(CLIENT_SECRET));
+        let scope = escape(&oauth.scope);
         let mut headers = self.gateway_headers(is_own_origin);
         let mut form = "grant_type=client_credentials".to_owned();
         headers.push(header("Content-Type", "application/x-www-form-urlencoded"));
@@ -131,7 +133,7 @@ impl<'a> Credentials<'a> {
         (headers, form)
     }
 
-    /// An endpoint's words without any secret, since they are stored unsealed and shown.
+    /// Removes every secret from an endpoint's message, since the message is stored unsealed and shown.
     pub(super) fn redact(&self, text: &str, access: Option<&AccessToken>) -> String {
         let all = self
             .secrets
@@ -139,7 +141,7 @@ impl<'a> Credentials<'a> {
             .chain(&self.token)
             .chain(access.map(|token| &token.text));
         let mut all: Vec<&str> = all.map(|secret| secret.trim_start_matches("Bearer ")).collect();
-        // One may be a part of another.
+        // The longest first, since one secret may contain another.
         all.order_by_key(|secret| std::cmp::Reverse(secret.len()));
         let text = all
             .iter()

@@ -57,7 +57,7 @@ pub(super) struct Progress {
     /// The number at which the poll paused, and the index of its next alternative spelling.
     pub(super) next_spelling: Option<(String, usize)>,
     pub(super) not_found: u32,
-    /// One of its 404s did not look like an answer about the number.
+    /// A 404 of this poll looked like a wrong address rather than an unknown number.
     pub(super) doubts_address: bool,
     /// The address has ever given a DCSA message.
     pub(super) has_answered: bool,
@@ -110,9 +110,10 @@ fn checked_header(text: &str, field: &str) -> Result<String> {
     let name = text.trim();
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let is_valid = name.len() <= MAX_NAME_CHARS && name.chars().all(is_allowed);
-    is_valid
-        .then(|| name.to_owned())
-        .ok_or_else(|| ErrorCode::FeedsBadHeader.at(field))
+    if !is_valid {
+        return Err(ErrorCode::FeedsBadHeader.at(field));
+    }
+    Ok(name.to_owned())
 }
 
 fn checked_secret_headers(names: &[String]) -> Result<Vec<String>> {
@@ -186,10 +187,8 @@ fn sealed_secrets(
     let before = before.filter(|before| token_url(&before.setting) == token_url(setting));
     let names = setting.secret_names();
     // A wrong name may be a secret, so it is not repeated.
-    if !given
-        .keys()
-        .all(|own| names.iter().any(|name| name.eq_ignore_ascii_case(own)))
-    {
+    let is_needed = |key: &String| names.iter().any(|name| name.eq_ignore_ascii_case(key));
+    if !given.keys().all(is_needed) {
         return Err(ErrorCode::FeedsBadSecrets
             .at("secrets")
             .with("expected", names.join(", ")));
@@ -197,10 +196,10 @@ fn sealed_secrets(
     let mut sealed = BTreeMap::new();
     for name in names {
         let field = format!("secrets.{name}");
-        let secret = match given
+        let entered = given
             .iter()
-            .find(|(own, text)| own.eq_ignore_ascii_case(name) && !text.trim().is_empty())
-        {
+            .find(|(key, text)| key.eq_ignore_ascii_case(name) && !text.trim().is_empty());
+        let secret = match entered {
             Some((_, text)) => Some(seal(workspace, text.trim(), &field)?),
             None => before.and_then(|before| before.secrets.get(name).cloned()),
         };

@@ -193,7 +193,8 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
     }
 }
 
-/// Only a file whose content is at fault is not tried again: another may be open in a program, or the disk full.
+/// Imports one file. A failure is final only if the content is at fault. Any other failure is retried, since the file
+/// may be open in a program, or the disk full.
 fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp, confirmed_only: bool) -> SeenFile {
     let mut run = new_run(workspace);
     let mut questions = 0;
@@ -203,12 +204,9 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp, confirme
         }
         content => content,
     };
-    if is_pdf(name)
-        && content
-            .as_ref()
-            .err()
-            .is_none_or(|error| error.code == ErrorCode::FileLarge)
-    {
+    // A PDF is imported only as a partner's file. Any other PDF, however large, is passed over without an error.
+    let has_read_error = content.as_ref().is_err_and(|error| error.code != ErrorCode::FileLarge);
+    if is_pdf(name) && !has_read_error {
         return SeenFile {
             stamp: Some(stamp),
             run,
@@ -221,7 +219,8 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp, confirme
                 apply(workspace, name, &events, &mut run)?;
                 apply_parcels(workspace, name, &parcels, &mut run)
             });
-            questions = open.max(u32::from(matches!(applied, Ok(false))));
+            let has_refused_parcels = matches!(applied, Ok(false));
+            questions = open.max(u32::from(has_refused_parcels));
             (applied.err(), false)
         }
         Ok(Err(error)) => (Some(error), true),

@@ -123,11 +123,13 @@ fn new_run(workspace: &Workspace) -> FeedRun {
 
 /// Only the owner of the keys may have records signed unattended.
 fn require_keys(workspace: &Workspace) -> Result<()> {
-    match (workspace.is_sample(), workspace.is_locked()) {
-        (true, _) => Err(ErrorCode::FeedsSample.into()),
-        (_, true) => Err(ErrorCode::Locked.into()),
-        _ => Ok(()),
+    if workspace.is_sample() {
+        return Err(ErrorCode::FeedsSample.into());
     }
+    if workspace.is_locked() {
+        return Err(ErrorCode::Locked.into());
+    }
+    Ok(())
 }
 
 /// The sources, and what last came of each.
@@ -156,11 +158,12 @@ pub(crate) fn check(workspace: &Workspace) -> Result<FeedsPage> {
 pub fn run_round(workspace: &Workspace, all: bool, is_cancelled: &dyn Fn() -> bool) -> Result<()> {
     let feeds = workspace.extension::<Feeds>();
     // The thread must not wait for a round that the user started, or it could not be stopped.
-    let Some(mut sessions) = (if all {
+    let sessions = if all {
         Some(feeds.sessions.lock())
     } else {
         feeds.sessions.try_lock()
-    }) else {
+    };
+    let Some(mut sessions) = sessions else {
         return Ok(());
     };
     folder::scan(workspace, all, is_cancelled)?;
@@ -172,7 +175,7 @@ pub fn run_round(workspace: &Workspace, all: bool, is_cancelled: &dyn Fn() -> bo
     })
 }
 
-/// Names the sources that fail, ask or have new readings.
+/// Tells Home which sources have failed, have open questions, or have readings to confirm.
 pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let page = page(workspace)?;
     if let Some(file) = page.files.iter().find(|file| file.questions > 0) {
@@ -196,7 +199,9 @@ pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let files = page.files.into_iter().filter(|file| file.run.failed.is_some());
     names.extend(files.map(|file| file.name).take(3));
     for endpoint in page.endpoints {
-        names.extend(endpoint.last.and_then(|run| run.failed).map(|_| endpoint.setting.name));
+        if endpoint.last.is_some_and(|run| run.failed.is_some()) {
+            names.push(endpoint.setting.name);
+        }
     }
     if !names.is_empty() {
         let entry = home_entry("feeds-failed", None, None, &[("sources", names.join(", "))]);

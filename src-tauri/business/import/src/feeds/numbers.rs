@@ -26,6 +26,8 @@ fn numbers_of(shipment: &CarriedShipment, key: FeedKey) -> Vec<String> {
     }
 }
 
+/// Groups shipments by the numbers to ask for. `FeedKey::Any` takes a shipment's containers, or else its booking, or
+/// else its bill of lading.
 pub(super) fn wanted(shipments: &[CarriedShipment], key: FeedKey) -> BTreeMap<String, Wanted<'_>> {
     let mut wanted = BTreeMap::new();
     let mut containers: BTreeMap<String, BTreeSet<&String>> = BTreeMap::new();
@@ -143,7 +145,8 @@ impl Wanted<'_> {
         events.iter().map(of_event).collect()
     }
 
-    /// House bills share a master bill, each with its own containers. One that none of them has is news to all.
+    /// Whether an event's container concerns this shipment. Shipments under one master bill each have their own
+    /// containers; a container that none of them lists concerns them all.
     fn has_container(&self, shipment: &CarriedShipment, event: &StatusEvent) -> bool {
         let Some(container) = &event.container else { return true };
         shipment.containers.contains(container)
@@ -151,8 +154,8 @@ impl Wanted<'_> {
             || !self.containers.contains(container)
     }
 
-    /// The event as one of this shipment. It need not repeat the number that was asked for, and the carrier's other
-    /// references may not be ours.
+    /// Gives an event this shipment's references. A carrier need not repeat the number that was asked for, and its
+    /// other references may not be ours.
     fn addressed(&self, event: &StatusEvent, shipment: &CarriedShipment) -> StatusEvent {
         let asked = (self.key == FeedKey::Container).then(|| self.number.clone());
         StatusEvent {

@@ -8,7 +8,7 @@ const MINUTE_MILLIS: i64 = 60_000;
 /// The longest `Retry-After` that is honoured: a day.
 const MAX_WAIT_MILLIS: i64 = DAY_MILLIS;
 
-/// It is stored, so that it holds across restarts and terminal commands.
+/// An endpoint's rate limit and back-off. It is stored, so that it holds across restarts and terminal commands.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Pace {
@@ -28,10 +28,13 @@ impl Pace {
         // A time too far ahead was noted by a wrong clock.
         let is_within = |until: &Time, longest: i64| (1..=longest).contains(&(until.millis() - now.millis()));
         let oldest = per_minute.and_then(|limit| self.requests.iter().rev().nth(limit.checked_sub(1)? as usize));
-        let free = oldest.map(|oldest| oldest.plus_millis(MINUTE_MILLIS));
-        let asked = self.not_before.max(self.backs_off_until.filter(|_| !is_by_user));
-        let asked = asked.filter(|until| is_within(until, MAX_WAIT_MILLIS));
-        asked.max(free.filter(|until| is_within(until, 2 * MINUTE_MILLIS)))
+        let under_limit_at = oldest.map(|oldest| oldest.plus_millis(MINUTE_MILLIS));
+        let back_off = if is_by_user { None } else { self.backs_off_until };
+        let retry_at = self
+            .not_before
+            .max(back_off)
+            .filter(|until| is_within(until, MAX_WAIT_MILLIS));
+        retry_at.max(under_limit_at.filter(|until| is_within(until, 2 * MINUTE_MILLIS)))
     }
 
     pub(super) fn note_request(&mut self, now: Time) {
@@ -41,7 +44,8 @@ impl Pace {
     }
 
     pub(super) fn note_answer(&mut self) {
-        (self.refusals, self.backs_off_until) = (0, None);
+        self.refusals = 0;
+        self.backs_off_until = None;
     }
 
     /// Backs off for a minute, and twice as long each time up to an hour; at first only as long as the endpoint says.

@@ -90,6 +90,7 @@ impl Poll<'_> {
                 return Ok(());
             }
         }
+        // A wrong address answers 404 as an unknown number does, so it is an error only if every number gets it.
         if self.progress.doubts_address && self.progress.not_found == self.progress.asked {
             Err(ErrorCode::FeedsNotFound.into())
         } else {
@@ -101,7 +102,9 @@ impl Poll<'_> {
     fn begin(&mut self, wanted: &BTreeMap<String, Wanted<'_>>) -> Result<()> {
         let progress = &mut self.progress;
         let local = &self.round.workspace.local_store;
-        (progress.asked, progress.not_found, progress.doubts_address) = (0, 0, false);
+        progress.asked = 0;
+        progress.not_found = 0;
+        progress.doubts_address = false;
         let mut numbers: Vec<String> = wanted.keys().map(|number| (*number).to_owned()).collect();
         numbers.retain(|number| !progress.queue.contains(number));
         let done = numbers.partition_point(|number| *number <= progress.resume_after);
@@ -133,7 +136,8 @@ impl Poll<'_> {
         let mut listed = Vec::new();
         match answer {
             Ok((events, warning)) => {
-                (progress.has_answered, run.failed) = (true, run.failed.take().or(warning));
+                progress.has_answered = true;
+                run.failed = run.failed.take().or(warning);
                 listed = events;
             }
             Err(Failure::NotFound(by)) => {
@@ -155,14 +159,14 @@ impl Poll<'_> {
             }
         }
         self.offer(wanted, listed, &mut sent)?;
-        // Only now, so that a crash loses no event.
+        // Events are marked as used only after they are signed, so that a crash loses none.
         if sent != before {
             workspace.local_store.put(&namespace, number, &json!(sent))?;
         }
         Ok(true)
     }
 
-    /// Asks under the spelling that the endpoint knows. Until there is one, the others follow ours.
+    /// Asks for a number's events. Until the endpoint has known the number, its other spellings are tried after ours.
     fn fetch(&mut self, producer: &mut Producer<'_>, number: &str, wanted: &Wanted<'_>, sent: &mut Sent) -> Answer {
         let pace = &mut self.progress.pace;
         let resumed = self
@@ -183,11 +187,8 @@ impl Poll<'_> {
             return answer;
         }
         let spellings = wanted.alternative_spellings(&self.endpoint.setting.carrier);
-        for (index, spelling) in spellings
-            .into_iter()
-            .enumerate()
-            .skip(resumed.map_or(0, |(_, next)| next))
-        {
+        let tried = resumed.map_or(0, |(_, next)| next);
+        for (index, spelling) in spellings.into_iter().enumerate().skip(tried) {
             match producer.events(wanted.parameter(), &spelling, pace) {
                 Ok((events, warning)) if wanted.recognises(&events) => {
                     sent.spelling = Some(spelling);

@@ -41,7 +41,7 @@ pub(super) enum NotFoundBy {
 #[derive(Default)]
 pub(super) struct Session {
     access: Option<AccessToken>,
-    /// Without it, a number with more pages than a minute's requests would never be read.
+    /// The pages read before a pause. Starting again would never finish a number with more pages than the rate limit.
     paused: Option<Pages>,
 }
 
@@ -116,6 +116,7 @@ impl<'a> Producer<'a> {
                     return Err(failure);
                 }
             };
+            // The token may have expired early, so each page is tried once more with a new token.
             if response.status == 401 && self.session.access.take().is_some() && !pages.is_retry {
                 pages.is_retry = true;
                 continue;
@@ -164,6 +165,7 @@ impl<'a> Producer<'a> {
         Ok(response)
     }
 
+    /// Passes a response on, but pauses the poll if the endpoint is busy (HTTP 429 or 503).
     fn unless_busy(&self, sent: Result<WebResponse, RequestError>, pace: &mut Pace) -> Result<WebResponse, Failure> {
         let response = sent.map_err(|error| {
             if (self.round.is_cancelled)() {
@@ -199,13 +201,12 @@ impl<'a> Producer<'a> {
         match status {
             200 | 204 | 206 => {}
             404 if pages.urls.len() == 1 => {
-                return Err(Failure::NotFound(
-                    match body.get("requestUri").or(body.get("feedbackElements")) {
-                        Some(_) => NotFoundBy::TrackingService,
-                        None if bytes.starts_with(b"<") => NotFoundBy::WebServer,
-                        None => NotFoundBy::Unknown,
-                    },
-                ));
+                let by = match body.get("requestUri").or(body.get("feedbackElements")) {
+                    Some(_) => NotFoundBy::TrackingService,
+                    None if bytes.starts_with(b"<") => NotFoundBy::WebServer,
+                    None => NotFoundBy::Unknown,
+                };
+                return Err(Failure::NotFound(by));
             }
             // A carrier also forbids a number of another customer.
             403 | 500 if self.has_answered => return Err(Failure::OfNumber(refusal)),
@@ -213,7 +214,8 @@ impl<'a> Producer<'a> {
             400..=499 => return Err(Failure::OfNumber(refusal)),
             _ => return Err(Failure::OfEndpoint(refusal)),
         }
-        (self.has_answered, pages.is_retry) = (true, false);
+        self.has_answered = true;
+        pages.is_retry = false;
         pages.warning = pages.warning.take().or(feedback.map(|_| refusal));
         if status != 204 && body != serde_json::json!({}) {
             pages.message.add(&body).map_err(Failure::OfEndpoint)?;
@@ -234,7 +236,8 @@ fn feedback(body: &Value, status: u16) -> Option<&str> {
     }
 }
 
-/// Version 3.0 gives a cursor. Version 2.2 calls its `Next-Page` a link, and has a cursor as the example.
+/// The URL of the next page. DCSA 3.0 gives a cursor. DCSA 2.2 defines `Next-Page` as a link but shows a cursor in its
+/// example, so both are accepted.
 fn next_page(response: &WebResponse, first: &WebUrl, current: &WebUrl) -> Result<Option<WebUrl>, Failure> {
     let stated = |name| {
         response

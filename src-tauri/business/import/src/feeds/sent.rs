@@ -77,7 +77,8 @@ fn last_removal(pending: &PendingView<'_>, shipment: &CarriedShipment) -> Result
     Ok(found.map(|record| record.stored.record.id()))
 }
 
-/// Whether an event that appears as another disappears is its correction. Not every endpoint keeps the identity.
+/// Whether the newly listed event corrects the `old` one, which is not listed any more. Some endpoints give a
+/// corrected event a new identity.
 fn corrects(new: &StatusEvent, old: &StatusEvent) -> bool {
     let times = millis_of(new).zip(millis_of(old));
     let containers = new.container.as_ref().zip(old.container.as_ref());
@@ -157,6 +158,7 @@ impl Sent {
         listed.into_iter().chain(unlisted).collect()
     }
 
+    /// Stores an event. If it is new or has changed, every shipment may use it again.
     fn note(&mut self, id: String, event: StatusEvent) -> Option<Identified> {
         let event = match (event.withdrawn, self.events.get(&id)) {
             (true, Some(earlier)) => StatusEvent {
@@ -166,7 +168,7 @@ impl Sent {
             (true, None) if event.error.is_some() => return None,
             _ => StatusEvent { row: 0, ..event },
         };
-        // Release 5fc36cd6 noted fewer members, and other words.
+        // Only these members are compared, since stored events may lack the others or word them differently.
         let is_known = self.events.insert(id.clone(), event.clone()).is_some_and(|earlier| {
             (earlier.kind, earlier.withdrawn, &earlier.time, &earlier.place)
                 == (event.kind, event.withdrawn, &event.time, &event.place)
@@ -197,7 +199,7 @@ impl Sent {
                     StatusOutcome::Conflict => event.kind.is_forecast(),
                     StatusOutcome::Unmatched => false,
                 });
-            if let Some(number) = event.number.filter(|_| is_used) {
+            if is_used && let Some(number) = event.number {
                 self.used.get_or_insert_default().entry(number).or_default().insert(id);
             }
         }

@@ -28,6 +28,7 @@ pub(super) fn bare(typed: &str) -> String {
 /// a container line's code.
 pub(super) fn alternatives(typed: &str, carrier: &str) -> Vec<String> {
     let number = compact(typed);
+    // The SCAC of a container line ends in U, as in MAEU.
     let code = carrier
         .split('|')
         .map(compact)

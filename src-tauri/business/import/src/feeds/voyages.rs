@@ -20,7 +20,7 @@ pub(super) const SAME_VOYAGE_MILLIS: i64 = 21 * DAY_MILLIS;
 /// A voyage without news for this long is over, although no return was reported.
 const SILENCE_MILLIS: i64 = 60 * DAY_MILLIS;
 
-/// Whose an event is.
+/// Whether an event belongs to the shipment or to another voyage of its container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Attribution {
     Own,
@@ -52,7 +52,7 @@ impl Voyage<'_> {
         self.events.iter().any(|event| kinds.contains(&event.kind))
     }
 
-    /// When one of these last happened at one of the places.
+    /// When an event of these kinds last happened at one of the places.
     fn time_at(&self, kinds: &[StatusKind], places: &[Place]) -> Option<i64> {
         let found = self
             .events
@@ -140,7 +140,8 @@ fn voyages<'a>(events: &[&'a StatusEvent], shipment: &CarriedShipment) -> Vec<Vo
     voyages
 }
 
-/// From the container's return before `start`, but at most a week before it, until its next return.
+/// The time in which a container's events belong to a shipment. It begins after the last empty return before `start`,
+/// but at most a week before `start`, and ends with the first empty return after the container was carried.
 fn period(events: &[&StatusEvent], start: i64) -> RangeInclusive<i64> {
     let times = |kinds: &[StatusKind]| -> BTreeSet<i64> {
         let found = events
@@ -163,7 +164,7 @@ fn period(events: &[&StatusEvent], start: i64) -> RangeInclusive<i64> {
 pub(super) fn attribute(events: &[&StatusEvent], shipment: &CarriedShipment) -> Vec<Attribution> {
     let named = Vec::from_iter(events.iter().filter(|event| shipment.is_named_by(event) == Some(true)));
     let moves = named.iter().filter(|event| event.place.is_some());
-    let known = moves
+    let known_start = moves
         .filter_map(|event| millis_of(event))
         .chain(shipment.start.map(Time::millis))
         .min();
@@ -178,17 +179,19 @@ pub(super) fn attribute(events: &[&StatusEvent], shipment: &CarriedShipment) -> 
             earlier.rfind(|(index, voyage)| voyage.judge(shipment, entered, index + 1 == voyages.len()) == wanted);
         found.map(|(_, voyage)| voyage)
     };
-    let begun = match known {
+    let own_voyage = match known_start {
         Some(start) => voyages.iter().find(|voyage| voyage.includes(start, shipment)),
         None => judged(Attribution::Own),
     };
-    let doubtful = judged(Attribution::Doubtful).filter(|_| known.is_none() && begun.is_none());
-    let start = known.unwrap_or(entered);
-    let own = period(
-        events,
-        begun.map_or(start, |voyage| start.min(voyage.last).min(voyage.first + LEAD_MILLIS)),
-    );
+    let is_undecided = known_start.is_none() && own_voyage.is_none();
+    let doubtful = judged(Attribution::Doubtful).filter(|_| is_undecided);
+    let mut start = known_start.unwrap_or(entered);
+    if let Some(voyage) = own_voyage {
+        start = start.min(voyage.last).min(voyage.first + LEAD_MILLIS);
+    }
+    let own = period(events, start);
     let of_event = |event: &&StatusEvent| {
+        // Documents decide only if the carrier names ours in at least one event.
         let by_document = shipment.is_named_by(event).filter(|_| !named.is_empty());
         match (by_document, millis_of(event)) {
             (None, Some(time)) if doubtful.is_some_and(|voyage| (voyage.first..=voyage.last).contains(&time)) => {

@@ -37,10 +37,12 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
             kind
         }
     });
-    let wanted = requested.filter(|requested| *requested != "epcis").map(|requested| {
-        SheetKind::from_name(requested).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", requested))
-    });
-    let wanted = wanted.transpose()?;
+    let wanted = match requested {
+        None | Some("epcis") => None,
+        Some(kind) => {
+            Some(SheetKind::from_name(kind).ok_or_else(|| ErrorCode::ImportKind.at("as").with("value", kind))?)
+        }
+    };
     if matches!(first_content_byte(bytes), Some(b'{' | b'[')) || epcis::is_document(bytes) {
         reject_sealroad_file(bytes)?;
         if requested.is_none_or(|kind| kind == SheetKind::Events.name())
@@ -54,8 +56,8 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
             Ok(DetectedFile::Epcis)
         };
     }
-    let other = formats::text::is_binary(bytes) && !table::is_workbook(bytes);
-    if other || bytes.starts_with(b"%PDF") {
+    let is_other_binary = formats::text::is_binary(bytes) && !table::is_workbook(bytes);
+    if is_other_binary || bytes.starts_with(b"%PDF") {
         return Err(ErrorCode::ImportKind.with("value", name));
     }
     if requested == Some("epcis") {
@@ -67,16 +69,20 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
         });
     }
     let table = table::read(bytes, choices)?;
-    let sheet = wanted.unwrap_or_else(|| match SheetKind::guess(&table.headers) {
-        _ if choices.shop_layout(&table.headers).is_some() => SheetKind::Orders,
-        other if status_layout::is_status_sheet(&table.headers, other) => SheetKind::Events,
-        other if !other.has_required_fields(&table.headers) && parcel_rows::fits(&table.headers) => SheetKind::Events,
-        other if !other.has_required_fields(&table.headers) && status_layout::fits_by_values(&table) => {
-            SheetKind::Events
-        }
-        other => other,
-    });
+    let sheet = wanted.unwrap_or_else(|| guess_sheet_kind(&table, choices));
     Ok(DetectedFile::Table(sheet, Box::new(table)))
+}
+
+fn guess_sheet_kind(table: &Table, choices: &ReadOptions<'_>) -> SheetKind {
+    let headers = &table.headers;
+    if choices.shop_layout(headers).is_some() {
+        return SheetKind::Orders;
+    }
+    let guess = SheetKind::guess(headers);
+    let holds_statuses = status_layout::is_status_sheet(headers, guess)
+        || (!guess.has_required_fields(headers)
+            && (parcel_rows::fits(headers) || status_layout::fits_by_values(table)));
+    if holds_statuses { SheetKind::Events } else { guess }
 }
 
 /// Rejects a table that is clearly of the other sheet type.

@@ -215,10 +215,11 @@ fn shipment_entries(plan: &ShipmentPlanned) -> FieldEntries {
     ]
 }
 
-/// The rules demand a name, so a contact without one is stored under its address or number.
+/// A contact's real name. The rules demand a name, so a contact without one has its email or phone number there.
 fn stated_name(person: &ContactPerson) -> Option<&String> {
     let name = Some(&person.name);
-    name.filter(|_| person.email.as_ref() != name && person.phone.as_ref() != name)
+    let is_placeholder = person.email.as_ref() == name || person.phone.as_ref() == name;
+    if is_placeholder { None } else { name }
 }
 
 pub(super) fn size_text(size: Dimensions) -> String {

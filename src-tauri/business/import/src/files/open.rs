@@ -89,7 +89,7 @@ pub(super) fn parse_file(
     })
 }
 
-/// Whether nothing names the customers of a list of invoices, which may then be our suppliers'.
+/// Whether a list of invoices has neither a column nor a default for the customer. It may then list supplier invoices.
 fn lacks_customers(
     local_store: &LocalStore,
     sheet: SheetKind,

@@ -40,12 +40,10 @@ pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
     let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
         DetectedFile::Table(sheet, table) => (sheet, *table),
         DetectedFile::Events(events) => {
-            let lines = events.len();
-            let valid = Vec::new();
             return Ok(ParsedImport {
-                lines,
-                valid,
-                errors: lines,
+                lines: events.len(),
+                valid: Vec::new(),
+                errors: events.len(),
             });
         }
         DetectedFile::Epcis => {

@@ -40,7 +40,7 @@ fn build_workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxE
     worksheet
         .set_name(template_text(sheet.name(), language))?
         .set_freeze_panes(1, 1)?;
-    let place = match language {
+    let language_column = match language {
         Language::En => 2,
         Language::Zh => 3,
         Language::De => 4,
@@ -49,7 +49,7 @@ fn build_workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxE
     let columns = lines.filter(|cells| cells[0] == sheet.name()).filter_map(|cells| {
         Some((
             sheet.public_field(cells[1])?,
-            *cells.get(place).filter(|header| !header.is_empty())?,
+            *cells.get(language_column).filter(|header| !header.is_empty())?,
         ))
     });
     for (column, (field, header)) in (0_u16..).zip(columns) {

@@ -21,9 +21,11 @@ use formats::table::{MAX_FILE_BYTES, ReadOptions};
 use shipping::journey::types::StatusEvent;
 use workspace::open_ledger::Workspace;
 
-/// The events of a file that nobody previews, and the number of its open questions. Rows that cannot be read are among
-/// the events, with their error; rows that wait for an answer are not. Refused rows of parcels count as one question.
-/// Its new readings are noted for Home, and the keys of all that it uses come last.
+/// Reads a status file unattended, and notes its new readings for Home. Returns:
+/// - the events of freight, with unreadable rows and their errors, but without rows that wait for an answer;
+/// - the rows about parcels;
+/// - the number of open questions, in which all refused rows of parcels count as one;
+/// - the keys of the readings that it uses.
 pub fn read_file(
     workspace: &Workspace,
     name: &str,
@@ -52,7 +54,7 @@ pub fn read_file(
     let (mut read, pass) = pass::run(&file, &[], Language::En, |file| read(workspace, file, &[]))?;
     let reading = pass.reading(Language::En).unwrap_or_default();
     let has_hidden_rows = matches!(&file.content, ImportContent::Sheet(_, table) if !table.source.hidden.is_empty());
-    // Hidden rows are left out, as in every import, and nobody would see the note on them.
+    // Hidden rows are left out, as in every import. Nobody would see a note on them, so they count as a question.
     let is_held = (confirmed_only && reading.new > 0) || has_hidden_rows;
     let asked = pass.file.answers.asked();
     let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);

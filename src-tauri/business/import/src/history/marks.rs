@@ -1,4 +1,5 @@
-//! Recognises what was undone: locally each record, and on every device the amendments that did it.
+//! Recognises what was undone. This computer marks each undone record. Other computers recognise the undoing
+//! amendments by their reason.
 
 use base::error::Result;
 use base::i18n::Language;
@@ -13,7 +14,8 @@ use workspace::query::voided;
 use workspace::records::private::find_record;
 use workspace::records::texts;
 
-/// The reason of each step. Stored amendments are recognised by it, so it is not among the messages that may be reworded.
+/// The reason that undoing states. Stored amendments are recognised by it, so it must never be reworded or moved to
+/// the translations.
 pub(crate) const fn reason(language: Language) -> &'static str {
     match language {
         Language::En => "Import undone",
@@ -41,35 +43,38 @@ pub(crate) fn removes(payload: &Payload) -> bool {
 
 /// Whether a product or shipment is out of use only because its import was undone.
 pub(crate) fn is_removed(workspace: &Workspace, subject: &Subject) -> Result<bool> {
-    let version = workspace.pending().state(subject)?.and_then(|state| state.version());
-    let record = version
-        .map(|version| find_record(workspace, &version.record))
-        .transpose()?;
-    match record.flatten() {
-        Some(record) => Ok(removes(&texts::opened_payload(workspace, &record)?)),
-        None => Ok(false),
-    }
+    let Some(version) = workspace.pending().state(subject)?.and_then(|state| state.version()) else {
+        return Ok(false);
+    };
+    let Some(record) = find_record(workspace, &version.record)? else {
+        return Ok(false);
+    };
+    Ok(removes(&texts::opened_payload(workspace, &record)?))
 }
 
-/// Stores marks before their steps are submitted. One whose step never reaches the ledger means nothing.
+/// Marks records as undone, each paired with the last record that undoes it. Marks are saved before submitting, and
+/// count only if that last record reaches the ledger.
 pub(crate) fn save(workspace: &Workspace, marks: &[(Hash, Hash)]) -> Result<()> {
     let entries = marks.iter().map(|(record, last)| (record.to_string(), json!(last)));
     Ok(workspace.local_store.put_all(UNDONE_NAMESPACE, entries)?)
 }
 
-/// Whether a record is neither taken back nor takes another back.
+/// Whether a record is in force: it is no void, has not been voided and has not been undone.
 pub(crate) fn stands(workspace: &Workspace, record: &Record) -> Result<bool> {
     Ok(!is_void(record) && voided::void_of(workspace, record)?.is_none() && !is_undone(workspace, &record.id())?)
 }
 
-/// Turns a creation into the `next` amendment of the subject that an undone import has left; false if it is none.
+/// Turns `created` into the amendment `next`, which brings back a product or shipment that an undone import has
+/// removed. Returns false for any other payload.
 pub(crate) fn revive(mut next: Payload, created: &mut Payload) -> bool {
     match (&mut next, created.clone()) {
         (Payload::ProductAmended(next), Payload::ProductDefined(new)) => {
-            (next.details, next.lifecycle) = (new, Lifecycle::Active)
+            next.details = new;
+            next.lifecycle = Lifecycle::Active;
         }
         (Payload::ShipmentAmended(next), Payload::ShipmentPlanned(new)) => {
-            (next.details, next.lifecycle) = (new, Lifecycle::Active)
+            next.details = new;
+            next.lifecycle = Lifecycle::Active;
         }
         _ => return false,
     }

@@ -21,14 +21,12 @@ pub(crate) fn stored(workspace: &Workspace, import: u32) -> Result<ImportRun> {
 
 pub(crate) fn past_import(workspace: &Workspace, id: u32) -> Result<PastImport> {
     let run = stored(workspace, id)?;
+    let is_unfinished = workspace
+        .local_store
+        .get(UNFINISHED_NAMESPACE, &id.to_string())?
+        .is_some();
     let state = match run.kept {
-        _ if workspace
-            .local_store
-            .get(UNFINISHED_NAMESPACE, &id.to_string())?
-            .is_some() =>
-        {
-            PastImportState::Undoing
-        }
+        _ if is_unfinished => PastImportState::Undoing,
         None => PastImportState::Imported,
         Some(0) => PastImportState::Undone,
         Some(_) => PastImportState::PartlyUndone,

@@ -21,7 +21,10 @@ pub(crate) fn running(workspace: &Workspace) -> Option<UndoReport> {
 
 /// Refuses an import while another is being undone, since it would be compared with rows that are about to go.
 pub(crate) fn require_idle(workspace: &Workspace) -> Result<()> {
-    running(workspace).map_or(Ok(()), |_| Err(ErrorCode::ImportUndoBusy.into()))
+    if running(workspace).is_some() {
+        return Err(ErrorCode::ImportUndoBusy.into());
+    }
+    Ok(())
 }
 
 pub(crate) fn stop(workspace: &Workspace) {

@@ -1,6 +1,7 @@
-//! Offers for correction what was signed under a reading that has been changed since.
+//! Finds what was signed under a *reading* (the meaning given to a status text or column) that has been changed since,
+//! and corrects it.
 //!
-//! Nothing records a change: the meanings that were used are compared with the present ones. It therefore does not
+//! Changes are not logged: the meanings that were used are compared with the present ones. It therefore does not
 //! matter how or on which computer a reading was changed, or whether a colleague has used the old one meanwhile.
 
 pub mod calls;
@@ -36,8 +37,10 @@ fn is_shipment(subject: &Subject) -> bool {
 fn freight_statuses(workspace: &Workspace, shipment: &Subject, changes: &Changes) -> Result<Vec<MisreadStatus>> {
     let name = |kind: formats::status_words::StatusKind| json!(kind).as_str().unwrap_or_default().to_owned();
     let mut found = freight::list(workspace, shipment, &changes.freight)?;
-    for one in changes.waiting.iter().filter(|one| one.shipment == *shipment) {
-        found.extend(freight::reread(&one.event, &changes.freight).map(|event| (one.reported.clone(), event)));
+    for waiting in changes.waiting.iter().filter(|waiting| waiting.shipment == *shipment) {
+        if let Some(event) = freight::reread(&waiting.event, &changes.freight) {
+            found.push((waiting.reported.clone(), event));
+        }
     }
     let statuses = found.into_iter().map(|(signed, event)| MisreadStatus {
         subject: shipment.clone(),
@@ -86,6 +89,7 @@ fn list(workspace: &Workspace, offset: u32, limit: u32) -> Result<Misread> {
     })
 }
 
+/// Replaces the misread statuses of the chosen shipments and orders. Returns those that could not be corrected.
 fn correct(workspace: &Workspace, chosen: &BTreeSet<Subject>) -> Result<Vec<Uncorrected>> {
     undo_job::require_idle(workspace)?;
     let changes = Changes::find(workspace)?;
@@ -120,6 +124,7 @@ fn correct(workspace: &Workspace, chosen: &BTreeSet<Subject>) -> Result<Vec<Unco
     Ok(left)
 }
 
+/// Dismisses all present changes, so that what was signed stays until a reading changes again.
 fn keep(workspace: &Workspace) -> Result<()> {
     let changes = Changes::find(workspace)?;
     let all = changes.freight.iter().chain(&changes.parcels).chain(&changes.imports);

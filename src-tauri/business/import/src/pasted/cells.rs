@@ -36,7 +36,7 @@ pub(super) fn figure_reader(roles: &[LineColumn], headers: &[Header]) -> FigureR
     FigureReader::new(by_field)
 }
 
-/// A figure with one reading, and its unit.
+/// A figure as unambiguous text with its unit, such as `3.85/pc`; none if its value is ambiguous.
 fn cell_text(figure: &Figure, role: LineColumn, mark: Option<DecimalMark>, counts_items: bool) -> Option<String> {
     let is_money = matches!(role, LineColumn::Price | LineColumn::Amount);
     let number = plain_text(figure.value(mark, counts_items && !is_money)?);
@@ -60,7 +60,8 @@ impl Row<'_> {
         found.map_or("", |((_, cell), _)| cell.text.as_str())
     }
 
-    /// Its cells by field. A figure under a header that is not understood takes that along, and so is no number.
+    /// The row's cells by the fields of an order. A figure under a header that is not understood is written with that
+    /// header and a question mark, so that it cannot be read as a number.
     pub(super) fn order_cells(&self, mark: Option<DecimalMark>, counts_items: bool) -> Vec<(&'static str, String)> {
         let mut cells = vec![
             ("unit", self.text(LineColumn::Unit).to_owned()),
@@ -94,7 +95,7 @@ impl Row<'_> {
             _ => number.filter(|number| cell.text.contains('%') || (header.contains('%') && *number >= 1.into())),
         };
         Some(match percent {
-            // It may be the share that is paid.
+            // Chinese discounts often state the share that is paid: 90% then means 10% off.
             Some(percent) if header.contains('扣') && percent > 50.into() => format!("{percent}% ?"),
             Some(percent) => format!("{percent}%"),
             None => cell.text.clone(),

@@ -22,7 +22,8 @@ fn is_position(rows: &[&[Cell]], column: usize) -> bool {
     numbers.len() * 2 > rows.len() && (counts_by(1) || counts_by(10))
 }
 
-/// Finds the products under a header that is not known. Figures are never guessed there: they may count cartons.
+/// Finds the column of products by its values, if no header names it. Figures are never guessed like this, since they
+/// may count cartons.
 pub(super) fn complete(roles: &mut [LineColumn], rows: &[&[Cell]], catalog: &Catalog<'_>) {
     // `Item` heads the positions as often as the article numbers.
     if roles.first() == Some(&Number) && is_position(rows, 0) {
@@ -56,7 +57,8 @@ pub(super) fn unread(columns: &[(String, LineColumn)], rows: &[&[Cell]]) -> Vec<
     unread.map(|(_, (header, _))| header.clone()).collect()
 }
 
-/// The columns of rows without a header.
+/// Infers the columns of rows without a header: article number, unit and name by their cells, and then quantity, price
+/// and amount by their order and arithmetic.
 pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list: bool) -> Vec<LineColumn> {
     let rows = &rows[..rows.len().min(SAMPLE_ROWS)];
     let width = rows.iter().map(|row| row.len()).max().unwrap_or_default();
@@ -94,7 +96,8 @@ pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list
         let leads = figures.len() > 1 && figures[0] == first && (texts.is_empty() || figures.len() > 2);
         match code {
             Some(place) => roles[texts.remove(place)] = Number,
-            None if leads && find_product(rows, &figures).is_none_or(|[one, ..]| one != first) => {
+            // A leading column of numbers that is not the quantity holds article numbers.
+            None if leads && find_product(rows, &figures).is_none_or(|[quantity, ..]| quantity != first) => {
                 roles[figures.remove(0)] = Number;
             }
             None => {}
@@ -106,7 +109,7 @@ pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list
     }
     let is_money = |column: usize| {
         mostly(column, &|cell| {
-            Figure::parse(cell).is_some_and(|one| one.currency.is_some())
+            Figure::parse(cell).is_some_and(|figure| figure.currency.is_some())
         })
     };
     let mut figures = find_product(rows, &figures).map_or(figures, Vec::from);

@@ -30,9 +30,9 @@ pub(super) struct Figure {
     /// Its digits and separators.
     pub(super) digits: String,
     pub(super) unit: Option<Unit>,
-    /// What it counts, or is stated for.
+    /// The package that it counts, or that it is the price of.
     pub(super) package: Option<Measure>,
-    /// The first of these two, as written.
+    /// The first word that names a unit or package, as written.
     pub(super) unit_word: Option<String>,
     pub(super) currency: Option<&'static str>,
 }
@@ -49,7 +49,7 @@ impl Figure {
         } else {
             [DecimalMark::Dot, DecimalMark::Comma].map(|mark| parse_decimal(digits, mark))
         };
-        // A minus, or a letter as in the article number `M8`.
+        // Only a currency may precede the digits. That excludes a minus, and article numbers such as `M8`.
         let mut leading = before.split(['@', ' ']).filter(|word| !word.is_empty());
         if readings == [None; 2] || !leading.all(|word| parse_currency(word).is_some()) {
             return None;
@@ -79,7 +79,7 @@ impl Figure {
         })
     }
 
-    /// The decimal mark that it proves.
+    /// The decimal mark, if the digits can be read with only one.
     pub(super) const fn mark(&self) -> Option<DecimalMark> {
         match self.readings {
             [Some(_), None] => Some(DecimalMark::Dot),
@@ -93,14 +93,15 @@ impl Figure {
         self.readings.into_iter().flatten()
     }
 
-    /// Its value, if it has only one, or one with the block's mark, or only one that is whole and must be.
+    /// Its value; none if that is ambiguous, as in `1,250`. A count takes the reading that is a whole number, and any
+    /// other figure follows `mark`, the decimal mark of the pasted text.
     pub(super) fn value(&self, mark: Option<DecimalMark>, is_count: bool) -> Option<Decimal> {
         let [Some(dot), Some(comma)] = self.readings else {
             return self.readings().next();
         };
         match mark {
             _ if dot == comma => Some(dot),
-            _ if is_count && (dot.scale == 0) != (comma.scale == 0) => self.readings().find(|one| one.scale == 0),
+            _ if is_count && (dot.scale == 0) != (comma.scale == 0) => self.readings().find(|value| value.scale == 0),
             Some(DecimalMark::Dot) => Some(dot),
             Some(DecimalMark::Comma) => Some(comma),
             None => None,
@@ -108,11 +109,12 @@ impl Figure {
     }
 }
 
-/// Whether an amount is quantity times price, rounded to cents or to the amount's own decimals if it has none.
+/// Whether an amount is quantity times price, rounded to cents, or to whole units if it has no decimals.
 pub(super) fn is_product_of(quantity: Decimal, price: Decimal, amount: Decimal) -> bool {
     let in_scale = |digits: i128, scale: u8| digits.checked_mul(10_i128.pow(u32::from(12 - scale)));
     let product = i128::from(quantity.digits) * i128::from(price.digits);
     let product = in_scale(product, quantity.scale + price.scale);
+    // Half a unit or half a cent, at twelve decimals.
     let tolerance = if amount.scale == 0 {
         500_000_000_000
     } else {

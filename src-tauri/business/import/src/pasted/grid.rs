@@ -1,5 +1,5 @@
-//! Words the figures of a line for the grid. One that could not be converted gets the reason appended, so that the grid
-//! refuses it until the user has looked at it. Numbers are in millionths.
+//! Formats the figures of a pasted line for the form's grid. A figure that could not be converted gets the reason
+//! appended, so that the grid refuses it until the user has looked at it. Numbers are in millionths.
 
 use super::Row;
 use super::figure::{Figure, plain_text};
@@ -12,7 +12,7 @@ use formats::values::Decimal;
 use systems::shared::goods::{Quantity, Unit};
 use trade::orders::types::{LineColumn, PastedLine, PastedPackages};
 
-/// The last of a unit price's four decimals.
+/// 0.0001, since a unit price has four decimals.
 const PRICE_STEP: i64 = 100;
 
 fn text(millionths: i64) -> String {
@@ -30,7 +30,7 @@ fn price_of(figures: &LineFigures, quantity: i64) -> Option<i64> {
     )
 }
 
-/// The price of one of the product's unit, unless it would be rounded.
+/// The price of a single unit of the product; none if it would have to be rounded.
 fn unit_price(figures: &LineFigures) -> Option<i64> {
     let (units, prices) = figures.basis?;
     let step = if figures.package.is_some() { PRICE_STEP } else { 1 };
@@ -49,7 +49,7 @@ fn append_reason(figure: &mut String, reason: Option<&str>) {
 }
 
 impl Row<'_> {
-    /// A column's header, if its figures do not count as they are written.
+    /// A column's header, if it changes the meaning of the figures, as `Price per 100` does.
     fn converting_header(&self, role: LineColumn, unit: Unit) -> Option<&str> {
         let header = self.header(role)?;
         let is_other = |stated: Option<Measure>| stated.is_some_and(|stated| stated != Measure::of(unit));

@@ -70,7 +70,8 @@ fn wider_role(text: &str) -> LineColumn {
     }
 }
 
-/// Whether a header is left to [`wider_role`]. Lines have no order number, so `Nummer` is their product's, and no past.
+/// Whether a header is left to [`wider_role`]. Pasted lines have no order number and no delivered quantity, so such a
+/// header means something else: `Nummer` is the product's number.
 fn is_unlisted(text: &str) -> bool {
     SHEET
         .fields_of(text)
@@ -78,7 +79,7 @@ fn is_unlisted(text: &str) -> bool {
         .all(|field| matches!(field, "number" | "reference") || formats::fields::is_progress_quantity(field))
 }
 
-/// The columns that a row names. A product may have several numbers; of the rest the first counts.
+/// The role of each column of a header row. Several may hold product numbers; any other role goes to its first column.
 pub(super) fn roles(row: &[Cell]) -> Vec<LineColumn> {
     let texts: Vec<String> = row.iter().map(|cell| cell.text.clone()).collect();
     let mapping = SHEET.guess_mapping(&texts);
@@ -103,7 +104,8 @@ pub(super) fn roles(row: &[Cell]) -> Vec<LineColumn> {
     roles
 }
 
-/// Beside cartons, a loosely named quantity may be that of one carton. It is the line's if it is never below their count.
+/// Beside a column of cartons, a loosely named quantity may be the content of one carton. It is taken for the line's
+/// quantity only if it is never less than the number of cartons.
 pub(super) fn add_quantity_beside_cartons(roles: &mut [LineColumn], header: &[Cell], rows: &[&[Cell]]) {
     let Some(cartons) = roles.iter().position(|role| *role == Cartons) else {
         return;
@@ -128,7 +130,11 @@ pub(super) fn parse(text: &str, role: LineColumn) -> Header {
         return Header::parse(text);
     };
     let (mut header, is_understood) = Header::of_field(SHEET, field, text);
-    header.unknown = Vec::from_iter((!is_understood).then(|| text.to_owned()));
+    header.unknown = if is_understood {
+        Vec::new()
+    } else {
+        vec![text.to_owned()]
+    };
     header
 }
 
@@ -146,7 +152,7 @@ fn names_lines(row: &[Cell]) -> bool {
     has([Number, Name, CustomerArticle]) && has([Quantity, Cartons, Price])
 }
 
-/// Whether a row has only words, and some above the figures of the next.
+/// Whether a row looks like a header: it has words but no data, and some word stands above a figure of `next`.
 fn heads(row: &[Cell], next: &[Cell], catalog: &Catalog<'_>) -> bool {
     let is_word = |cell: &Cell| cell.text.contains(char::is_alphabetic);
     let is_data = |cell: &Cell| {

@@ -109,6 +109,7 @@ impl<'a> Row<'a> {
         self.all(role).next().and_then(Figure::parse)
     }
 
+    /// Its quantity, price and amount.
     fn figures(&self) -> [Option<Figure>; 3] {
         let roles = [LineColumn::Quantity, LineColumn::Price, LineColumn::Amount];
         roles.map(|role| self.figure(role))
@@ -139,11 +140,20 @@ impl Reader<'_> {
         let count = |mark: char| lines.iter().filter(|line| line.contains(mark)).count();
         let is_csv = |line: &&str| line.split(',').count() > 2 && !line.contains(", ") && !line.contains("  ");
         let has_commas = lines.iter().all(is_csv);
-        let separator = ['\t', '|'].into_iter().find(|mark| count(*mark) > 0);
-        let separator = separator.or((count(';') * 2 > lines.len()).then_some(';'));
-        if let Some(separator) = separator.or(has_commas.then_some(',')) {
+        let separator = if count('\t') > 0 {
+            Some('\t')
+        } else if count('|') > 0 {
+            Some('|')
+        } else if count(';') * 2 > lines.len() {
+            Some(';')
+        } else if has_commas {
+            Some(',')
+        } else {
+            None
+        };
+        if let Some(separator) = separator {
             let read = self.table(&split_text(&lines.join("\n"), separator)?)?;
-            // A signature may have a bar, and a sentence commas.
+            // If no line is found, the separator was a bar in a mail's signature or a comma in a sentence.
             if !read.lines.is_empty() {
                 return Ok(read);
             }
@@ -223,7 +233,7 @@ impl Reader<'_> {
         word.is_some_and(|word| labels.any(|total| total == word))
     }
 
-    /// `written` gives a row as it was pasted.
+    /// Sorts rows into lines, a total and skipped text. `written` gives the row at an index as it was pasted.
     fn lines(
         &self,
         rows: &[Vec<Cell>],
@@ -261,8 +271,10 @@ impl Reader<'_> {
             } else if let Some(line) = self.line(&row_of(index), mark, &reader) {
                 read.lines.push(line);
             } else {
-                read.skipped
-                    .extend(Some(written(index)).filter(|text| text.contains(char::is_alphanumeric)));
+                let text = written(index);
+                if text.contains(char::is_alphanumeric) {
+                    read.skipped.push(text);
+                }
             }
         }
         read
@@ -296,8 +308,12 @@ impl Reader<'_> {
         })
     }
 
+    /// Reads a row as a line; none if it orders nothing. An amount that is just quantity times price is left empty.
     fn line(&self, row: &Row<'_>, mark: Option<DecimalMark>, reader: &FigureReader) -> Option<PastedLine> {
-        let goods = Some(self.products.identify(row)).filter(|goods| self.is_line(row, goods))?;
+        let goods = self.products.identify(row);
+        if !self.is_line(row, &goods) {
+            return None;
+        }
         let product = goods.product.as_ref();
         let [quantity, price, amount] = row.figures();
         let unit_word = row.text(LineColumn::Unit);
@@ -310,20 +326,19 @@ impl Reader<'_> {
         let stated = stated.or(units.find(|unit| Some(Measure::of(*unit)) == counted_in));
         let unit = stated.or(product.map(|product| product.unit));
         let is_count = matches!(unit, Some(Unit::H87 | Unit::SET | Unit::PR));
-        let figures = [(&quantity, is_count), (&price, false), (&amount, false)];
-        let values = figures.map(|(figure, is_count)| figure.as_ref()?.value(mark, is_count));
-        let text = |place: usize, role: LineColumn| match (values[place], figures[place].0) {
-            (_, Some(figure)) if figure.package.is_some() => row.text(role).to_owned(),
-            (Some(value), _) => plain_text(value),
-            (None, Some(figure)) => figure.digits.clone(),
-            (None, None) => row.text(role).to_owned(),
+        let text = |figure: Option<&Figure>, role: LineColumn| match figure {
+            Some(figure) if figure.package.is_none() => {
+                let value = figure.value(mark, is_count && role == LineColumn::Quantity);
+                value.map_or_else(|| figure.digits.clone(), plain_text)
+            }
+            _ => row.text(role).to_owned(),
         };
         let mut line = PastedLine {
-            quantity: text(0, LineColumn::Quantity),
+            quantity: text(quantity.as_ref(), LineColumn::Quantity),
             unit: stated.map_or_else(|| unit_word.to_owned(), |unit| format!("{unit:?}")),
-            price: text(1, LineColumn::Price),
+            price: text(price.as_ref(), LineColumn::Price),
             discount: row.discount(),
-            amount: text(2, LineColumn::Amount),
+            amount: text(amount.as_ref(), LineColumn::Amount),
             ..goods.clone()
         };
         let unit = unit.unwrap_or(Unit::H87);

@@ -49,12 +49,13 @@ impl<'a> Products<'a> {
             .copied()
     }
 
-    /// A line with all that identifies the row's goods.
+    /// A line with the row's product, or else a suggestion. Our number decides first. A customer's article or a
+    /// name decides only if the row has no number; beside an unknown number it is just suggested.
     pub(super) fn identify(&self, row: &Row<'_>) -> PastedLine {
         let mut number = row.text(LineColumn::Number);
         let mut name = row.text(LineColumn::Name);
         let mut article = row.text(LineColumn::CustomerArticle);
-        // Without a customer it is a number like any other: on a supplier's quotation, it is ours.
+        // Without a customer, a "customer's article number" may be ours, as on a supplier's quotation.
         let other_number = row
             .all(LineColumn::CustomerArticle)
             .next()

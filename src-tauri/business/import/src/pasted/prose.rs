@@ -21,9 +21,10 @@ fn words_of(line: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut was_han = false;
     for c in to_half_width(line).chars() {
-        if is_han(c) != std::mem::replace(&mut was_han, is_han(c)) {
+        if is_han(c) != was_han {
             spaced.push(' ');
         }
+        was_han = is_han(c);
         match c {
             '@' | '=' | '×' | '*' | ':' | ';' | '。' | '、' | '\t' => spaced.push(' '),
             _ => spaced.push(c),
@@ -142,7 +143,8 @@ pub(super) fn doubt_bare_quantities(rows: &mut [Vec<Cell>]) {
     }
 }
 
-/// The cells of a line, in the order of [`COLUMNS`].
+/// Splits a line into the cells of [`COLUMNS`]. Figures with a currency or unit are taken first, wherever they stand.
+/// Bare numbers at the end then fill what is missing, and the remaining words are the name.
 pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool) -> Vec<Cell> {
     let mut words = words_of(line);
     // A bare number is an article number only at the start.
@@ -160,7 +162,8 @@ pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool)
         let place = all.position(|word| figure_of(word).is_some_and(|figure| test(word, &figure)));
         place.map(|place| words.remove(place))
     };
-    let [mut price, mut amount] = [(); 2].map(|()| take(&|_, figure| figure.currency.is_some()));
+    let mut price = take(&|_, figure| figure.currency.is_some());
+    let mut amount = take(&|_, figure| figure.currency.is_some());
     // A length or mass may be part of the name, so only a count is taken from anywhere.
     let is_count = |figure: &Figure| matches!(figure.unit, Some(Unit::H87 | Unit::SET | Unit::PR));
     let mut cartons = take(&|word, _| counts_packages(word));
@@ -177,7 +180,8 @@ pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool)
         quantity = rest.next();
     }
     if price.is_none() {
-        (price, amount) = (rest.next(), rest.next());
+        price = rest.next();
+        amount = rest.next();
     }
     if number.is_none() && words.first().is_some_and(|word| is_like_code(word)) {
         number = Some(words.remove(0));
@@ -185,7 +189,9 @@ pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool)
     let name = words.join(" ");
     // Addresses and telephone numbers end in digits too.
     if !is_marked && number.is_none() && !catalog.is_name(&name) {
-        (quantity, price, amount) = (None, None, None);
+        quantity = None;
+        price = None;
+        amount = None;
     }
     let cells = [number, Some(name), quantity, price, amount, cartons, content];
     Vec::from(cells.map(|text| Cell::from_text(&text.unwrap_or_default())))

@@ -22,7 +22,10 @@ pub(super) fn find(workspace: &Workspace, removed: &[&Unit]) -> Result<Option<i3
             documents.push(unit.subject.clone());
         }
         // A supplier's invoices are booked together, under the supplier or a purchase.
-        for id in unit.records.iter().filter(|_| !unit.invoices.is_empty()) {
+        if unit.invoices.is_empty() {
+            continue;
+        }
+        for id in &unit.records {
             if let Some(record) = find_record(workspace, id)?
                 && let Some(entry) = entry_place(workspace, &record)?
             {

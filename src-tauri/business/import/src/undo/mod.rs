@@ -70,11 +70,10 @@ fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
     let first = new_report(workspace, import, UndoState::Running)?;
     let job = workspace.extension::<Job>();
     let mut job = job.lock();
-    if job
+    let is_undoing = job
         .as_ref()
-        .is_some_and(|(report, _)| report.lock().state == UndoState::Running)
-        || crate::files::jobs::is_importing(workspace)
-    {
+        .is_some_and(|(report, _)| report.lock().state == UndoState::Running);
+    if is_undoing || crate::files::jobs::is_importing(workspace) {
         return Err(ErrorCode::ImportUndoBusy.into());
     }
     if workspace.is_locked() {
@@ -104,19 +103,22 @@ fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
     Ok(first)
 }
 
+/// Undoes the import's records and, unless stopped, forgets its file, open problems, answers and readings.
 fn undo(workspace: &Workspace, import: u32, report: &Mutex<UndoReport>, is_stopped: &dyn Fn() -> bool) -> Result<()> {
     let (run, units) = Run::load(workspace, report)?;
     if !run.undo(&units, is_stopped)? {
         return Ok(());
     }
     let mut entry = stored(workspace, import)?;
-    if let (Some(file), None) = (&entry.file, entry.kept) {
+    if let Some(file) = &entry.file
+        && entry.kept.is_none()
+    {
         workspace.local_store.delete(IMPORTED_NAMESPACE, file)?;
     }
     if let Some((ended, _)) = entry.ended {
         problems::forget(workspace, &entry.name, [entry.started, ended])?;
     }
-    // One of them may be why the import was wrong.
+    // A wrong answer may be why the import had to be undone.
     let given = answers::given_for(&workspace.local_store, import)?;
     workspace.local_store.delete_all(ANSWERS_NAMESPACE, given.into_iter())?;
     crate::files::readings::store::forget_import(&workspace.local_store, import, &entry.name)?;

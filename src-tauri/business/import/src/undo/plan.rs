@@ -23,12 +23,13 @@ pub(super) struct Unit {
     pub(super) subject: Subject,
     /// Oldest first.
     pub(super) records: Vec<Hash>,
-    /// The suppliers' invoices that they enter, each with its purchase or supplier. Those with one number share a unit.
+    /// The suppliers' invoices that the records enter: the purchase or supplier that holds each, and its number.
+    /// Invoices with the same number share a unit.
     pub(super) invoices: Vec<(Subject, String)>,
 }
 
 impl Unit {
-    /// Subjects refer only to those of their own or a higher level.
+    /// Lower levels are undone first, because a subject refers only to those of its own or a higher level.
     pub(super) fn level(&self) -> u8 {
         match self.subject.subject_type() {
             SubjectType::Product | SubjectType::Partner => 3,
@@ -39,13 +40,13 @@ impl Unit {
     }
 }
 
-/// For each way of resting on a subject, the newest record that does.
+/// The later records that depend on one subject: the newest of each kind.
 #[derive(Default)]
 pub(super) struct Uses {
     pub(super) any: Option<Hash>,
-    /// One about the subject itself that is neither an amendment nor an annotation.
+    /// A record about the subject itself that is neither an amendment nor an annotation.
     pub(super) step: Option<Hash>,
-    /// By the name of the sealed details that it replaces.
+    /// Annotations, by the name of the sealed details that they replace.
     pub(crate) details: BTreeMap<String, Hash>,
 }
 
@@ -55,6 +56,7 @@ pub(super) struct LaterWork {
     uses: BTreeMap<String, Uses>,
     /// The witnessed time and position up to which the ledger is read; none while the import is unconfirmed.
     read: Option<(Time, (u64, u32))>,
+    /// The import's first record, at which reading backwards ends.
     first: Option<Hash>,
     /// Unconfirmed records that need not be read again.
     pub(super) known: BTreeSet<Hash>,
@@ -85,7 +87,7 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
             continue;
         };
         let payload = Payload::parse(record.kind(), record.body_json())?;
-        // A count that the import has entered again is still a person's work, and stays.
+        // An import may void a person's stock count and enter it again after its own records. That count stays.
         if let Payload::StockAdjusted(entry) = payload.voided().unwrap_or(&payload) {
             if entered_again.contains(&entry.at.time) {
                 imported.remove(id);
@@ -178,7 +180,7 @@ impl LaterWork {
         self.uses.get(subject.as_str())
     }
 
-    /// Reads what was signed since the last call.
+    /// Notes the records that were signed since the last call, newest first: the outbox, then the confirmed ledger.
     pub(super) fn catch_up(&mut self, workspace: &Workspace) -> Result<()> {
         for record in workspace.node.outbox()?.iter().rev() {
             if Some(record.id()) == self.first {
@@ -187,7 +189,9 @@ impl LaterWork {
             self.visit(workspace, record)?;
             self.known.insert(record.id());
         }
-        if let (None, Some(first)) = (self.read, self.first) {
+        if self.read.is_none()
+            && let Some(first) = self.first
+        {
             self.read = workspace
                 .node
                 .record(&first)?
@@ -224,7 +228,7 @@ impl LaterWork {
         }
     }
 
-    /// Notes a record that stays under each subject of the import that it names.
+    /// Notes a record as a use of each imported subject that it names, if the record is in force.
     pub(super) fn add(&mut self, workspace: &Workspace, record: &Record) -> Result<()> {
         let payload = Payload::parse(record.kind(), record.body_json())?;
         let Some(own) = subject_of(record, &payload)? else {

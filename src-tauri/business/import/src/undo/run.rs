@@ -1,5 +1,5 @@
-//! Goes through the units of an import, to preview or to undo them. Each is a small correction of its own, so the time
-//! grows with their number and an interruption leaves no unit half done.
+//! Goes through the units of an import (see [`Unit`]), to preview or to undo them. Each unit is a small correction of
+//! its own, so the time grows linearly and an interruption leaves no unit half done.
 
 use super::earlier_year;
 use super::plan::{self, LaterWork, Unit};
@@ -19,7 +19,7 @@ use workspace::records::compose::SaltedFields;
 use workspace::records::private;
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
 
-/// Records from which a batch is submitted.
+/// A batch is submitted once it has this many records.
 const BATCH_RECORDS: usize = 500;
 /// Units that a preview also checks against the rules.
 const MAX_TRIED: usize = 100;
@@ -64,14 +64,13 @@ impl<'a> Run<'a> {
     pub(super) fn preview(mut self, units: &[Unit]) -> Result<()> {
         let mut removed = Vec::new();
         for (position, unit) in units.iter().enumerate() {
-            // The rules would refuse a higher level because of the lower one, which is still there.
+            // Only the lowest level is tried, since the rules would refuse a higher one while the lower still stands.
             let is_tried = position < MAX_TRIED && unit.level() == units[0].level();
             let outcome = Undoing::of(self.workspace, unit, &self.later).and_then(|undoing| {
                 if is_tried {
-                    undoing.sign(self.workspace, &self.later, self.reason).map(|_| undoing)
-                } else {
-                    Ok(undoing)
+                    undoing.sign(self.workspace, &self.later, self.reason)?;
                 }
+                Ok(undoing)
             });
             if outcome
                 .as_ref()
@@ -110,14 +109,14 @@ impl<'a> Run<'a> {
     fn add(&mut self, unit: &Unit, undoing: &Undoing<'_>) -> Result<Result<()>> {
         let mut signed = undoing.sign(self.workspace, &self.later, self.reason);
         let collides = |record: &Record| record.seen().keys().any(|subject| self.batch.written.contains(subject));
-        // Its steps were built without those of the batch.
+        // The steps were built without the batch. If they were refused or read what it writes, sign again after it.
         let is_independent = signed.as_ref().is_ok_and(|(records, _)| !records.iter().any(collides));
         if !is_independent && !self.batch.records.is_empty() {
             self.submit()?;
             signed = undoing.sign(self.workspace, &self.later, self.reason);
         }
         Ok(signed.map(|(records, salted)| {
-            // A unit that is left to a later edit can be tried again once that is undone.
+            // If a later edit keeps a value, the unit is not marked as undone, so that it can be tried again.
             let undone = unit.records.iter().copied().filter(|_| undoing.edited.is_none());
             if let Some(last) = records.last().map(Record::id).or(unit.records.last().copied()) {
                 self.batch
@@ -151,6 +150,7 @@ impl<'a> Run<'a> {
         self.later.catch_up(workspace)
     }
 
+    /// Counts a unit in the report as removed, restored or kept.
     fn count(&mut self, unit: &Unit, outcome: Result<Undoing<'_>>) -> Result<()> {
         let kept = match outcome {
             Ok(_) if !unit.invoices.is_empty() => {
@@ -182,7 +182,9 @@ impl<'a> Run<'a> {
         let mut report = self.report.lock();
         report.done += 1;
         report.kept_total += u32::from(kept.is_some());
-        if let Some(reason) = kept.filter(|_| report.kept.len() < MAX_NAMED) {
+        if let Some(reason) = kept
+            && report.kept.len() < MAX_NAMED
+        {
             let invoice = unit.invoices.first();
             let mut row = names::row(self.workspace, invoice.map_or(&unit.subject, |(holder, _)| holder))?;
             if let Some((_, number)) = invoice {
@@ -195,7 +197,7 @@ impl<'a> Run<'a> {
     }
 }
 
-/// A missing key or a failing disk is no reason to keep one subject.
+/// Whether an error ends the whole run, as a missing key or a failing disk does. Any other keeps just one subject.
 pub(crate) fn is_fatal(error: &UserError) -> bool {
     error.is_storage_failure()
         || error.code.starts_with("node.")

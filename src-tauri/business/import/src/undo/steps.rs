@@ -19,7 +19,7 @@ use workspace::records::details::Change;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::versions::{self, is_version};
 
-/// Code points of a partner's number.
+/// The most characters in a partner's number.
 const MAX_NUMBER: usize = 60;
 
 /// How a unit is undone.
@@ -61,7 +61,7 @@ impl<'a> Undoing<'a> {
         let unused = Uses::default();
         let uses = later.uses_of(&unit.subject).unwrap_or(&unused);
         let amendments = undoing.amendments();
-        if let (false, Some(first)) = (is_new, amendments.first()) {
+        if !is_new && let Some(first) = amendments.first() {
             let found = versions::load(workspace, &unit.subject)?;
             let earlier = found
                 .records
@@ -77,7 +77,7 @@ impl<'a> Undoing<'a> {
         let has_parcel = shop_order.is_some_and(|order| order.shipment.is_some());
         let mut blocker = uses.any.filter(|_| undoing.is_new || has_parcel);
         for step in undoing.steps.iter().filter(|step| !is_version(&step.payload)) {
-            // Later details are a whole copy, so they hold what the import put there.
+            // Later sealed details are a full copy, so they still hold what the import put there.
             let mut names = step.record.commits().iter();
             blocker = blocker.or(match step.payload.annotation() {
                 Some(_) => names.find_map(|commitment| uses.details.get(&commitment.name).copied()),
@@ -98,7 +98,8 @@ impl<'a> Undoing<'a> {
             .collect()
     }
 
-    /// The signed steps, of which nothing is stored. A system that would take later work along is refused.
+    /// Signs the records that undo the unit, without storing them. Fails if that would also void work that is not the
+    /// import's.
     pub(super) fn sign(
         &self,
         workspace: &Workspace,
@@ -108,6 +109,8 @@ impl<'a> Undoing<'a> {
         let mut correction = Plan::with_reason(workspace, Some(reason))?;
         let has_orders =
             |step: &Step| plan_of(&step.payload).is_some_and(|plan| plan.orders.iter().flatten().count() > 0);
+        // A product, partner or shipment that the import created is retired by an amendment instead of being voided,
+        // except for a shipment with orders.
         let is_retired = self.is_new
             && self
                 .steps
@@ -146,7 +149,7 @@ impl<'a> Undoing<'a> {
     }
 }
 
-/// Retires a subject, and frees the codes and numbers that the right file may need.
+/// Retires a subject, and frees its codes and numbers so that a corrected file can use them.
 fn removal(workspace: &Workspace, found: &PendingSubject, reason: &str) -> Result<Change> {
     let mut payload = versions::retire(found, Some(reason))?;
     match &mut payload {
@@ -157,8 +160,11 @@ fn removal(workspace: &Workspace, found: &PendingSubject, reason: &str) -> Resul
         }
         Payload::ShipmentAmended(next) => {
             let plan = &mut next.details;
-            (plan.container, plan.more_containers, plan.tracking) = (None, None, None);
-            (plan.bill_of_lading, plan.reference) = (None, None);
+            plan.container = None;
+            plan.more_containers = None;
+            plan.tracking = None;
+            plan.bill_of_lading = None;
+            plan.reference = None;
         }
         _ => {}
     }

@@ -107,9 +107,11 @@ fn merge_product(new: &ProductDefined, old: &mut ProductDefined, changes: &mut C
     }
     update_field("unit", &new.unit, &mut old.unit, changes);
     set_if_present("net_kg", new.net_grams.as_ref(), &mut old.net_grams, changes);
+    // A product that is counted by weight has no weight per unit.
     if old.unit.grams().is_some() {
         old.net_grams = None;
     }
+    // The stored tariff number belongs to the old HS code.
     if new.hs.is_some() && new.hs != old.hs {
         update_field("hs", &None, &mut old.tariff, changes);
     }

@@ -24,12 +24,9 @@ pub(super) struct Comparison<'a> {
 impl ImportOptions {
     /// Whether the user chose the file's value for a cell that would conflict.
     pub(in crate::files) fn takes_cell(&self, row: u32, field: &str, is_edited: bool) -> bool {
-        (self.overwrite_all == Some(true) && is_edited)
-            || self
-                .overwrite
-                .iter()
-                .flatten()
-                .any(|cell| cell.0 == row && cell.1 == field)
+        let takes_all_edits = self.overwrite_all == Some(true);
+        let mut chosen_cells = self.overwrite.iter().flatten();
+        (takes_all_edits && is_edited) || chosen_cells.any(|cell| cell.0 == row && cell.1 == field)
     }
 }
 
@@ -47,7 +44,7 @@ impl Comparison<'_> {
         let new = compared_values(&wanted);
         for field in &public {
             let reverts = |value: &ImportValue| old.get(*field) != Some(value) && history.had_value(field, value);
-            // The history takes a colleague's import for a correction.
+            // A colleague's import looks like a manual edit in the history, so the last imported cell decides.
             let is_corrected = by_hand.contains(field) && !self.last.agrees(field, &old);
             let is_protected = is_corrected || new.get(*field).is_some_and(reverts);
             changes.push(self.change(row, field, [&old, &new], is_protected));
@@ -92,7 +89,8 @@ fn with_partner_name(mut value: ImportValue, partners: &[PartnerNamed]) -> Impor
     if let ImportValue::Firm { subject, name, country } = &mut value
         && let Some(partner) = partners.iter().find(|partner| subject.ends_with(partner.number()))
     {
-        (*name, *country) = (partner.profile.name.clone(), partner.profile.country.clone());
+        name.clone_from(&partner.profile.name);
+        country.clone_from(&partner.profile.country);
     }
     value
 }

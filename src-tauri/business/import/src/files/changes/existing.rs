@@ -200,12 +200,15 @@ fn compare_with_tracking(
         };
         let mut plan = in_file.clone();
         if row.progress.lines_differ {
-            (plan.conveyance, plan.eta) = (None, None);
+            plan.conveyance = None;
+            plan.eta = None;
             plan.legs.iter_mut().for_each(|leg| leg.departs = None);
         }
         let listed = plan.clone();
         if row.progress.lacks_line {
-            (plan.container, plan.more_containers, plan.cargo) = (None, None, None);
+            plan.container = None;
+            plan.more_containers = None;
+            plan.cargo = None;
         }
         without_split_off(pending, subject, &mut plan)?;
         let is_kept = |number: &String| plan.containers().any(|kept| kept == number);
@@ -221,7 +224,7 @@ fn compare_with_tracking(
     actual_dates::drop_known(pending.workspace, stored)
 }
 
-/// Gives a row a plan with less in it, and notes the cells that no longer count as they are written.
+/// Replaces a row's plan with a reduced one, and notes which cells that drops or changes.
 fn reduce_to(row: &mut ValidRow, plan: ShipmentPlanned, has_all_containers: bool) {
     let in_file = cells_of(row);
     row.payload = Payload::ShipmentPlanned(plan);
@@ -253,12 +256,12 @@ fn apply_progress(row: &ValidRow, found: &PendingSubject, amendment: &mut Payloa
     let was_restored = found.records.iter().any(|record| {
         matches!(&record.payload, Payload::ShipmentAmended(earlier) if earlier.lifecycle == Lifecycle::Cancelled)
     });
+    let has_new_status = changes
+        .iter()
+        .any(|change| change.field == "job_status" && change.applied);
     if let Payload::ShipmentAmended(amendment) = amendment
         && row.progress.is_cancelled
-        && (!was_restored
-            || changes
-                .iter()
-                .any(|change| change.field == "job_status" && change.applied))
+        && (!was_restored || has_new_status)
     {
         amendment.lifecycle = Lifecycle::Cancelled;
         let mut words = field_values::private_values(&row.private);
@@ -280,6 +283,20 @@ fn apply_progress(row: &ValidRow, found: &PendingSubject, amendment: &mut Payloa
     }
 }
 
+/// Ignores a job status that only repeats the dates, as that of our own export does, so that it amends nothing.
+fn set_aside_repeated_status(row: &mut ValidRow, history: &FieldHistory) {
+    let is_news = row.progress.is_cancelled || row.warnings.iter().any(|warning| warning.field == "job_status");
+    let is_before_departure = |status: &Value| status.as_str().map(formats::freight_words::is_before_departure);
+    let stored = history.current_private.get("job_status").and_then(is_before_departure);
+    let in_file = row.private.get("job_status").and_then(is_before_departure);
+    let still_waits = stored == Some(true) && in_file == Some(true);
+    if !is_news && (stored.is_none() || still_waits) {
+        let repeated = row.private.remove_entry("job_status");
+        row.progress.set_aside.extend(repeated.map(|(field, _)| field));
+    }
+}
+
+/// Whether a subject was voided, or its import undone.
 fn is_removed(found: &PendingSubject) -> bool {
     let newest = found.records.iter().rfind(|decoded| is_version(&decoded.payload));
     found.entry.state.is_vacant() || newest.is_some_and(|decoded| marks::removes(&decoded.payload))
@@ -326,18 +343,7 @@ impl<'a> Reconciler<'a> {
             return Ok(false);
         }
         let mut history = FieldHistory::load_private(self.workspace, found)?;
-        // A status that only repeats the dates, as that of our own export does, amends nothing.
-        let is_news = row.progress.is_cancelled || row.warnings.iter().any(|warning| warning.field == "job_status");
-        let [before, now] = [&history.current_private, &row.private].map(|fields| {
-            fields
-                .get("job_status")?
-                .as_str()
-                .map(formats::freight_words::is_before_departure)
-        });
-        if !is_news && (before.is_none() || (before, now) == (Some(true), Some(true))) {
-            let repeated = row.private.remove_entry("job_status");
-            row.progress.set_aside.extend(repeated.map(|(field, _)| field));
-        }
+        set_aside_repeated_status(row, &history);
         let mut incoming = field_values::private_values(&row.private);
         let mut stored = field_values::private_values(&history.current_private);
         let has_all_fields = repeats_plan(row, &amendment) && stored.keys().all(|field| incoming.contains_key(field));
@@ -350,7 +356,8 @@ impl<'a> Reconciler<'a> {
         product::keep_stored(self.workspace, &self.file.mapping, row, &amendment, &mut incoming)?;
         existing.changes = self.compare(found, &mut history, &mut amendment, row)?;
         apply_progress(row, found, &mut amendment, &mut existing.changes);
-        let [applied, kept] = [true, false].map(|applied| change_labels(&existing.changes, applied, self.language));
+        let applied = change_labels(&existing.changes, true, self.language);
+        let kept = change_labels(&existing.changes, false, self.language);
         self.summary.unchanged += u32::from(existing.changes.is_empty());
         if let Some(labels) = kept {
             self.summary.edited.push(format!("{} ({labels})", row.id));

@@ -39,11 +39,17 @@ pub(super) fn field_of(key: &str) -> &str {
     key.strip_suffix("/port").unwrap_or(key)
 }
 
+/// The public details of a subject at one time.
+struct Version {
+    values: FieldValues,
+    /// No file is known as its source.
+    is_by_hand: bool,
+}
+
 /// All versions of a subject, the oldest first.
 #[derive(Default)]
 pub(in crate::files) struct FieldHistory {
-    /// The details of each version, and whether no file is known as its source.
-    public: Vec<(FieldValues, bool)>,
+    public: Vec<Version>,
     private: Vec<FieldValues>,
     /// The latest value of each private field.
     pub(in crate::files) current_private: PrivateValues,
@@ -76,7 +82,7 @@ impl FieldHistory {
         Ok(history)
     }
 
-    /// Loads the rest.
+    /// Adds the public fields to a history from [`Self::load_private`].
     pub(in crate::files) fn load_public(
         &mut self,
         workspace: &Workspace,
@@ -90,19 +96,23 @@ impl FieldHistory {
             } else if marks::undoing(payload).is_some() {
                 self.forget_undone(&compared_values(payload));
             } else if plan_of(payload).is_some() || payload.product().is_some() || payload.partner().is_some() {
-                let by_hand = source_file(workspace, Some(record))?.is_none();
-                self.public.push((compared_values(payload), by_hand));
+                let is_by_hand = source_file(workspace, Some(record))?.is_none();
+                let values = compared_values(payload);
+                self.public.push(Version { values, is_by_hand });
             }
         }
-        self.public.push((compared_values(current), true));
+        self.public.push(Version {
+            values: compared_values(current),
+            is_by_hand: true,
+        });
         Ok(())
     }
 
     /// Gives the newest versions the `restored` values, so that those of an undone import make no conflict.
     fn forget_undone(&mut self, restored: &FieldValues) {
-        let undone = self.public.last().map(|(values, _)| values.clone()).unwrap_or_default();
+        let undone = self.public.last().map(|last| last.values.clone()).unwrap_or_default();
         for field in undone.keys().chain(restored.keys()) {
-            let versions = self.public.iter_mut().rev().map(|(values, _)| values);
+            let versions = self.public.iter_mut().rev().map(|version| &mut version.values);
             for values in versions.take_while(|values| values.get(field) == undone.get(field)) {
                 values.remove(field);
                 values.extend(restored.get(field).map(|value| (field.clone(), value.clone())));
@@ -113,10 +123,10 @@ impl FieldHistory {
     /// The fields whose last change did not come from a file.
     pub(in crate::files) fn edited_by_hand(&self) -> BTreeSet<&str> {
         let mut edited = BTreeSet::new();
-        for ((before, _), (after, by_hand)) in self.public.iter().zip(self.public.iter().skip(1)) {
-            let fields = before.keys().chain(after.keys());
-            for field in fields.filter(|field| before.get(*field) != after.get(*field)) {
-                if *by_hand {
+        for (before, after) in self.public.iter().zip(self.public.iter().skip(1)) {
+            let fields = before.values.keys().chain(after.values.keys());
+            for field in fields.filter(|field| before.values.get(*field) != after.values.get(*field)) {
+                if after.is_by_hand {
                     edited.insert(field.as_str());
                 } else {
                     edited.remove(field.as_str());
@@ -128,9 +138,9 @@ impl FieldHistory {
 
     /// Whether a public field has had this value.
     pub(in crate::files) fn had_value(&self, field: &str, value: &ImportValue) -> bool {
-        self.public.iter().any(|(version, _)| {
+        self.public.iter().any(|Version { values, .. }| {
             // The first release stored an ETA as the agreed date.
-            let earlier = version.get(field).or(version.get("due").filter(|_| field == "eta"));
+            let earlier = values.get(field).or(values.get("due").filter(|_| field == "eta"));
             match (earlier, value) {
                 (Some(ImportValue::Place(a)), ImportValue::Place(b)) => field_values::same_place(a, b),
                 _ => earlier == Some(value),

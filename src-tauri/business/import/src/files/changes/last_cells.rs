@@ -32,7 +32,7 @@ fn digest(value: &ImportValue) -> String {
 /// The cells of one subject.
 #[derive(Default)]
 pub(in crate::files) struct LastCells {
-    /// The namespace of `noted`, and as its key the record that created the subject. Partners have none.
+    /// Where `noted` is stored: a namespace, and the id of the record that created the subject. `None` for a partner.
     entry: Option<(&'static str, String)>,
     /// The first version, with what this computer's files have changed.
     signed: FieldValues,
@@ -83,6 +83,7 @@ impl LastCells {
         Ok(cells)
     }
 
+    /// Whether a cell held this value when it was last imported.
     pub(in crate::files) fn held(&self, key: &str, value: &ImportValue) -> bool {
         match self.noted.get(key) {
             Some(noted) => *noted == digest(value),

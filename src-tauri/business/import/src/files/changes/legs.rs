@@ -7,9 +7,10 @@ use shipping::journey::route::main_carriage;
 use systems::logistics::records::Leg;
 use systems::shared::goods::Place;
 
-/// The row's route with what its empty cells leave out of the stored one: the ways to and from the ports, and the
-/// transshipment.
+/// Completes the row's route with the stored pre-carriage, on-carriage and transshipment, where the row leaves them
+/// out and its ports are the same.
 fn completed(new: &[Leg], old: &[Leg]) -> Option<Vec<Leg>> {
+    /// The pre-carriage, the main carriage and the on-carriage.
     fn parts(legs: &[Leg]) -> Option<[&[Leg]; 3]> {
         let main = main_carriage(legs);
         let start = legs.iter().position(|leg| Some(leg) == main.first())?;
@@ -69,11 +70,10 @@ pub(super) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, lacks_mode: bool, chan
     {
         set_if_present("departs", first.departs.as_ref(), &mut leg.departs, changes);
     }
-    for (leg, stored) in new
-        .iter()
-        .zip(old)
-        .filter(|(leg, stored)| same_place(&leg.from, &stored.from))
-    {
+    for (leg, stored) in new.iter().zip(old) {
+        if !same_place(&leg.from, &stored.from) {
+            continue;
+        }
         if !same_time(leg.departs, stored.departs, Some(&leg.from)) {
             set_if_present("departs", leg.departs.as_ref(), &mut stored.departs, changes);
         }

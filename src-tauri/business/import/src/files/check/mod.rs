@@ -22,6 +22,8 @@ use workspace::records::compose::{Composer, Signer};
 use workspace::records::subjects::created_subjects;
 use workspace::roles::guard::check_with_role;
 
+/// The rule that a colleague signs only what their mandate allows.
+const OUTSIDE_MANDATE: &str = "shared.mandate";
 /// The rule that a subject cannot be created twice.
 pub(super) const ALREADY_EXISTS: &str = "shared.already-exists";
 /// Records of partners that are kept for later sections.
@@ -31,7 +33,7 @@ const MAX_KEPT_PARTNERS: usize = 20_000;
 #[derive(Default)]
 pub(super) struct CheckedRows {
     pub(super) ready: Vec<ReadyRow>,
-    /// Their drafts.
+    /// The drafts of the ready rows.
     pub(super) packed: ReadyRows,
     /// The partners that the ready rows need and the ledger does not hold, by number.
     pub(super) partners: BTreeMap<String, PartnerNamed>,
@@ -100,7 +102,7 @@ impl<'a> Checker<'a> {
         let mut drafted = Vec::new();
         for ((number, _), outcome) in new_partners.zip(outcomes.by_ref().take(partner_count)) {
             match outcome {
-                Err(violation) if violation.rule == "shared.mandate" => unauthorised.extend([(number, violation)]),
+                Err(violation) if violation.rule == OUTSIDE_MANDATE => unauthorised.extend([(number, violation)]),
                 other => other?,
             }
         }
@@ -135,6 +137,7 @@ impl<'a> Checker<'a> {
         Ok(checked)
     }
 
+    /// Warns of each container that another shipment is using.
     fn shipment_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
         let now = self.workspace.clock.now();
         let mut warnings = Vec::new();
@@ -172,8 +175,10 @@ impl<'a> Checker<'a> {
             Some(subject) => composer.entry(subject)?,
             None => None,
         };
-        let draft = stored.is_none().then(|| composer.draft(party, &payload)).transpose()?;
-        let record = draft.map(|draft| self.record_of(draft)).transpose()?;
+        let record = match stored {
+            Some(_) => None,
+            None => Some(self.record_of(composer.draft(party, &payload)?)?),
+        };
         let mut known = self.partners.lock();
         if known.len() < MAX_KEPT_PARTNERS {
             known.insert(partner.number.clone(), record.clone());

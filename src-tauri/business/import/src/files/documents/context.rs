@@ -37,7 +37,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::{days, views};
 use workspace::signing::sign::may_sign;
 
-/// What a row's product turned out to be.
+/// A row's product, or what the user chose instead when asked about an unknown one.
 pub(in crate::files) enum ProductAnswer {
     Product(Product),
     Choice(&'static str),
@@ -139,7 +139,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Like [`Self::product`]. The question about an unknown one has these choices besides a typed number.
+    /// Like [`Self::product`], but the question about an unknown product also offers `choices`.
     pub(in crate::files) fn product_or(
         &self,
         row: &mut RowParser<'_>,
@@ -157,7 +157,7 @@ impl<'a> Context<'a> {
         Some(answer)
     }
 
-    /// None also if it cannot be read on this computer; what a carton holds is then asked.
+    /// `None` also if the packing cannot be read on this computer. The user is then asked what a carton holds.
     pub(in crate::files) fn usual_packing(&self, product: &Product) -> Option<UsualPacking> {
         trade::packing::usual::usual(self.workspace, &product.subject).ok()?
     }
@@ -179,10 +179,10 @@ impl<'a> Context<'a> {
         offered.extend_from_slice(choices);
         offered.push(NEW_PRODUCT);
         // Another customer may mean other goods by the same number.
-        let asked = row
-            .numbered_by
-            .as_ref()
-            .map_or_else(|| text.clone(), |customer| format!("{text} ({customer})"));
+        let asked = match &row.numbered_by {
+            Some(customer) => format!("{text} ({customer})"),
+            None => text.clone(),
+        };
         let answer = row.ask_for_text(field, topic, &asked, &offered, |answer| {
             if answer == NEW_PRODUCT && row.sheet == SheetKind::Packing {
                 return Some(ProductAnswer::Choice(NEW_PRODUCT));
@@ -230,7 +230,9 @@ impl<'a> Context<'a> {
     /// Adds a value to the note with this code.
     pub(in crate::files) fn note(&mut self, code: &'static str, value: String) {
         let values = self.notes.entry(code).or_default();
-        if values.last() != Some(&value) && (values.is_empty() || !value.is_empty()) {
+        let is_repeat = values.last() == Some(&value);
+        // An empty value only makes the note appear.
+        if !is_repeat && (values.is_empty() || !value.is_empty()) {
             values.push(value);
         }
     }

@@ -25,7 +25,7 @@ const FIELD: &str = "customer_article";
 pub(crate) struct CustomerArticles {
     /// By [`article_key`].
     products: BTreeMap<String, Subject>,
-    /// `None` for a product with several, as for its colours.
+    /// The customer's number for each product; `None` if there are several, such as one for each colour.
     numbers: BTreeMap<Subject, Option<String>>,
 }
 
@@ -67,7 +67,8 @@ impl CustomerArticles {
             if let Some(number) = ours(&theirs).filter(|_| written.is_none() || holds_names) {
                 row.replace_cell("product", Some(&number));
             } else if written.is_none() && row.cell("name").is_none() {
-                // With the name, it matches no number of ours, and its answer holds for this customer only.
+                // The customer's name is appended, so that the text matches no number of ours and the answer to the
+                // question about it holds for this customer only.
                 row.replace_cell("product", Some(&format!("{theirs} ({})", any_language(&customer.name))));
             } else if written.is_none() || holds_names {
                 // Goods of one name may have several numbers.
@@ -97,7 +98,7 @@ fn is_foreign(context: &Context<'_>, text: &str) -> bool {
         && !context.file.answers.has_answer(&question_id("product", text))
 }
 
-/// Identifies the products of an order's rows by its customer's numbers, and returns those.
+/// Identifies the products of an order's rows by the customer's article numbers, and returns these numbers.
 pub(in crate::files) fn apply(
     context: &mut Context<'_>,
     rows: &mut [RowParser<'_>],

@@ -21,7 +21,9 @@ impl Context<'_> {
     ) {
         let more = sentences.len().saturating_sub(MAX_NAMED);
         sentences.truncate(MAX_NAMED);
-        sentences.extend((more > 0).then(|| format!("… +{more}.")));
+        if more > 0 {
+            sentences.push(format!("… +{more}."));
+        }
         let code = "import.stored-differs";
         let text = sentences.join(" ");
         if self.is_repeated {
@@ -56,6 +58,7 @@ impl Context<'_> {
         )
     }
 
+    /// The sentence for a quantity that differs; `None` if the two are equal.
     pub(in crate::files) fn other_quantity(
         &self,
         row: u32,
@@ -63,13 +66,10 @@ impl Context<'_> {
         old: &Quantity,
         new: &Quantity,
     ) -> Option<String> {
-        (old.millionths_in(new.unit) != new.millionths_in(new.unit)).then(|| {
-            self.difference(
-                row,
-                item,
-                "quantity",
-                [old, new].map(|quantity| self.quantity_text(quantity)),
-            )
-        })
+        if old.millionths_in(new.unit) == new.millionths_in(new.unit) {
+            return None;
+        }
+        let texts = [self.quantity_text(old), self.quantity_text(new)];
+        Some(self.difference(row, item, "quantity", texts))
     }
 }

@@ -53,13 +53,18 @@ impl Context<'_> {
             return Ok(None);
         };
         let who = self.firms.survivor(self.workspace, &firm.who, cells.stored)?;
-        Ok(self.firms.firm(&who).filter(|_| who != firm.who).or(Some(firm)))
+        if who == firm.who {
+            return Ok(Some(firm));
+        }
+        Ok(self.firms.firm(&who).or(Some(firm)))
     }
 
     fn named_firm(&mut self, row: &mut RowParser<'_>, cells: &FirmCells<'_>) -> Result<Option<Firm>> {
         let Some(name) = row.text(cells.field) else {
-            let number = cells.number.as_deref();
-            return number.map_or(Ok(None), |number| self.firm_by_number(row, cells, number));
+            return match &cells.number {
+                Some(number) => self.firm_by_number(row, cells, number),
+                None => Ok(None),
+            };
         };
         let record = new_partner(&name, cells.role, cells.country.clone());
         let named = self.firms.named_like(&record, None);
@@ -168,9 +173,9 @@ impl Context<'_> {
         named: &[PartyRef],
     ) -> Result<Option<Firm>> {
         let mut fitting = self.firms.in_series(self.workspace, named, &cells.series())?;
-        if let Some(stored) = cells
-            .stored
-            .filter(|stored| fitting.contains(stored) && self.firms.is_numbered(stored))
+        if let Some(stored) = cells.stored
+            && fitting.contains(stored)
+            && self.firms.is_numbered(stored)
         {
             return Ok(self.firms.firm(stored));
         }
@@ -198,6 +203,8 @@ impl Context<'_> {
         }
     }
 
+    /// The firm with the row's name that fits its number, country and address; else a new partner. A match that rests
+    /// on an assumption gets a warning.
     fn firm_by_name(
         &mut self,
         row: &mut RowParser<'_>,
@@ -218,13 +225,11 @@ impl Context<'_> {
             self.firms.claim(stored, number, seat);
             return Ok(self.firms.firm(stored));
         }
-        let (fitting, likeness) = match cells
-            .address
-            .as_deref()
-            .filter(|_| !self.firms.is_number_of(&named, &name))
-        {
-            Some(address) => self.firms.at_address(self.workspace, fitting, address)?,
-            None => (fitting, Likeness::Possible),
+        let (fitting, likeness) = match &cells.address {
+            Some(address) if !self.firms.is_number_of(&named, &name) => {
+                self.firms.at_address(self.workspace, fitting, address)?
+            }
+            _ => (fitting, Likeness::Possible),
         };
         let found = self.in_role(self.firms.likeliest(&fitting, &cells.country), cells.role)?;
         let who = match &found[..] {
@@ -244,6 +249,7 @@ impl Context<'_> {
         };
         let is_abroad = !cells.country.is_empty() && !["", cells.country.as_str()].contains(&self.firms.country(who));
         let varies = |field: &'static str| self.namesakes.contains(&(field, spelling_key(&name)));
+        // The file has several firms of this name, and the row lacks the cell that tells them apart.
         let is_open =
             number.is_none() && (varies("customer_number") || (seat.is_empty() && varies("customer_country")));
         if (is_abroad || is_open || likeness == Likeness::Doubtful) && matches!(who, PartyRef::Partner(_)) {

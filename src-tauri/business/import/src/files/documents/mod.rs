@@ -50,9 +50,9 @@ pub(super) struct Document {
     pub(super) differences: Option<Vec<ImportChange>>,
     /// A partner that must exist first.
     pub(super) partner: Option<NewPartner>,
-    /// Likewise the shop of a consumer's order.
+    /// The shop of a consumer's order, which must exist first.
     pub(super) shop: Option<Arc<ImportShop>>,
-    /// Likewise its new products.
+    /// The new products that must exist first.
     pub(super) products: Vec<(Subject, ProductDefined)>,
     pub(super) completion: Option<Completion>,
     /// None if there is nothing to sign.
@@ -61,12 +61,13 @@ pub(super) struct Document {
     pub(super) follow_up: Option<Build>,
     /// A consumer's order that is then cancelled or changed on the ledger, as its sale says.
     pub(super) to_align: Option<Subject>,
-    /// Whether the stock counts after its date included it. With an answer it is signed alone, with what follows for them.
+    /// The user's answer whether later stock counts included these goods. A document with an answer is signed alone,
+    /// together with what follows for those counts.
     pub(super) in_count: Option<bool>,
 }
 
 impl Document {
-    /// One that is stored as the file has it.
+    /// A document that is stored as the file has it.
     pub(super) fn unchanged() -> Self {
         Self {
             differences: Some(Vec::new()),
@@ -74,7 +75,7 @@ impl Document {
         }
     }
 
-    /// One that only defines the new products that its rows name.
+    /// A document that only defines the new products that its rows name.
     pub(super) fn of_new_products() -> Self {
         Self {
             build: Some(Box::new(|_| Ok(Vec::new()))),
@@ -82,8 +83,8 @@ impl Document {
         }
     }
 
-    /// One that no import changes. Each `kept` field gets a warning with its stored value, and the document then does
-    /// not count as unchanged.
+    /// A stored document that no import changes. Each `kept` field, in which the file differs, gets a warning with its
+    /// stored value. `None` if there is such a field, since the document then does not count as unchanged.
     pub(super) fn keeping(group: &mut RowGroup<'_>, kept: Vec<(&'static str, String)>) -> Option<Self> {
         let unchanged = kept.is_empty().then(Self::unchanged);
         for (field, stored) in kept {
@@ -95,7 +96,7 @@ impl Document {
         unchanged
     }
 
-    /// One that is refused for a reason that no cell shows.
+    /// A document that is refused for a reason that no cell shows.
     pub(super) fn refused(error: UserError) -> Self {
         Self {
             build: Some(Box::new(move |_| Err(error.clone()))),
@@ -156,7 +157,7 @@ pub(super) struct DocumentPlan {
     pub(super) outcomes: Outcomes,
 }
 
-/// `identical` counts the rows that are stored as the file has them, which those with a conflict are not.
+/// Completes the report with its totals and notes. `identical` counts the rows that are stored as the file has them.
 pub(super) fn summarize(values: &ImportValues, identical: usize, language: Language, report: &mut ImportReport) {
     report.accepted = values.new + values.changed;
     report.refused.order_by_key(|problem| problem.row);

@@ -13,7 +13,7 @@ use systems::supply_chain::records::ProductDefined;
 /// Characters of a title that become the name.
 const MAX_NAME: usize = 100;
 
-/// It follows from the title alone, so that later files and other computers arrive at the same product.
+/// A product number made from the title alone, so that later files and other computers arrive at the same product.
 fn number_for(title: &str) -> String {
     let stem: String = spelling_key(title).chars().filter(char::is_ascii).take(8).collect();
     let digest: String = Hash::of(article_key(title).as_bytes())
@@ -25,8 +25,8 @@ fn number_for(title: &str) -> String {
 }
 
 impl Context<'_> {
-    /// The number of a row's new product. A row with only the customer's number has that, followed by the customer's
-    /// name. The number becomes ours unless other goods have it.
+    /// The number of a row's new product. If the row has only the customer's article number, its product cell reads
+    /// `NUMBER (customer)`. We then adopt that number, unless another product has it.
     pub(super) fn new_number(&self, row: &RowParser<'_>) -> String {
         let written = row.text("product").unwrap_or_default();
         let theirs = row.text("customer_article");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use trade::checks::out_of_bounds;
 use trade::pricing::types::MAX_LINES;
 
-/// Rows that differ in their text can still be one line, or a charge. Up to here the rules decide.
+/// Twice the limit, since rows with different texts may still merge into one line, or be charges.
 const MAX_DISTINCT_ROWS: usize = 2 * MAX_LINES;
 
 /// Whether a cell of quantities orders anything. An order form may list a whole catalogue.
@@ -13,7 +13,7 @@ pub(in crate::files) fn is_ordered(quantity: &str) -> bool {
     quantity.contains(|digit: char| matches!(digit, '1'..='9'))
 }
 
-/// The refusal of such an order. Each item is what keeps a row from being added to another.
+/// Refuses an order with too many distinct rows. `rows` yields a key for each row; rows with equal keys are one line.
 pub(in crate::files) fn refusal<T: Ord>(rows: impl Iterator<Item = T>) -> Option<Document> {
     let mut distinct = BTreeSet::new();
     for row in rows {

@@ -13,6 +13,7 @@ use trade::shipments::types::PackingList;
 pub(in crate::files) struct PackedForOrders(BTreeMap<(Vec<String>, Subject), i64>);
 
 impl PackedForOrders {
+    /// Counts a packing list, and warns of the part of it that exceeds the open quantity.
     pub(in crate::files) fn add(&mut self, draft: &PackingDraft, list: &PackingList, row: &mut RowParser<'_>) {
         let mut excess = Vec::new();
         for goods in &draft.goods {

@@ -9,7 +9,7 @@ pub(in crate::files) struct ListedProduct {
     pub(in crate::files) product: Product,
     /// The lot numbers of its rows.
     pub(in crate::files) numbers: BTreeSet<String>,
-    /// The row that answers for the lots which no row names.
+    /// The row to which the lots that no row names are attributed.
     pub(in crate::files) row_of_rest: u32,
     pub(in crate::files) on_shelf: i64,
     /// What has left without a lot. The lots include it until all of them are counted.

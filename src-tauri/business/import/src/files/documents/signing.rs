@@ -24,13 +24,15 @@ use workspace::signing::types::SignResult;
 /// Rows that are checked or signed at once, unless one document has more.
 const BATCH_ROWS: usize = 100;
 
-/// Splits documents into those that are signed together. A packing takes its goods from what the one before has left.
+/// Splits documents into batches that are signed together. A packing list is signed alone, since it takes its goods
+/// from the stock that the previous list has left. So is a document with an answer about stock counts.
 pub(in crate::files) fn batches(sheet: SheetKind, documents: &[Document]) -> impl Iterator<Item = &[Document]> {
     let longest = documents.iter().map(|document| document.rows.len()).max().unwrap_or(1);
-    let chunks = documents.chunks(match sheet {
+    let size = match sheet {
         SheetKind::Packing => 1,
         _ => (BATCH_ROWS / longest.max(1)).max(1),
-    });
+    };
+    let chunks = documents.chunks(size);
     chunks.flat_map(|chunk| chunk.chunk_by(|one, next| one.in_count.is_none() && next.in_count.is_none()))
 }
 
@@ -58,7 +60,8 @@ pub(in crate::files) fn keep_valid(
     Ok(documents)
 }
 
-/// The records of these documents, after those of their partners that are new or incomplete.
+/// The records of these documents. Each is preceded by the records that create or complete its partner, shop and
+/// products, once for the whole batch.
 pub(in crate::files) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Result<Vec<Change>> {
     let mut changes = Vec::new();
     let mut partners = BTreeSet::new();
@@ -99,7 +102,7 @@ pub(in crate::files) fn changes_of(workspace: &Workspace, documents: &[Document]
     Ok(changes)
 }
 
-/// What the user has said of the counts after a batch.
+/// The user's answer whether later stock counts included the goods of a batch.
 fn in_count(batch: &[Document]) -> Option<bool> {
     batch.first()?.in_count
 }

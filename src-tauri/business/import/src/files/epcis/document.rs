@@ -5,7 +5,8 @@
 
 use crate::event_goods;
 use crate::event_goods::steps::GoodsPlan;
-use crate::files::report::remark::Remark;
+use crate::files::check::ALREADY_EXISTS;
+use crate::files::report::remark::{Remark, row_problem};
 use crate::files::rows::parsed::ValidRow;
 use crate::files::source::ImportFile;
 use crate::files::types::ImportReport;
@@ -74,7 +75,7 @@ pub(in crate::files) fn read(bytes: &[u8]) -> ParsedDocument {
     parsed
 }
 
-/// The goods that a document comes to; none if it has errors or the user wants its events alone.
+/// Plans the products and lots that a document describes; none if it has errors or the user wants its events alone.
 pub(in crate::files) fn plan_goods(
     workspace: &Workspace,
     document: &ParsedDocument,
@@ -111,10 +112,13 @@ pub(in crate::files) fn mark_retractions(workspace: &Workspace, mut events: Vec<
             continue;
         }
         let stored = pending.find(&subject)?.filter(|found| !found.entry.state.is_vacant());
-        let stored = stored.map(|found| !found.records.iter().any(|record| is_declaration(&record.payload)));
-        let earlier = is_active.insert(subject, false);
+        let is_active_on_ledger =
+            stored.map(|found| !found.records.iter().any(|record| is_declaration(&record.payload)));
+        let is_active_in_file = is_active.insert(subject, false);
+        // An event is retracted only once, on the ledger or in this document.
+        let retracts = is_active_on_ledger.or(is_active_in_file) == Some(true) && is_active_in_file != Some(false);
         if let Payload::EventCaptured(event) = &mut row.payload {
-            event.retracts = (stored.or(earlier) == Some(true) && earlier != Some(false)).then_some(true);
+            event.retracts = retracts.then_some(true);
         }
     }
     Ok(events)
@@ -123,19 +127,13 @@ pub(in crate::files) fn mark_retractions(workspace: &Workspace, mut events: Vec<
 /// Rejects the whole document in the report if an event violates a ledger rule, and returns whether it did. An existing
 /// event is not an error: documents may repeat events.
 pub(in crate::files) fn reject_whole_document(report: &mut ImportReport, language: Language) -> bool {
-    if report.accepted == 0
-        || report
-            .refused
-            .iter()
-            .all(|problem| problem.code == "shared.already-exists")
-    {
+    let has_only_repeats = report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS);
+    if report.accepted == 0 || has_only_repeats {
         return false;
     }
     let accepted = std::mem::take(&mut report.accepted).to_string();
     let remark = Remark::new("/", &accepted, "import.epcis.whole");
-    report
-        .refused
-        .insert(0, crate::files::report::remark::row_problem(0, "", &remark, language));
+    report.refused.insert(0, row_problem(0, "", &remark, language));
     true
 }
 

@@ -1,5 +1,5 @@
-//! Gives a partner the number, country and address that an order states and it lacks, so that a later file cannot match
-//! it to a namesake.
+//! Completes a partner with the number, country and address that an order states, so that a later file cannot confuse
+//! the partner with a namesake.
 
 use base::error::Result;
 use ledger::Subject;
@@ -19,15 +19,18 @@ pub(in crate::files) struct Completion {
     pub(in crate::files) address: Option<String>,
 }
 
-/// Otherwise its number is part of its subject, and its address would be published.
+/// Only a sealed partner can be completed. Any other has its number in its subject, and its address would be published.
 pub(in crate::files) fn is_sealed(partner: &PartnerNamed) -> bool {
     partner.id.is_some() && partner.profile.is_unlisted()
 }
 
-/// The partner with what it lacks.
+/// The partner with the stated number, and with the stated country and address where it has none.
 pub(in crate::files) fn completed(partner: &PartnerNamed, stated: &[&Completion]) -> PartnerNamed {
     let mut whole = partner.clone();
-    for completion in stated.iter().filter(|_| is_sealed(partner)) {
+    if !is_sealed(partner) {
+        return whole;
+    }
+    for completion in stated {
         if let Some(number) = &completion.number {
             whole.number.clone_from(number);
         }

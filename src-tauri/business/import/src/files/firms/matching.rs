@@ -44,7 +44,7 @@ struct KnownParty {
     is_numbered: bool,
     /// Read when a row needs them.
     roles: Option<Vec<Role>>,
-    /// The firm of this file that it stands for, by its number or row.
+    /// The number or row of the file that was matched to this firm.
     claimant: Option<String>,
     /// Set if this file creates it.
     new: Option<Box<NewPartner>>,
@@ -158,7 +158,7 @@ impl PartnerDirectory {
         who
     }
 
-    /// The firm that a row gets: the survivor of a duplicate, or the `stored` firm if that is the same.
+    /// Follows a merged duplicate to the partner that survived. The `stored` firm is kept if it leads to the same one.
     pub(in crate::files) fn survivor(
         &self,
         workspace: &Workspace,
@@ -230,7 +230,7 @@ impl PartnerDirectory {
         Ok(self.likeliest(&found, ""))
     }
 
-    /// Whether a name is a slip or a longer or shorter form of a firm's.
+    /// Whether `name` is the firm's name misspelt, lengthened or shortened.
     pub(in crate::files) fn resembles(&self, who: &PartyRef, name: &str) -> bool {
         let stated = FirmName::new(name);
         let mut texts = self.firms.get(who).into_iter().flat_map(|known| known.name.texts());
@@ -238,7 +238,7 @@ impl PartnerDirectory {
     }
 
     /// The firms with one of the names of `named`, and those that were renamed since.
-    /// If the row has a `number`, which no partner has, those with a number of the user's are other firms.
+    /// `number` is the row's number if no partner has it. A partner that the user has numbered is then another firm.
     pub(in crate::files) fn named_like(&self, named: &PartnerNamed, number: Option<&str>) -> Vec<PartyRef> {
         let keys = name_keys(&named.profile.name);
         let by_name = keys.filter_map(|key| self.by_key.get(&key)).flatten();
@@ -298,7 +298,8 @@ impl PartnerDirectory {
         for who in firms {
             let likeness = self.particulars(workspace, &who)?.likeness(&stated);
             if likeness > best {
-                (best, found) = (likeness, vec![who]);
+                best = likeness;
+                found = vec![who];
             } else if likeness == best {
                 found.push(who);
             }
@@ -321,8 +322,8 @@ impl PartnerDirectory {
         Ok(unread.insert(all))
     }
 
-    /// Notes which firm of the file a known one stands for, so that no namesake gets it too. Returns whether the claimant
-    /// is new.
+    /// Reserves a known firm for `claimant`, a number or row of the file, so that no namesake is matched to it too, and
+    /// fills in a missing country. Returns whether this is the firm's first claim.
     pub(in crate::files) fn claim(&mut self, who: &PartyRef, claimant: Option<&str>, country: &str) -> bool {
         let Some(known) = self.firms.get_mut(who) else {
             return false;
@@ -346,12 +347,12 @@ impl PartnerDirectory {
         self.firms.get(who).is_some_and(|known| known.is_numbered)
     }
 
-    /// Whether it had a number of the user's before this file.
+    /// Whether the user had given the firm a number before this file.
     pub(in crate::files) fn was_numbered(&self, who: &PartyRef) -> bool {
         (self.firms.get(who)).is_some_and(|known| known.is_numbered && known.new.is_none())
     }
 
-    /// Whether it is a partner without a number of the user's.
+    /// Whether the firm is a partner to which the user has given no number.
     pub(in crate::files) fn is_known_by_name(&self, who: &PartyRef) -> bool {
         matches!(who, PartyRef::Partner(_)) && !self.is_numbered(who)
     }
@@ -417,9 +418,10 @@ impl PartnerDirectory {
             Entry::Vacant(new) => new.insert(partner_id(node::random()?)),
         };
         let subject = SubjectType::Partner
-            .subject(&us, id)
+            .subject(us, id)
             .map_err(|_| ErrorCode::BadSubject.with("value", &id))?;
-        (record.id, record.profile.visibility) = (Some(id.clone()), Some(Visibility::Unlisted));
+        record.id = Some(id.clone());
+        record.profile.visibility = Some(Visibility::Unlisted);
         Ok(NewPartner { subject, record })
     }
 }

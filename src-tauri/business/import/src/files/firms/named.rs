@@ -74,6 +74,7 @@ fn normalised_name(name: &str) -> String {
     if key.is_empty() { name.to_owned() } else { key }
 }
 
+/// The country of a firm's place, unless its legal form does not exist there; then the likeliest of `countries`.
 /// Goods for a Dutch B.V. often leave the train in Germany, which has no such legal form.
 fn home_country(countries: &[&str], of_place: String) -> String {
     match countries.first() {
@@ -122,7 +123,8 @@ impl RowParser<'_> {
         Some(spelling::spelling_key(&address))
     }
 
-    /// The country of this row's firm. A place makes no namesake, since firms use the ports of other countries.
+    /// The country of this row's firm: as the row states it, else as other rows do, else as its first place suggests.
+    /// A place in another country does not make it a second firm, since firms use foreign ports.
     fn country_of(&self, side: &ShipmentSide, mentioned: &MentionedPartner) -> (Option<String>, FirmClues) {
         let stated = self.stated_country(side);
         let suggested = self
@@ -151,10 +153,10 @@ impl RowParser<'_> {
     }
 
     fn country_at(&self, field: &str) -> Option<String> {
-        self.conventions
-            .place(&self.text(field)?, self.conventions.locode_fields.contains(field))
-            .0
-            .country
+        let (place, _) = self
+            .conventions
+            .place(&self.text(field)?, self.conventions.locode_fields.contains(field));
+        place.country
     }
 
     /// The partner of the firm's name.
@@ -182,7 +184,8 @@ impl RowParser<'_> {
         }
         let named = || Box::new(new_partner(&mentioned.name, side.role, String::new()));
         let mut partner = PartnerNamed::clone(mentioned.partner.get_or_init(named));
-        (partner.profile.roles, partner.profile.country) = (vec![side.role], country.unwrap_or_default());
+        partner.profile.roles = vec![side.role];
+        partner.profile.country = country.unwrap_or_default();
         let number = derived_number(&partner, clues.is_namesake.into());
         let Ok(subject) = SubjectType::Partner.subject(&importer.party, &number) else {
             self.add_error(side.name_field, &name, "shared.subject-long");

@@ -60,7 +60,8 @@ pub(super) fn currency_fields(group: &RowGroup<'_>) -> &'static [&'static str] {
     if is_foreign { &FOREIGN_FIELDS } else { &MONEY_FIELDS }
 }
 
-/// Spreadsheets calculate with more decimals than they show, but in a text these mean a misread separator.
+/// A cell's amount in minor units. Extra decimals are normal in a calculated cell, but in a text cell they suggest a
+/// misread separator and get a warning.
 fn signed_amount(row: &mut RowParser<'_>, field: &'static str, currency: &str) -> Option<i128> {
     let text = row.text(field)?;
     // The accounting format shows zero as a dash.
@@ -116,7 +117,8 @@ fn tax_of(row: &mut RowParser<'_>, currency: &str, amount: Option<i128>) -> Opti
     }
 }
 
-/// The amount with its tax. Whether it includes that is told by its header, by what is `accounted` for, or by the user.
+/// The invoice's amount including tax. Whether the listed amount includes tax is told by its header, by `accounted`
+/// (the sum of what is open, credited and paid), or else by the user.
 fn with_tax(
     group: &mut RowGroup<'_>,
     currency: &str,
@@ -151,7 +153,7 @@ fn with_tax(
     Some(if is_added { gross } else { amount })
 }
 
-/// A day that is still to come is a plan.
+/// Whether the column for the day of payment marks the row as paid. A future day is only a planned payment.
 fn is_marked_paid(context: &Context<'_>, row: &mut RowParser<'_>) -> bool {
     match row.text("paid_on") {
         Some(text) if is_yes(&text) || is_word(row.sheet, "paid", &text) => true,
@@ -160,7 +162,8 @@ fn is_marked_paid(context: &Context<'_>, row: &mut RowParser<'_>) -> bool {
     }
 }
 
-/// Beside figures of what is paid or open, a day of payment may be that of a part, and settles nothing.
+/// Whether each row is paid. If the list `has_figures` for what is paid or open, a day of payment may belong to a
+/// partial payment, and so does not mark the row as paid.
 fn settlements(context: &Context<'_>, group: &mut RowGroup<'_>, has_figures: bool) -> Vec<Settlement> {
     let lists_payments = context.header("paid").is_some()
         || context.header("balance").is_none()
@@ -187,7 +190,7 @@ fn settlements(context: &Context<'_>, group: &mut RowGroup<'_>, has_figures: boo
     all
 }
 
-/// Without a yes, the invoice is refused for its figures.
+/// Asks whether the invoice was really overpaid. Unless the user says yes, its figures are refused.
 fn confirms_overpayment(group: &RowGroup<'_>) -> bool {
     let row = &group.rows[0];
     let answer = row.answers.ask(Question {
@@ -222,13 +225,11 @@ pub(super) fn read(
     };
     let accounted = sums.balance.map(|balance| balance + sums.credited + sums.received());
     sums.amount = with_tax(group, listed_in, &amounts, accounted);
-    let states = settlements(context, group, sums.balance.or(sums.paid).is_some());
+    let has_figures = sums.balance.is_some() || sums.paid.is_some();
+    let states = settlements(context, group, has_figures);
     let is_uniform = states.iter().all(|state| *state == states[0]);
-    if !is_uniform
-        && sums.balance.or(sums.paid).is_none()
-        && !states.contains(&Settlement::Unknown)
-        && !amounts.contains(&None)
-    {
+    // If only some rows are marked as paid, their share of the total is what was paid.
+    if !is_uniform && !has_figures && !states.contains(&Settlement::Unknown) && !amounts.contains(&None) {
         let settled = amounts
             .iter()
             .zip(&states)
@@ -246,7 +247,10 @@ pub(super) fn read(
     if group.has_errors() {
         return None;
     }
-    if let Some(overpaid) = sums.as_overpaid().filter(|_| !is_credit && confirms_overpayment(group)) {
+    if let Some(overpaid) = sums.as_overpaid()
+        && !is_credit
+        && confirms_overpayment(group)
+    {
         sums = overpaid;
     }
     let days = group
@@ -336,6 +340,7 @@ impl Sums {
     /// The total and what is paid of it, or the field and code of an error.
     fn settle(mut self, state: Settlement, is_credit: bool) -> Result<(i64, i64), (&'static str, &'static str)> {
         let deducted = self.credited + self.received();
+        // A credit or payment without an invoice amount is entered as a negative amount.
         let is_unallocated = self
             .balance
             .map_or(self.credited > 0, |balance| balance < 0 && balance == -deducted);

@@ -11,7 +11,7 @@ use formats::table::Table;
 struct Factors<'a> {
     left: &'a [Decimal],
     right: &'a [Decimal],
-    /// Their headers say so.
+    /// Their headers name them as quantity and price.
     is_named: bool,
 }
 
@@ -32,6 +32,7 @@ impl Factors<'_> {
     }
 }
 
+/// Every pair of unread numeric columns; only the pairs named as quantity and price, if there are any.
 fn all_factors<'a>(table: &Table, columns: &'a Columns<'_>) -> Vec<Factors<'a>> {
     let operands = columns.operands();
     let fields = |column: usize| SheetKind::Orders.fields_of(&table.headers[column]);

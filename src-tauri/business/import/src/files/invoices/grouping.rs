@@ -1,4 +1,5 @@
-//! Gathers the rows of each invoice. Its further rows repeat its number or leave its head empty.
+//! Groups a sheet's rows by invoice. The further rows of an invoice repeat its number, or leave its head (the firm and
+//! the date) empty.
 
 use super::{empty_amounts, payments, repeats, supplier};
 use crate::files::documents::context::Context;
@@ -26,7 +27,8 @@ pub(super) fn position(table: &Table, row: &RowParser<'_>) -> usize {
     table.rows.partition_point(|(line, _)| *line < row.line)
 }
 
-/// Whether a row without a head names an item of its own under that of `head`, which a total does not.
+/// Whether a row without firm and date is a further line of the invoice in `head`, rather than a total: it has a text
+/// or a due date of its own.
 fn names_item(table: &Table, columns: &[usize], head: &RowParser<'_>, row: &RowParser<'_>) -> bool {
     let above = &table.rows[position(table, head)].1;
     let own = &table.rows[position(table, row)].1;
@@ -40,7 +42,8 @@ fn names_item(table: &Table, columns: &[usize], head: &RowParser<'_>, row: &RowP
     (columns.iter().any(is_item) || row.given_text("due_date").is_some()) && !own.texts().any(has_total_label)
 }
 
-/// Each supplier has its own numbers, and an invoice may have a share on each of its purchases.
+/// What the rows of one invoice have in common. For a supplier's invoice the key includes the supplier, since each has
+/// its own numbers, and the purchase, since the invoice may have a share on several.
 fn key(row: &RowParser<'_>) -> Option<String> {
     let number = row.text("number")?;
     if row.sheet == SheetKind::Invoices {
@@ -51,7 +54,7 @@ fn key(row: &RowParser<'_>) -> Option<String> {
     fills_any(row, &FIRM_FIELDS).then(|| format!("{}\n{}", article_key(&number), spelling_key(&owner.concat())))
 }
 
-/// The invoices in the order of the sheet. Afterwards each amount of one is the sum of its rows.
+/// The invoices in the order of the sheet. Repeated totals are emptied, so that an invoice's rows can be added up.
 pub(in crate::files) fn group<'a>(context: &Context<'_>, mut rows: Vec<RowParser<'a>>) -> Vec<RowGroup<'a>> {
     let file = context.file;
     let ImportContent::Sheet(sheet, table) = &file.content else {
@@ -63,12 +66,13 @@ pub(in crate::files) fn group<'a>(context: &Context<'_>, mut rows: Vec<RowParser
     }
     let columns = Columns::new(*sheet, table, &file.mapping);
     let item_columns = Vec::from_iter(columns.unread().into_iter().chain(columns.column_of("remarks")));
-    // A value for all rows is in those without a head too.
+    // A default fills every row, so it cannot show that a row begins an invoice.
     let mut head_fields = Vec::from_iter(FIRM_FIELDS.into_iter().chain(["date"]));
     head_fields.retain(|field| !file.mapping.defaults.contains_key(*field));
     let sums = bare_totals::WordedSums::find(table, &columns);
     let mut groups = Vec::<RowGroup<'a>>::new();
     let mut places = BTreeMap::new();
+    // The position of the previous row's group, and that row's line.
     let mut previous: Option<(usize, u32)> = None;
     for mut row in rows {
         let is_headless = !fills_any(&row, &head_fields);

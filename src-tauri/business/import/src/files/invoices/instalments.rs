@@ -15,8 +15,9 @@ const VALUE: &str = "all";
 
 #[derive(Default)]
 pub(in crate::files) struct Instalments {
-    /// Those of settled rows too.
+    /// All due dates, including those of settled rows.
     days: BTreeSet<NaiveDate>,
+    /// The open amount by due date, in minor units.
     open: BTreeMap<NaiveDate, i128>,
 }
 
@@ -46,8 +47,8 @@ impl Instalments {
     }
 }
 
-/// The entries of a new invoice. The user says whether instalments are wanted apart.
-/// One on a purchase may not be divided, since it has one share of that purchase and of its deposit.
+/// A new invoice as one entry or, if the user wants that, as one for each open instalment. An invoice on a purchase
+/// may not be divided, since it has a single share of that purchase and of its deposit.
 pub(super) fn entries(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,

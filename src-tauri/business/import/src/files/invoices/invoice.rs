@@ -1,5 +1,5 @@
-//! Reads an invoice of a list of those that were issued before the firm used Sealroad. The reader of suppliers' invoices
-//! shares all but the records.
+//! Reads a sales invoice that was issued before the firm used Sealroad. The reader of suppliers' invoices shares the
+//! parsing and comparing, but builds other records.
 
 use super::instalments::{self, Instalments};
 use super::{amounts, grouping, repeats};
@@ -65,7 +65,7 @@ pub(in crate::files) struct StoredInvoice {
     pub(in crate::files) open: i64,
 }
 
-/// The sum of a firm or currency, which has no date.
+/// Whether a row is the subtotal of a firm or currency: it has no date, and either no name or a label such as "Total".
 fn is_subtotal(row: &RowParser<'_>, firm: &str) -> bool {
     let has_label = |field: &str| {
         let key = spelling_key(&row.text(field).unwrap_or_default());
@@ -143,7 +143,7 @@ pub(in crate::files) fn read_kind(
         return None;
     }
     let kind = document_kind(group.first(), side);
-    if status != Status::Order || kind == "other" {
+    if status != Status::Order || kind == DocumentKind::Other {
         status.leave_out(group);
         context.note("import.no-invoices", group.id.clone());
         return None;
@@ -154,7 +154,7 @@ pub(in crate::files) fn read_kind(
     if group.rows.len() > 1 {
         context.note("import.invoice-rows-joined", group.id.clone());
     }
-    Some(kind == "credit" || reduces_debt(group.first()))
+    Some(kind == DocumentKind::CreditNote || reduces_debt(group.first()))
 }
 
 /// Ledgers write amounts without a sign, and beside them the side of the account. `平` marks one that is settled.
@@ -164,11 +164,11 @@ fn reduces_debt(row: &mut RowParser<'_>) -> bool {
         return side == AccountSide::Reducing;
     }
     let is_unknown = text != "平" && row.given_text("debit_credit").is_some();
-    is_unknown
-        && row
-            .ask("debit_credit", "document-type", &text, &["invoice", "credit"])
-            .as_deref()
-            == Some("credit")
+    if !is_unknown {
+        return false;
+    }
+    let answer = row.ask("debit_credit", "document-type", &text, &["invoice", "credit"]);
+    answer.as_deref() == Some("credit")
 }
 
 /// Leaves out a new row without an amount, and says whether it did.
@@ -180,8 +180,15 @@ pub(in crate::files) fn skips_empty(context: &mut Context<'_>, row: &RowParser<'
     read.total == 0
 }
 
-/// `invoice`, `credit` or `other`.
-fn document_kind(row: &mut RowParser<'_>, side: OtherSide) -> String {
+#[derive(PartialEq, Eq)]
+enum DocumentKind {
+    Invoice,
+    CreditNote,
+    Other,
+}
+
+/// Reads the column of document types, and asks about an unknown word.
+fn document_kind(row: &mut RowParser<'_>, side: OtherSide) -> DocumentKind {
     let is_invoice = |text: &str| match side {
         OtherSide::Customer => money::is_among(INVOICE_WORDS, text),
         // A debit note is a charge if the supplier wrote it, and a credit if we did.
@@ -190,29 +197,33 @@ fn document_kind(row: &mut RowParser<'_>, side: OtherSide) -> String {
                 || (money::is_among(INVOICE_WORDS, text) && !money::is_among("debitnote dr", text))
         }
     };
-    let kind = match row.given_text("document_type") {
-        Some(text) if keywords::is_word(row.sheet, "credit-note", &text) => Some("credit".to_owned()),
+    let answer = match row.given_text("document_type") {
+        Some(text) if keywords::is_word(row.sheet, "credit-note", &text) => return DocumentKind::CreditNote,
         Some(text) if !is_invoice(&text) => {
             row.ask("document_type", "document-type", &text, &["invoice", "credit", "other"])
         }
         _ => None,
     };
-    kind.unwrap_or_else(|| "invoice".to_owned())
+    match answer.as_deref() {
+        Some("credit") => DocumentKind::CreditNote,
+        Some("other") => DocumentKind::Other,
+        _ => DocumentKind::Invoice,
+    }
 }
 
 fn stored_invoice(context: &Context<'_>, number: &str) -> Result<Option<InvoiceSheet>> {
     let workspace = context.workspace;
-    match SubjectType::Invoice.subject(&workspace.party(), number) {
-        Ok(subject)
-            if workspace
-                .pending()
-                .state(&subject)?
-                .is_some_and(|state| !state.is_vacant()) =>
-        {
-            read_invoice(&workspace.pending(), &subject).map(Some)
-        }
-        _ => Ok(None),
+    let Ok(subject) = SubjectType::Invoice.subject(&workspace.party(), number) else {
+        return Ok(None);
+    };
+    if workspace
+        .pending()
+        .state(&subject)?
+        .is_none_or(|state| state.is_vacant())
+    {
+        return Ok(None);
     }
+    read_invoice(&workspace.pending(), &subject).map(Some)
 }
 
 pub(in crate::files) fn read_firm(
@@ -276,6 +287,8 @@ pub(in crate::files) fn read_figures(
     }))
 }
 
+/// The invoice date and the due date. A missing due date follows from the row's payment terms, else from the partner's
+/// usual terms, and is otherwise the invoice date.
 fn read_dates(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
@@ -314,12 +327,16 @@ fn usual_due_day(usual: &CustomerTerms, invoiced: NaiveDate) -> Option<NaiveDate
     };
     let mut days = 0;
     for part in schedule.iter().filter(|part| !part.due.is_advance()) {
-        days = days.max((part.due == PaymentTrigger::Net).then_some(part.days)?);
+        if part.due != PaymentTrigger::Net {
+            return None;
+        }
+        days = days.max(part.days);
     }
     invoiced.checked_add_days(Days::new(days.into()))
 }
 
-/// Another amount is an error, as the given `differences` are. Other dates and payments are only named.
+/// Compares rows with their stored invoice. A different amount is reported together with the given `differences`.
+/// A different date or open amount only gets a warning.
 pub(in crate::files) fn compare(
     context: &Context<'_>,
     group: &mut RowGroup<'_>,

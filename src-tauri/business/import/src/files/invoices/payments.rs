@@ -17,6 +17,7 @@ fn only_deducts(row: &RowParser<'_>) -> bool {
         && (has_figure(row, "paid") || has_figure(row, "credited"))
 }
 
+/// Whether the row's account side or document type says that it reduces the debt.
 fn is_marked(row: &RowParser<'_>) -> bool {
     let side = row
         .text("debit_credit")
@@ -35,7 +36,7 @@ fn is_negative(row: &RowParser<'_>) -> bool {
     })
 }
 
-/// Puts the invoice's own row first, and makes the others fit it.
+/// Sorts an invoice's payment and credit rows after its lines, and rewrites their cells as deductions from it.
 pub(super) fn deduct(group: &mut RowGroup<'_>) {
     let is_invoice =
         |row: &RowParser<'_>| row.cell("date").is_some() && !is_marked(row) && !only_deducts(row) && !is_negative(row);
@@ -84,16 +85,16 @@ pub(super) fn deduct(group: &mut RowGroup<'_>) {
             row.replace_cell(field, None);
         }
     }
-    // An open amount that is not the one before the payments stays, and has to agree with them.
-    for row in lines
-        .iter_mut()
-        .filter(|row| has_deductions && row.text("balance") == row.text("amount"))
-    {
-        row.replace_cell("balance", None);
+    // An open amount that equals the line's amount dates from before the payments, so it is dropped. Any other stays,
+    // and has to agree with the payments.
+    for row in lines {
+        if has_deductions && row.text("balance") == row.text("amount") {
+            row.replace_cell("balance", None);
+        }
     }
 }
 
-/// Only the other cells of its column say what `1.250` is.
+/// Whether the amount is ambiguous, like `1.250`. Only the other cells of its column tell the decimal mark.
 fn needs_its_column(row: &RowParser<'_>) -> bool {
     let text = row
         .cell("amount")

@@ -33,7 +33,7 @@ struct Sheet<'a> {
     telling: Vec<usize>,
     /// The fields that differ within some invoice, and so belong to its rows.
     of_rows: BTreeSet<&'static str>,
-    /// Keeps an answer from lists with other headers.
+    /// A digest of the headers, so that a remembered answer applies only to lists with this layout.
     layout: String,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn count_once<'a>(table: &'a Table, columns: &'a Columns<'a>, groups:
         .operands()
         .into_iter()
         .partition(|(_, values)| counts_rows(values));
-    let mute = Vec::from_iter(
+    let ignored = Vec::from_iter(
         counters
             .iter()
             .map(|(column, _)| *column)
@@ -62,7 +62,7 @@ pub(super) fn count_once<'a>(table: &'a Table, columns: &'a Columns<'a>, groups:
         columns,
         operands: operands.into_iter().map(|(_, values)| values).collect(),
         telling: (0..table.headers.len())
-            .filter(|column| !mute.contains(column))
+            .filter(|column| !ignored.contains(column))
             .collect(),
         of_rows: BTreeSet::new(),
         layout: headers.chars().rev().take(8).collect(),
@@ -80,6 +80,7 @@ pub(super) fn count_once<'a>(table: &'a Table, columns: &'a Columns<'a>, groups:
     }
 }
 
+/// Whether every row has a due date of its own.
 fn has_instalments(group: &RowGroup<'_>) -> bool {
     BTreeSet::from_iter(group.rows.iter().filter_map(|row| row.text("due_date"))).len() == group.rows.len()
 }
@@ -139,13 +140,15 @@ impl Sheet<'_> {
             .repeated(group, "amount")
             .or_else(|| self.repeated(group, "balance"));
         let has_lines = total.is_some_and(|total| self.has_lines(group, total));
-        let Some(adds_doubles) = (if has_lines {
+        let adds_doubles = if has_lines {
             Some(false)
         } else {
             self.settle_doubles(group)
-        }) else {
+        };
+        let Some(adds_doubles) = adds_doubles else {
             return;
         };
+        // By field, whether its repeated figure counts once (true) or is added up (false).
         let mut decided = BTreeMap::new();
         for field in FIELDS {
             let is_rate = field == "tax"
@@ -168,8 +171,10 @@ impl Sheet<'_> {
                 return;
             };
             decided.insert(field, is_once);
-            let filled = group.rows.iter_mut().filter(|row| is_once && row.cell(field).is_some());
-            filled.skip(1).for_each(|row| row.replace_cell(field, None));
+            if is_once {
+                let filled = group.rows.iter_mut().filter(|row| row.cell(field).is_some());
+                filled.skip(1).for_each(|row| row.replace_cell(field, None));
+            }
         }
     }
 
@@ -250,8 +255,9 @@ impl Sheet<'_> {
         }
         if is_open {
             refuse_rows(group);
+            return None;
         }
-        (!is_open).then_some(adds_doubles)
+        Some(adds_doubles)
     }
 }
 

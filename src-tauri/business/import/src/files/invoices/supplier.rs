@@ -38,11 +38,8 @@ pub(in crate::files) fn ask_about_signs(rows: &mut [RowParser<'_>]) {
         return;
     }
     for row in rows {
-        if row
-            .ask_of_column(field, "debt-sign", &["invoices", "credits"])
-            .as_deref()
-            == Some("invoices")
-        {
+        let answer = row.ask_of_column(field, "debt-sign", &["invoices", "credits"]);
+        if answer.as_deref() == Some("invoices") {
             for signed in ["amount", "balance", "foreign_amount", "foreign_balance"] {
                 if !row.negative.remove(signed) {
                     row.negative.insert(signed);
@@ -93,9 +90,8 @@ fn clash(
         let mut notes = entries
             .iter()
             .filter(|entry| entry.kind == EntryKind::CreditNote.name());
-        return Ok(notes
-            .any(|note| spelling_key(&note.reference) == number)
-            .then_some("import.credit-entered"));
+        let is_entered = notes.any(|note| spelling_key(&note.reference) == number);
+        return Ok(is_entered.then_some("import.credit-entered"));
     }
     let mut days = known.iter().filter_map(|invoice| invoice.day.parse::<NaiveDate>().ok());
     if days.all(|day| (day - read.day).num_days().abs() > payables::SAME_SERIES_DAYS) {
@@ -106,7 +102,7 @@ fn clash(
     Ok((is_elsewhere && !shares.is_empty()).then_some("import.invoice-elsewhere"))
 }
 
-/// A new invoice. One that we have, from whichever source, is only compared.
+/// Reads a supplier's invoice. An invoice that is already stored, from whichever source, is only compared.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let Some(is_credit) = invoice::read_kind(context, group, OtherSide::Supplier) else {
         return Ok(None);
@@ -192,7 +188,7 @@ fn build(holder: Subject, entries: Vec<Entry>) -> Build {
     })
 }
 
-/// The invoice and its payment, which takes the invoice's day.
+/// The invoice and its payment. A payment that is undated, or dated before the invoice, takes the invoice's day.
 fn entry(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
@@ -231,10 +227,8 @@ fn entry(
         deposit: purchase.map(|_| deposit),
     };
     let paid_on = read.paid_on.map_or(read.day, |day| day.max(read.day));
-    Ok((
-        input,
-        (read.paid > deposit).then(|| (paid_on.to_string(), read.paid - deposit)),
-    ))
+    let payment = (read.paid > deposit).then(|| (paid_on.to_string(), read.paid - deposit));
+    Ok((input, payment))
 }
 
 /// Our standing purchase from this supplier that the row names. A member enters its invoices on a purchase itself.

@@ -29,16 +29,17 @@ pub(crate) fn start(
             check_mapping(*sheet, &table.headers, mapping)?
         }
     }
-    if let ImportContent::Sheet(sheet, _) = &job.file().content
-        && let Some(cell) = corrections.iter().find(|cell| {
+    if let ImportContent::Sheet(sheet, _) = &job.file().content {
+        let is_known = |name: &str| {
             if is_shop {
-                shops::fields().all(|field| field != cell.field)
+                shops::fields().any(|field| field == name)
             } else {
-                sheet.public_field(&cell.field).is_none()
+                sheet.public_field(name).is_some()
             }
-        })
-    {
-        return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
+        };
+        if let Some(cell) = corrections.iter().find(|cell| !is_known(&cell.field)) {
+            return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
+        }
     }
     crate::history::undo_job::require_idle(workspace)?;
     let mut file = job.file();
@@ -48,7 +49,9 @@ pub(crate) fn start(
     let gaps = if is_as_previewed {
         job.gaps.clone()
     } else {
-        mapping.iter().for_each(|mapping| file.set_mapping(mapping.clone()));
+        if let Some(mapping) = &mapping {
+            file.set_mapping(mapping.clone());
+        }
         Gaps::of(&plan::plan_import(workspace, &file, &corrections, job.language)?)
     };
     let is_all_or_nothing = is_all_or_nothing || file.options.is_all_or_nothing;

@@ -71,7 +71,7 @@ impl PlanBasis {
 pub(super) struct ImportJob {
     pub(super) file: Mutex<ImportFile>,
     pub(super) language: Language,
-    /// Those of the preview.
+    /// The open questions and refused rows that the preview found.
     gaps: Gaps,
     pub(super) progress: Mutex<ImportProgress>,
     cancelled: AtomicBool,

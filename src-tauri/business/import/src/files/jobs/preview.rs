@@ -81,7 +81,8 @@ pub(crate) fn preview(
     let mut job = ImportJob::new(file, language, reported.ready_count());
     job.gaps = Gaps::of(&plan);
     *job.plan.lock() = basis.map(|basis| (basis, plan));
-    (preview.import, preview.values) = (super::add(workspace, job)?, values);
+    preview.import = super::add(workspace, job)?;
+    preview.values = values;
     Ok(preview)
 }
 
@@ -95,16 +96,11 @@ fn build_preview(file: &ImportFile, plan: &plan::ImportPlan) -> ImportPreview {
             Vec::new(),
         ),
         ImportContent::Sheet(sheet, table) => {
-            let fields = sheet
-                .fields()
-                .iter()
-                .map(|field| {
-                    (
-                        field.name.to_owned(),
-                        field.required && !orders::has_substitute(field.name, &file.mapping),
-                    )
-                })
-                .collect();
+            let mut fields = Vec::new();
+            for field in sheet.fields().iter() {
+                let is_required = field.required && !orders::has_substitute(field.name, &file.mapping);
+                fields.push((field.name.to_owned(), is_required));
+            }
             let texts = |cells: &table::Row| cells.texts().map(str::to_owned).collect();
             let sample = table
                 .rows

@@ -122,7 +122,9 @@ fn run_import(
     if file.content.is_status() {
         let (report, _) = status::run(workspace, &file, corrections, job.language, true)?;
         job.update_progress(|progress| {
-            (progress.done, progress.of, progress.report) = (report.accepted, report.accepted, report)
+            progress.done = report.accepted;
+            progress.of = report.accepted;
+            progress.report = report;
         });
         remember_file(workspace, job, file);
         return Ok(JobState::Done);
@@ -211,7 +213,8 @@ fn sign_documents(
     notify: &dyn Fn(),
 ) -> Result<bool> {
     let file = job.file();
-    // An amendment without a source file is a correction by hand, and no stock list may be added twice.
+    // The source file is saved so that a partner's amendment is not taken for a manual correction, and so that no
+    // stock list is added twice.
     let on_signed = |signed: SignResult| match sheet {
         SheetKind::Partners | SheetKind::Lots => save_source(
             workspace,
@@ -256,7 +259,7 @@ fn sign_rows(
         let (created, later) = partners.split_at(partners.len().min(LARGE_BATCH_SIZE));
         let rows = plan.ready.take(if later.is_empty() { size } else { 0 });
         partners = later;
-        // The node writes the batch before meanwhile.
+        // This batch is signed while the node is still writing the previous one.
         let signed = rows.and_then(|rows| SignedBatch::sign(workspace, &identity, created, rows));
         settle(submitted.take())?;
         workspace.node.limit_views_lag(MAX_VIEWS_LAG);
@@ -264,7 +267,8 @@ fn sign_rows(
         if job.cancelled.load(Ordering::Acquire) && !(is_epcis && has_begun) {
             return Ok(false);
         }
-        (submitted, has_begun) = (Some(signed?.submit(workspace, file)?), true);
+        submitted = Some(signed?.submit(workspace, file)?);
+        has_begun = true;
         // Rows build on their partners, and events on earlier events.
         if is_epcis || !created.is_empty() {
             settle(submitted.take())?;

@@ -38,7 +38,7 @@ use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::records::details::Change;
 
-/// Characters of a product's number in that of its stock without a lot number, which may have 60.
+/// Stock without a lot number gets the number `STOCK-` and at most this much of the product's, 60 characters in all.
 const PRODUCT_CHARS: usize = 54;
 
 /// What the rows say of a lot's making and its count.
@@ -84,7 +84,8 @@ impl Listed {
     }
 }
 
-/// A new lot. One that is stored keeps its values, since its quantity may have been used, but a stock list may count it.
+/// Reads the rows of one lot. A stored lot keeps its values, since its quantity may have been used, but a stock list
+/// may record a count of it.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let listed = read_goods(context, group);
     let making = Making::read(context, group);
@@ -199,7 +200,7 @@ fn read_goods(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Option<Lis
     })
 }
 
-/// The day and the place that the rows leave out stay unstated.
+/// The document of a new lot. A day or place of making that the rows leave out is marked as unstated.
 fn new_lot(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
@@ -279,7 +280,8 @@ fn own_lots(context: &mut Context<'_>, written: &str, product: &Product) -> Resu
     index.own_lots(written, Some(&product.subject))
 }
 
-/// Of the lots with one carton number: the delivery of this quantity, or else the first with the quantity of all.
+/// Chooses among the deliveries that share a carton number: the one with exactly this quantity, or else the first,
+/// with the quantities of all added up.
 fn stored_deliveries(context: &Context<'_>, lots: &[Subject], quantity: &Quantity) -> Result<Option<LotView>> {
     let mut joined: Option<LotView> = None;
     for lot in lots {
@@ -329,7 +331,9 @@ fn row_values(of_lot: &FieldValues, parts: &[i64], product: &Product) -> Vec<Fie
 /// The millionths of each row. Two rows that are the same in every cell may be two bins or a row pasted twice.
 fn read_quantities(context: &mut Context<'_>, group: &mut RowGroup<'_>, product: Option<&Product>) -> Option<Vec<i64>> {
     let mut seen = BTreeSet::new();
-    if let (ImportContent::Sheet(_, table), 2..) = (&context.file.content, group.rows.len()) {
+    if let ImportContent::Sheet(_, table) = &context.file.content
+        && group.rows.len() > 1
+    {
         for row in &mut group.rows {
             let at = table.rows.binary_search_by_key(&row.line, |(line, _)| *line);
             let cells =
@@ -432,7 +436,9 @@ fn read_best_before(row: &mut RowParser<'_>) -> Option<BestBefore> {
     let text = row.given_text("best_before")?;
     let cell = row.cell("best_before")?.clone();
     // As a number, October's `2027.10` has become `2027.1`.
-    if let Some(day) = dates::parse_month_end(&text).filter(|_| !cell.is_numeric) {
+    if !cell.is_numeric
+        && let Some(day) = dates::parse_month_end(&text)
+    {
         row.add_note("best_before", &text, notes::BEST_BEFORE);
         return Some(BestBefore::Day(day));
     }
@@ -491,11 +497,11 @@ fn complete_stored(
     };
     let lot = stored.subject.clone();
     let known = expiry::of(&context.workspace.pending(), &lot)?;
-    kept.extend(
-        known
-            .filter(|known| *known != day)
-            .map(|known| ("best_before", known.to_string())),
-    );
+    if let Some(known) = known
+        && known != day
+    {
+        kept.push(("best_before", known.to_string()));
+    }
     let unchanged = Document::keeping(group, kept);
     if known.is_some() {
         return Ok(unchanged);
@@ -550,6 +556,7 @@ fn read_maker(
     context.firm(row, &cells)
 }
 
+/// A sentence for each difference from the stored lot in quantity or product.
 fn other_goods(
     context: &Context<'_>,
     row: u32,

@@ -13,11 +13,11 @@ const UNKNOWN: &str = "origin";
 
 pub(super) struct LotOrigin {
     pub(super) country: String,
-    /// The origins beside its product's that the user has confirmed in this file, if this lot adds one.
+    /// Set if this lot confirms a further origin that differs from its product's: all such origins in the file so far.
     pub(super) confirmed: Option<BTreeSet<String>>,
 }
 
-/// What a row says beside its product.
+/// What a row itself says about the origin.
 pub(super) struct OriginClues<'a> {
     pub(super) stated: Option<String>,
     /// The country of the stated place of making.
@@ -55,7 +55,8 @@ pub(super) fn read(
                     confirmed = countries.insert(stated.clone()).then(|| countries.clone());
                     Some(stated)
                 }
-                answer => answer.map(|_| of_product),
+                Some(_) => Some(of_product),
+                None => None,
             }
         }
         _ => ask_unknown(row, product, clues.made_in),

@@ -71,17 +71,18 @@ pub(in crate::files) fn survey(context: &mut Context<'_>, groups: &mut [RowGroup
             None => listed.row_of_rest = row.line,
         }
     }
-    // The rows make them again when they are read.
+    // Discard the products that the lookups proposed: each row proposes its product again when it is read.
     context.new_products.take();
     context.stock_list = list;
     Ok(())
 }
 
-/// Names the stock of each such product before and after the import.
+/// Adds a note with the stock before and after the import, for each listed product that was in stock.
 pub(in crate::files) fn note_totals(context: &mut Context<'_>) {
     for listed in std::mem::take(&mut context.stock_list).products.into_values() {
         let Some(change) = listed.change else { continue };
-        let [before, after] = [0, change].map(|change| Decimal::from_minor(listed.on_shelf + change, 6));
+        let before = Decimal::from_minor(listed.on_shelf, 6);
+        let after = Decimal::from_minor(listed.on_shelf + change, 6);
         let line = format!("{}: {before} → {after}", listed.product.number);
         context.note("import.stock-totals", line);
     }
@@ -90,9 +91,9 @@ pub(in crate::files) fn note_totals(context: &mut Context<'_>) {
 /// The stocks that one row of the list is about.
 pub(super) struct RowStocks<'a> {
     product: &'a Product,
-    /// Those with its lot number, or the lot that an earlier list without numbers has made.
+    /// The stocks with the row's lot number, or the lot that an earlier list without numbers has made.
     named: Vec<Stock>,
-    /// If it answers for them: those that no row names.
+    /// The product's stocks that no row names. Only one row of each product, its `row_of_rest`, has them.
     rest: Vec<Stock>,
     /// The day of the count, if that is past.
     past_day: Option<NaiveDate>,
@@ -154,7 +155,7 @@ impl<'a> RowStocks<'a> {
         Ok(false)
     }
 
-    /// None while the question is open.
+    /// What the row's quantity means, asking the user if the goods are in stock. None while the question is open.
     pub(super) fn ask(&self, context: &Context<'_>, row: &mut RowParser<'_>) -> Result<Option<Meaning>> {
         let is_in_stock = context.stock_list.products.contains_key(&self.product.subject);
         if !is_count(row) || !(self.has_named() || is_in_stock) {
@@ -220,7 +221,7 @@ pub(super) struct Recount {
     stocks: Vec<Stock>,
     booked: i64,
     counted: i64,
-    /// The past day on which it is booked, if the stocks have not moved since.
+    /// The past day on which the count is booked, if the stocks have not moved since.
     day: Option<NaiveDate>,
     has_moved: bool,
 }
@@ -245,8 +246,8 @@ impl Recount {
     }
 }
 
-/// Adds a row's counts to the document that makes `made` millionths as a new lot, or makes one of them alone. A list of
-/// an earlier day does not replace stock that has moved since.
+/// The document of a row: `new_lot`, which makes `made` millionths, followed by the row's counts. Either may be absent.
+/// A list of an earlier day does not replace stock that has moved since.
 pub(super) fn with_counts(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
@@ -266,8 +267,9 @@ pub(super) fn with_counts(
     let mut confirms_all = false;
     if let Some(listed) = context.stock_list.products.get_mut(&product.subject) {
         confirms_all = meaning == Meaning::Replaces && listed.gone > 0;
-        let first = if confirms_all { listed.gone } else { 0 };
-        *listed.change.get_or_insert(first) += counted + made - booked;
+        // A count also settles the goods that left without a lot, once for each product.
+        let settled = if confirms_all { listed.gone } else { 0 };
+        *listed.change.get_or_insert(settled) += counted + made - booked;
     }
     if counts.is_empty() {
         return new_lot;

@@ -52,7 +52,8 @@ impl<'a> Counts<'a> {
         Ok(has_counts.then_some(Self { model, sheet }))
     }
 
-    /// Spares most rows of a long list of lots the trial of their records.
+    /// Whether a stock count may be dated after the document. This cheap test spares most lots a trial run of their
+    /// records.
     fn may_follow(&self, context: &Context<'_>, document: &Document) -> Result<bool> {
         let Some(build) = &document.build else { return Ok(false) };
         if self.sheet == SheetKind::Packing {
@@ -69,7 +70,7 @@ impl<'a> Counts<'a> {
         Ok(false)
     }
 
-    /// Whether the counts after a document included it, if there are any and the user has said.
+    /// Asks whether a later stock count already included the document's goods. None without such a count or an answer.
     pub(in crate::files) fn ask(
         &self,
         context: &Context<'_>,
@@ -126,7 +127,7 @@ fn warn_of_stock(
     Ok(())
 }
 
-/// Names what the stock lacks once the file's earlier lists have taken theirs.
+/// Notes each product whose stock does not cover this packing list after the file's earlier lists have drawn on it.
 fn note_shortfalls(context: &mut Context<'_>, input: &PackingInput, draws: &[StockDraw]) {
     for draw in draws {
         let needed = context.stock_needed.entry(draw.product.clone()).or_default();

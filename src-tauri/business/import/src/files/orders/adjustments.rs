@@ -12,6 +12,7 @@ const SUM_WORDS: &str = "amount value betrag wert 额";
 /// Words that may accompany a tax rate.
 const TAX_WORDS: &str = "vat tax gst sales output standard reduced ust mwst umsatzsteuer steuer eu export exports exempt 增值税 税率 税 销项税";
 const UNTAXED_WORDS: &str = "exempt taxexempt taxfree notax zerorated steuerfrei 免税 零税率";
+/// What a bare number may mean. The `paid-` readings state the share that is still paid: 90, 0.9 or 9 for 10% off.
 const READINGS: [&str; 7] = [
     "percent",
     "amount",
@@ -50,27 +51,22 @@ pub(in crate::files) struct Adjustment {
     number: i64,
     /// The readings that its cell and header suggest.
     likely: &'static [&'static str],
+    /// The question to ask if several readings are likely.
     topic: &'static str,
 }
 
 /// The percentage off of `9折`, `85折` or `九五折`, in millionths.
 pub(crate) fn chinese_discount(text: &str) -> Option<i64> {
-    let digit = |c: char| {
-        "一二三四五六七八九"
-            .chars()
-            .zip('1'..)
-            .find(|(han, _)| *han == c)
-            .map_or(c, |(_, digit)| digit)
+    let to_arabic = |c: char| {
+        let mut digits = "一二三四五六七八九".chars().zip('1'..);
+        digits.find(|(han, _)| *han == c).map_or(c, |(_, digit)| digit)
     };
-    let paid = millionths(
-        &text
-            .trim_start_matches('打')
-            .strip_suffix('折')?
-            .chars()
-            .map(digit)
-            .collect::<String>(),
-    )?;
-    Some(100 * ONE - if paid <= 10 * ONE { paid * 10 } else { paid }).filter(|off| *off >= 0 && paid >= ONE)
+    let number = text.trim_start_matches('打').strip_suffix('折')?;
+    let paid = millionths(&number.chars().map(to_arabic).collect::<String>())?;
+    // The share that is paid is in tenths up to 10, and in percent above.
+    let paid_percent = if paid <= 10 * ONE { paid * 10 } else { paid };
+    let off = 100 * ONE - paid_percent;
+    (off >= 0 && paid >= ONE).then_some(off)
 }
 
 impl Adjustment {
@@ -83,7 +79,7 @@ impl Adjustment {
         let shown = row.shown_percent(field);
         let number = off.or(shown).or_else(|| Some(row.parse_money(field, currency, 6)?.0))?;
         let may_be_paid = row.header_has(field, "折 扣率");
-        let likely: (&str, &[&str]) = match (shown.is_some(), row.states_rate(field)) {
+        let (topic, likely): (&str, &[&str]) = match (shown.is_some(), row.states_rate(field)) {
             _ if off.is_some() => ("", &["percent"]),
             (false, false) if row.states_sum(field) && row.header_has(field, "unit stuck 单位") => {
                 ("", &["per-unit"])
@@ -101,8 +97,8 @@ impl Adjustment {
         (number > 0).then_some(Self {
             field,
             number,
-            topic: likely.0,
-            likely: likely.1,
+            likely,
+            topic,
         })
     }
 
@@ -124,7 +120,7 @@ impl Adjustment {
         }
     }
 
-    /// All that it could come to, the likely first.
+    /// Every discount or surcharge that the cell could mean, the likely ones first.
     pub(in crate::files) fn readings(&self, base: Base<'_>) -> Vec<Discount> {
         let read = |reading: &&str| self.as_reading(reading, base);
         // An unlikely reading must not explain a discount away.
@@ -195,7 +191,8 @@ impl RowParser<'_> {
             || self.header_has(field, SUM_WORDS)
     }
 
-    /// The tax of a row as a rate, or else as a sum in minor units. `proven` is a tax and net amount that it implies.
+    /// The tax of a row as a rate, or else as a sum in minor units. `proven` is the tax and the net amount that the
+    /// row's other figures imply, which tell whether a bare number is a rate or a sum.
     pub(in crate::files) fn parse_tax(&mut self, currency: &str, proven: Option<(i64, i64)>) -> Option<Discount> {
         let digits = minor_digits(currency);
         let Some(text) = self.given_text("tax_rate").filter(|text| !is_tax_number(text)) else {

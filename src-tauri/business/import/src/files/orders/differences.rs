@@ -13,6 +13,7 @@ use trade::orders::types::{OrderSheet, OrderSheetLine};
 use workspace::query::names;
 
 impl Context<'_> {
+    /// The sentence that says that the file names another firm than the stored order, if it does.
     pub(super) fn other_firm(
         &self,
         row: u32,
@@ -26,6 +27,7 @@ impl Context<'_> {
         }
         let old = names::display_name(self.workspace, known)?;
         let mut both = [&old, &firm.name].map(|name| in_language(name, self.language).to_owned());
+        // Equal names would not show the difference, so namesakes are described in full.
         if both[0] == both[1] && self.firms.firm(known).is_some() {
             both = [known, &firm.who].map(|who| self.firms.describe(std::slice::from_ref(who)));
         }
@@ -63,7 +65,8 @@ impl Context<'_> {
     }
 }
 
-/// If the amount of a line differs: its old and new unit price, or else its amounts.
+/// If a line's amount differs, the field to report with its old and new value: the unit price if that differs, else the
+/// amount.
 fn other_price(
     old: &OrderSheetLine,
     old_currency: &str,

@@ -86,6 +86,7 @@ impl FigureReader {
     }
 }
 
+/// The package of unknown content in which the line is counted or priced.
 fn open_package(row: &mut RowParser<'_>, price: Option<i64>, amount: Option<i64>) -> Option<Package> {
     let field = row.quantity_field();
     let per = row.stated_per("price");

@@ -63,15 +63,12 @@ impl Line {
             .amount
             .or(sold)
             .or_else(|| line.price?.times(&line.quantity, currency))?;
-        Some(
-            value
-                - Base {
-                    currency,
-                    value,
-                    count: ONE,
-                }
-                .size_of(line.discount),
-        )
+        let base = Base {
+            currency,
+            value,
+            count: ONE,
+        };
+        Some(value - base.size_of(line.discount))
     }
 
     pub(in crate::files) fn values(&self, currency: &str) -> FieldValues {
@@ -130,6 +127,8 @@ fn says_free(row: &RowParser<'_>, field: &str) -> bool {
     row.cell(field).is_some_and(|cell| is_among(FREE_WORDS, &cell.text))
 }
 
+/// Whether a price cell or the column `free` marks the goods as free of charge. The user is asked about an unknown
+/// flag.
 fn is_free(row: &mut RowParser<'_>) -> bool {
     let flag = row
         .given_text("free")
@@ -177,10 +176,15 @@ fn read_selling_unit(
 }
 
 fn read_price<'a>(row: &mut RowParser<'_>, quantity: &Quantity, columns: PriceColumns<'a>) -> Option<Priced<'a>> {
-    let mut fields = ["gross_price", "price", "list_price"]
-        .into_iter()
-        .skip(usize::from(!columns.includes_tax));
-    let field = fields.find(|field| row.given_text(field).is_some() && !says_free(row, field))?;
+    let fields: &[&'static str] = if columns.includes_tax {
+        &["gross_price", "price", "list_price"]
+    } else {
+        &["price", "list_price"]
+    };
+    let field = fields
+        .iter()
+        .copied()
+        .find(|field| row.given_text(field).is_some() && !says_free(row, field))?;
     let currency = columns.currency;
     let (price, _) = row.parse_money(field, currency, 6)?;
     let basis = row.order_price_basis(field, price, quantity, columns.firm)?;
@@ -217,16 +221,19 @@ struct Amounts {
 
 impl Amounts {
     fn read(row: &mut RowParser<'_>, columns: PriceColumns<'_>) -> Self {
-        let [amount, gross] = ["amount", "gross_amount"].map(|field| {
-            let field = Some(field).filter(|field| *field != columns.total_field && !says_free(row, field))?;
-            Some(
-                row.parse_money(field, columns.currency, minor_digits(columns.currency))?
-                    .0,
-            )
-        });
+        let mut read = |field: &'static str| {
+            if field == columns.total_field || says_free(row, field) {
+                return None;
+            }
+            let (amount, _) = row.parse_money(field, columns.currency, minor_digits(columns.currency))?;
+            Some(amount)
+        };
+        let amount = read("amount");
+        let gross = read("gross_amount");
         let (net, gross, plain) = match row.tax_basis("amount") {
             Some(TaxBasis::Gross) => (None, amount, None),
-            // `Gross` also means before the discount.
+            // "Gross" may also mean "before the discount". It means "with tax" if the row has a tax, or has no
+            // discount.
             _ if gross.is_some()
                 && (row.cell("tax_rate").or(row.cell("tax")).is_some()
                     || row.cell("discount").or(row.cell("discount_amount")).is_none()) =>
@@ -263,7 +270,17 @@ fn is_after_discount(row: &RowParser<'_>, field: &str) -> bool {
         || (field != "list_price" && (row.cell("list_price").is_some() || row.header_has(field, DISCOUNTED_WORDS)))
 }
 
-/// Applies the discount and surcharge. An amount that no reading of them gives is an error.
+/// A reading of a row's discount and surcharge that gives its stated amount.
+#[derive(Default)]
+struct Fit {
+    /// The stated amount less the calculated amount, in minor units. It comes from rounding.
+    gap: i64,
+    discount: Option<Discount>,
+    surcharge: Option<Discount>,
+}
+
+/// Applies the reading of the discount and surcharge that best gives one of the `expected` amounts. It is an error if
+/// no reading does. `is_converted` allows one more minor unit, for an amount that may have been converted by its tax.
 fn adjust(
     row: &mut RowParser<'_>,
     line: &mut Line,
@@ -272,8 +289,9 @@ fn adjust(
     is_converted: bool,
 ) -> Option<()> {
     let base = priced.base;
-    let [rate, sum, surcharge] =
-        ["discount", "discount_amount", "surcharge"].map(|field| Adjustment::read(row, field, base.currency));
+    let rate = Adjustment::read(row, "discount", base.currency);
+    let sum = Adjustment::read(row, "discount_amount", base.currency);
+    let surcharge = Adjustment::read(row, "surcharge", base.currency);
     let readings = |cells: &[&Option<Adjustment>]| -> Vec<Option<Discount>> {
         let all = cells.iter().copied().flatten().flat_map(|cell| cell.readings(base));
         all.map(Some).chain([None]).collect()
@@ -283,7 +301,7 @@ fn adjust(
     let pairs = discounts
         .iter()
         .flat_map(|off| surcharges.iter().map(move |on| (*off, *on)));
-    let mut fitting: Vec<(i64, Option<Discount>, Option<Discount>)> = Vec::new();
+    let mut fitting = Vec::new();
     for (off, on) in pairs {
         let result = (base.value - base.size_of(off)).saturating_add(base.size_of(on));
         // Some systems round the discounted unit price.
@@ -295,9 +313,13 @@ fn adjust(
         let near = expected
             .iter()
             .filter(|amount| amount.abs_diff(result) <= rounding + u64::from(is_converted));
-        fitting.extend(near.map(|amount| (amount - result, off, on)));
+        fitting.extend(near.map(|amount| Fit {
+            gap: amount - result,
+            discount: off,
+            surcharge: on,
+        }));
     }
-    let best = fitting.into_iter().min_by_key(|(gap, ..)| gap.abs());
+    let best = fitting.into_iter().min_by_key(|fit| fit.gap.abs());
     if best.is_none() && !expected.is_empty() {
         let field = if row.cell("amount").is_some() {
             "amount"
@@ -307,11 +329,19 @@ fn adjust(
         row.add_error(field, &row.text(field)?, "import.amount-differs");
         return None;
     }
-    let (gap, mut off, mut on) = best.unwrap_or_default();
+    let is_confirmed_by_amount = best.is_some();
+    let Fit {
+        gap,
+        discount: mut off,
+        surcharge: mut on,
+    } = best.unwrap_or_default();
+    // The stated amount wins: the discount absorbs the gap, or else the amount replaces the unit price.
     if gap.abs() > i64::from(is_converted) {
-        match off {
-            Some(_) => off = Some(Discount::Amount(base.size_of(off) - gap)),
-            None => (line.agreed.price, line.agreed.amount) = (None, Some(base.value + gap)),
+        if off.is_some() {
+            off = Some(Discount::Amount(base.size_of(off) - gap));
+        } else {
+            line.agreed.price = None;
+            line.agreed.amount = Some(base.value + gap);
         }
     }
     // A rate and a sum usually state one discount twice.
@@ -322,7 +352,7 @@ fn adjust(
             .any(|sum| base.size_of(Some(sum)).abs_diff(base.size_of(Some(*rate))) <= 1)
     };
     if let Some(cell) = rate.as_ref().or(sum.as_ref()).filter(|_| off.is_none()) {
-        let is_included = match (best.is_some(), is_after_discount(row, priced.field)) {
+        let is_included = match (is_confirmed_by_amount, is_after_discount(row, priced.field)) {
             (true, true) => true,
             (false, false) => false,
             _ => row.ask_of_column(cell.field, "discount-included", &["included", "deduct"])? == "included",
@@ -339,11 +369,13 @@ fn adjust(
     if let Some(cell) = surcharge.filter(|_| on.is_none()) {
         on = Some(cell.decide(row, base)?);
     }
-    (line.agreed.discount, line.surcharge) = (off.filter(|_| base.size_of(off) > 0), base.size_of(on));
+    line.agreed.discount = if base.size_of(off) > 0 { off } else { None };
+    line.surcharge = base.size_of(on);
     Some(())
 }
 
-/// The price may come from a list, so only a rate of discount has a meaning.
+/// Applies the discount of a row without a price. The price may come from a price list later, so only a rate is
+/// accepted.
 fn adjust_unpriced(row: &mut RowParser<'_>, line: &mut CommercialLine, currency: &str) -> Option<()> {
     let base = Base {
         currency,
@@ -362,7 +394,8 @@ fn adjust_unpriced(row: &mut RowParser<'_>, line: &mut CommercialLine, currency:
     Some(())
 }
 
-/// The rate of a line that comes to `value`. A stated sum of tax, or both its amounts, must give one.
+/// The tax rate of a line that is worth `value`. If the row states a tax amount, or both a net and a gross amount, the
+/// rate must agree with that, or the row gets an error.
 fn tax_rate(
     row: &mut RowParser<'_>,
     tax: Option<Discount>,
@@ -394,7 +427,7 @@ fn tax_rate(
     rate
 }
 
-/// The tax that lies between a row's amounts, or between its prices, and the net one.
+/// The tax and the net figure that a row implies, from its gross and net amounts or else from its gross and net prices.
 fn implied_tax(row: &mut RowParser<'_>, amounts: &Amounts, value: Option<i64>, currency: &str) -> Option<(i64, i64)> {
     let net = amounts
         .net
@@ -405,10 +438,8 @@ fn implied_tax(row: &mut RowParser<'_>, amounts: &Amounts, value: Option<i64>, c
         .zip(net)
         .map(|(gross, net)| (gross - net, net));
     let by_prices = || {
-        let (net, _) = row
-            .cell("gross_price")
-            .is_some()
-            .then(|| row.parse_money("price", currency, 6))??;
+        row.cell("gross_price")?;
+        let (net, _) = row.parse_money("price", currency, 6)?;
         let (gross, _) = row.parse_money("gross_price", currency, 6)?;
         Some((gross - net, net))
     };

@@ -36,20 +36,20 @@ use workspace::query::{days, names, views};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 
-/// A new order. One that is stored binds both sides, so a file can cancel it but not change it.
-pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
-    let stored = match SubjectType::Order.subject(&context.workspace.party(), &group.id) {
-        Ok(subject)
-            if context
-                .workspace
-                .pending()
-                .state(&subject)?
-                .is_some_and(|state| !state.is_vacant()) =>
-        {
-            Some(trade::orders::query::order_sheet(context.workspace, &subject)?)
-        }
-        _ => None,
+fn stored_order(workspace: &Workspace, number: &str) -> Result<Option<OrderSheet>> {
+    let Ok(subject) = SubjectType::Order.subject(&workspace.party(), number) else {
+        return Ok(None);
     };
+    let state = workspace.pending().state(&subject)?;
+    if state.is_none_or(|state| state.is_vacant()) {
+        return Ok(None);
+    }
+    Ok(Some(trade::orders::query::order_sheet(workspace, &subject)?))
+}
+
+/// Reads an order. A stored order binds both sides, so a file can cancel it but not change it.
+pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
+    let stored = stored_order(context.workspace, &group.id)?;
     let (status, left_out) = Status::read(group);
     if status == Status::Order {
         for row in &left_out {
@@ -103,12 +103,11 @@ fn read_order(
     let side = OtherSide::read(context, group);
     let firm = side.firm(context, group, stored.as_ref())?;
     let mut stated = terms::read_delivery_and_payment(group);
-    let usual = match firm
-        .as_ref()
-        .filter(|firm| firm.new.is_none() && side == OtherSide::Customer)
-    {
-        Some(firm) => trade::orders::query::customer_terms(context.workspace, &firm.who)?.unwrap_or_default(),
-        None => CustomerTerms::default(),
+    let usual = match &firm {
+        Some(firm) if firm.new.is_none() && side == OtherSide::Customer => {
+            trade::orders::query::customer_terms(context.workspace, &firm.who)?.unwrap_or_default()
+        }
+        _ => CustomerTerms::default(),
     };
     let has_prices = (group.rows.iter()).any(|row| MONEY_FIELDS.iter().any(|field| row.given_text(field).is_some()));
     let known = stored.as_ref().and_then(|sheet| sheet.currency.as_deref());
@@ -121,7 +120,8 @@ fn read_order(
         None => Arc::default(),
     };
     let read = OrderRows::read(context, group, &currency, &articles, &mut left_out);
-    // An order that waits for its currency is read no further, and both are best answered at once.
+    // An order that waits for its currency is read no further, so ask for the Incoterm too: the user answers both at
+    // once.
     if context.is_asking("currency") && stored.is_none() && stated.incoterm.or(usual.incoterm).is_none() {
         context.ask(group.first(), "incoterm", &INCOTERMS);
     }
@@ -165,14 +165,15 @@ fn read_order(
     order.complete(context, group)
 }
 
-/// The rows of an order. An error names a line by its position, so the first rows of the lines lead.
+/// The rows that an order takes, beginning with the first row of each line, because an error names a line by its
+/// position.
 fn leading_rows_first(group: &RowGroup<'_>, read: &OrderRows, mut left_out: BTreeSet<u32>) -> Vec<u32> {
     let leading = read.lines.iter().map(|line| line.row);
     let all = leading.chain(group.rows.iter().map(|row| row.line));
     all.filter(|row| left_out.insert(*row)).collect()
 }
 
-/// Whether a row gets an error because the ledger's times begin with the year 2000.
+/// Refuses each date before the year 2000, where the ledger's times begin. Returns whether it refused any.
 fn refuses_early_days(group: &mut RowGroup<'_>) -> bool {
     let mut is_refused = false;
     for row in &mut group.rows {
@@ -433,7 +434,7 @@ impl NewOrder {
         }
     }
 
-    /// The day of delivery: the latest of the rows. An open order waits for one, since lateness is counted from it.
+    /// The latest due date in the rows. An open order must state one, since lateness is counted from it.
     fn due_day(
         &self,
         context: &mut Context<'_>,
@@ -477,29 +478,28 @@ impl NewOrder {
         };
         let end = zones::to_utc(day.and_time(last_moment()), Some(&place)).0;
         let by = Time::from_millis(end.and_utc().timestamp_millis()).or_else(|_| days::end_of(day))?;
-        (self.stated.incoterm, self.stated.place) = (Some(incoterm), Some(place.clone()));
+        self.stated.incoterm = Some(incoterm);
+        self.stated.place = Some(place.clone());
         Ok(Delivery { incoterm, place, by })
     }
 
     /// The place that goes with the customer's usual Incoterm; else the seller's seat for E and F terms, and the buyer's
     /// for C and D terms.
     fn default_place(&self, context: &Context<'_>, incoterm: Incoterm) -> Result<Place> {
-        if let Some(place) = self
-            .usual
-            .place
-            .as_ref()
-            .filter(|_| self.usual.incoterm == Some(incoterm))
+        if self.usual.incoterm == Some(incoterm)
+            && let Some(place) = &self.usual.place
         {
             return Ok(place.clone());
         }
         let is_at_seller = names_origin(incoterm);
-        if is_at_seller == (self.side == OtherSide::Customer) {
+        let we_are_seller = self.side == OtherSide::Customer;
+        if is_at_seller == we_are_seller {
             return Ok(context.own_seat());
         }
         let view = views::party_view(context.workspace, &names::subject_of(&self.firm.who))?;
         let address = view.and_then(|view| view.profile.address);
         let seat = context.seat_of(address.as_deref(), &self.firm.country);
-        // Not the customer's name, which is sealed while validators read places.
+        // The customer's name cannot stand in for the place: the name is sealed, but validators can read places.
         Ok(seat.unwrap_or_else(|| places::unlisted_place("—", None)))
     }
 }

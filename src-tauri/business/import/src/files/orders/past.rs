@@ -1,4 +1,4 @@
-//! Reads what of a new order was delivered and invoiced before the import.
+//! Reads how much of a new order was delivered and invoiced before the import.
 
 use super::lines::Line;
 use crate::files::documents::context::Context;
@@ -30,9 +30,9 @@ struct RowPast {
     is_finished: bool,
 }
 
-/// The cell of a field that a row without a head takes from the first.
+/// The row's own cell, or else `first`, the cell in the order's first row, if this row merely continues the order.
 fn inherited(row: &RowParser<'_>, first: Option<&String>, field: &str) -> Option<String> {
-    // A row that repeats the head but not its status may be an open line.
+    // A row that repeats the firm but leaves the status empty may be an open line, so it inherits nothing.
     let has_head = row.cell("customer").is_some() || row.cell("supplier").is_some();
     row.given_text(field).or_else(|| first.filter(|_| !has_head).cloned())
 }
@@ -57,6 +57,7 @@ impl RowPast {
             row.add_error("status", status, "import.part-unknown");
         }
         let says_finished = status.is_some_and(is_finished);
+        // Without a stated quantity, a finished status or a shipping date means that the whole line was delivered.
         let has_left = says_finished || (day.is_some() && partly.is_none());
         let delivered = stated.unwrap_or(if has_left { ordered } else { 0 });
         let has_invoiced = !row.column("invoiced_quantity").is_empty();
@@ -88,7 +89,7 @@ fn shows_progress(group: &RowGroup<'_>) -> bool {
 }
 
 impl Past {
-    /// Empty for an order with a member, who keeps the order too.
+    /// Empty unless the order `is_ours_alone`: if the other firm is a member of the network, it keeps the order too.
     pub(super) fn read(
         context: &mut Context<'_>,
         group: &mut RowGroup<'_>,
@@ -137,9 +138,9 @@ impl Past {
             ..Question::default()
         };
         if row.ask_with("invoiced_quantity", question).as_deref() == Some("yes") {
-            self.rows
-                .values_mut()
-                .for_each(|past| past.invoiced = Some(past.delivered));
+            for past in self.rows.values_mut() {
+                past.invoiced = Some(past.delivered);
+            }
         }
     }
 

@@ -37,21 +37,22 @@ const FEE_FIELDS: [(&str, FeeKind); 4] = [
     ("freight", FeeKind::Freight),
 ];
 
-/// What an order's rows come to.
+/// The goods, charges, discount and tax that the rows of an order state.
 pub(in crate::files) struct OrderRows {
     /// One for each row of goods.
     pub(in crate::files) rows: Vec<Line>,
-    /// The same with equal ones added up.
+    /// The lines of the order: `rows`, with those added up that differ only in quantity.
     pub(in crate::files) lines: Vec<Line>,
     /// The rows that are charges.
     fee_rows: BTreeMap<u32, Fee>,
-    /// All but the lines.
+    /// The fees, discount and tax. Its own list of lines is empty.
     terms: Pricing,
     total_field: &'static str,
 }
 
-/// Of a net and a gross price, the one with fewer decimals was agreed and the other calculated. If that leaves doubt,
-/// Chinese systems start from the gross price.
+/// Whether the agreed price of a row includes tax. If it has a net and a gross price, the price with fewer decimals was
+/// agreed and the other calculated. In a tie the gross price wins under a Chinese header, as Chinese systems start from
+/// it.
 fn includes_tax(row: &RowParser<'_>) -> bool {
     let decimals = |text: &str| {
         text.rsplit_once(['.', ','])
@@ -82,7 +83,8 @@ fn written_firm(rows: &[RowParser<'_>]) -> String {
         .unwrap_or_default()
 }
 
-/// A column `Total` is the order's if several priced rows have one value in it.
+/// The field that holds the order's total. An amount column headed `Total` does if several priced rows all repeat one
+/// value in it.
 fn total_field(rows: &[RowParser<'_>]) -> &'static str {
     let is_priced =
         |row: &RowParser<'_>| row.cell("price").or(row.cell("gross_price")).is_some() && row.cell("total").is_none();
@@ -96,9 +98,11 @@ fn total_field(rows: &[RowParser<'_>]) -> &'static str {
                 .len()
                 == 1
     };
+    if rows.len() < 2 {
+        return "total";
+    }
     ["gross_amount", "amount"]
         .into_iter()
-        .filter(|_| rows.len() > 1)
         .find(is_common)
         .unwrap_or("total")
 }
@@ -152,7 +156,8 @@ fn read_fee(row: &mut RowParser<'_>, kind: FeeKind, columns: PriceColumns<'_>) -
     })
 }
 
-/// A row without a price is free beside a charged one of its product, which gives its value for customs.
+/// Marks a row of zero value as free goods if another row charges for the same product, which gives the value for
+/// customs. Otherwise the row gets the price 0.
 fn mark_free(rows: &mut [Line]) {
     let has_value = |line: &CommercialLine| {
         line.price.is_some_and(|price| price.0 > 0) || line.amount.is_some_and(|amount| amount > 0)
@@ -165,7 +170,8 @@ fn mark_free(rows: &mut [Line]) {
     for line in rows.iter_mut().map(|line| &mut line.agreed) {
         if !has_value(line) && (line.free || line.price.is_some() || line.amount.is_some()) {
             line.free = charged.contains(&line.product);
-            (line.price, line.amount) = ((!line.free).then_some(UnitPrice(0)), None);
+            line.price = if line.free { None } else { Some(UnitPrice(0)) };
+            line.amount = None;
         }
     }
 }
@@ -287,11 +293,11 @@ impl OrderRows {
             let amount = group
                 .stating(field)
                 .parse_money(field, currency, minor_digits(currency));
-            fees.extend(
-                amount
-                    .filter(|(amount, _)| *amount > 0)
-                    .map(|(amount, _)| (field, kind, amount, None)),
-            );
+            if let Some((amount, _)) = amount
+                && amount > 0
+            {
+                fees.push((field, kind, amount, None));
+            }
         }
         for (field, kind, amount, vat_rate) in fees {
             let header = group
@@ -320,7 +326,7 @@ impl OrderRows {
         line.map(|line| line.values(currency)).unwrap_or_default()
     }
 
-    /// The agreed prices. A rate in the first row alone is the order's.
+    /// The agreed prices. A tax rate that only the first row states applies to the whole order.
     pub(in crate::files) fn pricing(&self, currency: &str) -> Pricing {
         let mut pricing = self.terms.clone();
         currency.clone_into(&mut pricing.currency);
@@ -334,7 +340,7 @@ impl OrderRows {
         pricing
     }
 
-    /// Adds the discount and the tax on the whole order, and asks if its stated total is another. `None` without prices.
+    /// Adds the discount and the tax on the whole order, and asks if the stated total differs. `None` without prices.
     pub(in crate::files) fn settle(&mut self, group: &mut RowGroup<'_>, currency: &str) -> Option<Calculation> {
         let digits = minor_digits(currency);
         let tolerance = self.rows.len() as u64;
@@ -343,7 +349,7 @@ impl OrderRows {
             .iter_mut()
             .filter_map(|row| Some(row.parse_money(self.total_field, currency, digits)?.0));
         let cells: Vec<i64> = cells.collect();
-        // The total is in one row or in all, or each has its part.
+        // The total is stated once, repeated in every row, or split among the rows, so both candidates are accepted.
         let repeated = cells
             .first()
             .copied()
@@ -391,9 +397,11 @@ impl OrderRows {
         let is_final = group
             .first()
             .header_has(self.total_field, "grand gross brutto incl inkl endbetrag 含税 价税");
+        // Unless its header says "grand total" or the like, the stated total may be the net amount or the subtotal.
         let is_met = is_stated(sums.total) || (!is_final && [sums.net, sums.subtotal].into_iter().any(is_stated));
         if let Some(total) = totals.first().filter(|_| !is_met && !group.has_errors()) {
-            let [stated, sum] = [*total, sums.total].map(|amount| Decimal::from_minor(amount, digits.into()));
+            let stated = Decimal::from_minor(*total, digits.into());
+            let sum = Decimal::from_minor(sums.total, digits.into());
             let value = format!("{} ({stated} ≠ {sum})", group.id);
             group.first().ask_with(
                 self.total_field,

@@ -43,7 +43,7 @@ impl OtherSide {
         Self::Customer
     }
 
-    /// The field of its name.
+    /// The field that holds the other firm's name.
     pub(in crate::files) const fn field(self) -> &'static str {
         match self {
             Self::Customer => "customer",
@@ -58,13 +58,14 @@ impl OtherSide {
         }
     }
 
+    /// The other firm of the order, as the rows describe it.
     pub(in crate::files) fn firm(
         self,
         context: &mut Context<'_>,
         group: &mut RowGroup<'_>,
         stored: Option<&OrderSheet>,
     ) -> Result<Option<Firm>> {
-        // Plain columns of country and address are the customer's, if the sheet has one.
+        // Columns headed just "Country" or "Address" describe the customer, or the supplier if no customer is named.
         let has_plain = self == Self::Customer || group.stating("customer").cell("customer").is_none();
         let (role, number_field) = match self {
             Self::Customer => (Role::Buyer, "customer_number"),

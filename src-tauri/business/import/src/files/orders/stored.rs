@@ -31,7 +31,7 @@ fn stage_label(stage: OrderStage, language: Language) -> String {
     i18n::translate(language, &format!("states.{stage:?}").to_lowercase(), &[])
 }
 
-/// The fields beside the lines that the rows state differently, each with its stored value.
+/// The terms (all but the lines) in which the rows differ from the stored order, each as a field and its stored value.
 pub(in crate::files) fn other_terms(
     group: &mut RowGroup<'_>,
     stored: &OrderSheet,
@@ -60,7 +60,7 @@ pub(in crate::files) fn other_terms(
             kept.push(("due", day));
         }
     }
-    // Earlier versions kept terms without a schedule as the note.
+    // An order signed by an earlier version may have its payment terms in its note.
     let worded = stored
         .payment_terms
         .iter()
@@ -159,8 +159,9 @@ pub(super) fn warn_of_line_details(group: &mut RowGroup<'_>, stored: &OrderSheet
     differs
 }
 
-/// What rows that are cancelled, or no order, mean for the stored order. A cancellation is final, so it is a conflict if
-/// anything rests on the order, or if it may be meant for only some lines.
+/// Applies a status such as "cancelled" to the stored order. Only a cancellation is signed. It is final, so it is a
+/// conflict if a shipment, invoice or contract rests on the order, or if the rows name other products than the order
+/// has.
 pub(in crate::files) fn apply_status(
     context: &Context<'_>,
     group: &mut RowGroup<'_>,
@@ -170,7 +171,7 @@ pub(in crate::files) fn apply_status(
     let view = &stored.view;
     let language = context.language;
     let old = stage_label(view.stage, language);
-    // A firm with a key must agree itself.
+    // Between two members of the network, the other firm must sign its own consent to a cancellation.
     let needs_consent = view.stage == OrderStage::Agreed
         && matches!((&view.buyer, &view.seller), (PartyRef::Party(_), PartyRef::Party(_)));
     if status != Status::Cancelled || needs_consent {

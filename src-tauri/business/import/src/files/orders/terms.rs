@@ -20,18 +20,15 @@ pub(in crate::files) fn read(group: &mut RowGroup<'_>) -> CustomerTerms {
     let mut terms = read_delivery_and_payment(group);
     let row = group.stating("currency");
     let country = row.text("country").and_then(|text| countries::parse_exact(&text));
-    match row
-        .given_text("currency")
-        .filter(|text| currencies::parse(text).is_none())
+    if let Some(text) = row.given_text("currency")
+        && currencies::parse(&text).is_none()
+        && row
+            .ask_for_text("currency", "currency", &text, &[], currencies::parse)
+            .is_none()
     {
-        Some(text)
-            if row
-                .ask_for_text("currency", "currency", &text, &[], currencies::parse)
-                .is_none() =>
-        {
-            row.discard_cell("currency", &text, "import.currency-unknown");
-        }
-        _ => terms.currency = row.stated_currency(&[], &[&country.unwrap_or_default()], None),
+        row.discard_cell("currency", &text, "import.currency-unknown");
+    } else {
+        terms.currency = row.stated_currency(&[], &[&country.unwrap_or_default()], None);
     }
     terms
 }
@@ -48,7 +45,8 @@ pub(in crate::files) fn read_delivery_and_payment(group: &mut RowGroup<'_>) -> C
             .or_else(|| row.ask_for_text("incoterm", "incoterm", &text, &[], incoterms::parse_cell))
         {
             Some((incoterm, place)) => {
-                (terms.incoterm, terms.place) = (Some(incoterm), place.map(|place| places::parse(&place, false).0))
+                terms.incoterm = Some(incoterm);
+                terms.place = place.map(|place| places::parse(&place, false).0);
             }
             None => row.discard_cell("incoterm", &text, "import.incoterm-unknown"),
         }
@@ -56,24 +54,19 @@ pub(in crate::files) fn read_delivery_and_payment(group: &mut RowGroup<'_>) -> C
     terms.place = group.stating("place").parse_place("place").or(terms.place);
     let row = group.stating("payment_terms");
     if let Some(text) = payment_text(row) {
-        (terms.schedule, terms.payment_text) = match explain_payment(row, &text) {
-            None => {
-                row.warn("payment_terms", &text, "import.schedule-unknown");
-                (None, Some(text))
+        if let Some(meant) = explain_payment(row, &text) {
+            let read = PaymentTerms::parse(&meant);
+            terms.schedule = read.as_ref().and_then(PaymentTerms::schedule);
+            if terms.schedule.is_none() && !read.is_some_and(|read| read.needs_no_schedule()) {
+                row.warn("payment_terms", &text, "import.terms-as-written");
             }
-            Some(meant) => {
-                let read = PaymentTerms::parse(&meant);
-                let schedule = read.as_ref().and_then(PaymentTerms::schedule);
-                if schedule.is_none() && !read.is_some_and(|read| read.needs_no_schedule()) {
-                    row.warn("payment_terms", &text, "import.terms-as-written");
-                }
-                let is_enough = schedule.is_some() || meant == text;
-                (
-                    schedule,
-                    Some(if is_enough { text } else { format!("{meant} ({text})") }),
-                )
-            }
-        };
+            // Without a schedule, only the text can carry the user's explanation.
+            let is_enough = terms.schedule.is_some() || meant == text;
+            terms.payment_text = Some(if is_enough { text } else { format!("{meant} ({text})") });
+        } else {
+            row.warn("payment_terms", &text, "import.schedule-unknown");
+            terms.payment_text = Some(text);
+        }
     }
     terms
 }
@@ -109,7 +102,7 @@ fn explain_payment(row: &RowParser<'_>, text: &str) -> Option<String> {
     understood(text).or_else(|| row.ask_for_text("payment_terms", "payment-terms", text, &[AS_WRITTEN], answered))
 }
 
-/// Those terms by field.
+/// The terms by field, as the preview shows them.
 pub fn entries(terms: &CustomerTerms, language: Language) -> FieldEntries {
     // A schedule is shown as it was understood, unless its usual wording would name the B/L's copy for its date.
     let is_needed = |text: &&str| {

@@ -28,7 +28,7 @@ use trade::shipments::types::{Container, PackedLine, PackingList, Pallets};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-/// The packing of a shipment. One that is packed otherwise already is a conflict.
+/// Reads the packing of a shipment. It is a conflict if the shipment already has a different packing.
 pub(in crate::files) fn read(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
@@ -93,7 +93,8 @@ pub(in crate::files) fn read(
             "import.shipments-planned",
             number.clone().unwrap_or_else(|| group.id.clone()),
         );
-        (input.number, input.legs) = (number.clone().unwrap_or_default(), legs);
+        input.number = number.clone().unwrap_or_default();
+        input.legs = legs;
     }
     // A stored packing is already deducted from what is open for the other lists.
     match document.differences {
@@ -106,6 +107,8 @@ pub(in crate::files) fn read(
     Ok(Some(document))
 }
 
+/// Checks the stock, and returns the builder of the records. A shipment that `needs_number` gets the next one at
+/// signing.
 fn build(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
@@ -140,7 +143,8 @@ fn weighed_lines(context: &mut Context<'_>, group: &mut RowGroup<'_>, reader: &S
     Ok(lines)
 }
 
-/// Our shipment or order of this number; an order may be the customer's.
+/// The shipment or order with this number: our own, or else the only open one that we can read, such as a customer's
+/// order.
 fn find(context: &Context<'_>, subject_type: SubjectType, number: Option<&str>) -> Result<Option<Subject>> {
     let Some(number) = number else { return Ok(None) };
     if let Ok(own) = subject_type.subject(&context.workspace.party(), number)
@@ -192,20 +196,20 @@ fn route(context: &mut Context<'_>, group: &mut RowGroup<'_>, draft: &PackingDra
     });
     let proposed = &draft.input.legs;
     if proposed.len() > 1 && from.is_none() && to.is_none() && mode.is_none() {
-        proposed
-            .iter()
-            .for_each(|leg| context.state_default("to", &leg.to.name));
+        for leg in proposed {
+            context.state_default("to", &leg.to.name);
+        }
         return proposed.clone();
     }
-    let from = from.or_else(|| {
+    let from = from.unwrap_or_else(|| {
         let place = draft.from.clone().unwrap_or_else(|| context.own_seat());
         context.state_default("from", &place.name);
-        Some(place)
+        place
     });
-    let to = to.or_else(|| {
+    let to = to.unwrap_or_else(|| {
         let place = draft.to.clone().unwrap_or_else(|| places::unlisted_place("—", None));
         context.state_default("to", &place.name);
-        Some(place)
+        place
     });
     let mode = mode.unwrap_or_else(|| {
         let mode = proposed.first().map_or(Mode::Vessel, |leg| leg.mode);
@@ -213,14 +217,13 @@ fn route(context: &mut Context<'_>, group: &mut RowGroup<'_>, draft: &PackingDra
         context.state_default("mode", &i18n::translate(context.language, &key, &[]));
         mode
     });
-    let leg = |(from, to)| Leg {
+    vec![Leg {
         from,
         to,
         mode,
         departs: None,
         arrives: None,
-    };
-    from.zip(to).map(leg).into_iter().collect()
+    }]
 }
 
 /// Replaces the proposed packing by that of the sheet.
@@ -243,11 +246,12 @@ fn fill_in(group: &mut RowGroup<'_>, rows: Vec<PackingRow>, input: &mut PackingI
         let known = input.pallets.unwrap_or_default();
         input.pallets = Some(Pallets { count: 0, ..known });
     }
-    // It is that of the lots that are made for what is short, and so must hold for every row.
+    // The origin applies to all lots that are made to cover a shortfall, so it is used only if all rows agree on it.
     let mut origins = BTreeSet::from_iter(group.rows.iter_mut().map(|row| row.parse_country("origin")));
     input.origin = origins.pop_first().flatten().filter(|_| origins.is_empty());
     let marks = group.rows.iter().find_map(|row| row.given_text("marks"));
-    (input.marks, input.rows) = (marks.or(input.marks.take()), rows);
+    input.marks = marks.or(input.marks.take());
+    input.rows = rows;
 }
 
 /// Whether two packings have the same goods in as many cartons of the same weight and volume.
@@ -275,7 +279,8 @@ fn is_same(stored: &PackingList, new: &PackingList) -> bool {
         && totals.all(|(old, new)| is_near(old.net_grams, new.net_grams) && is_near(old.gross_grams, new.gross_grams))
 }
 
-/// A list without a shipment's number is recognised by its contents.
+/// The stored packing of this order that a list without a shipment number repeats. It is recognised by its contents; if
+/// the file was imported before, the closest packing counts.
 fn shipped_already(context: &mut Context<'_>, order: &Subject, list: &PackingList) -> Result<Option<PackingList>> {
     let mut all = Vec::new();
     for part in shipped(context.workspace, order)?.shipments {
@@ -327,7 +332,7 @@ fn particulars(list: &PackingList) -> [(&'static str, BTreeSet<String>); 7] {
     ]
 }
 
-/// The fields that the rows state differently, each with the stored value and theirs.
+/// The fields that the rows state differently, each with its stored value and its new value.
 fn differences(
     context: &Context<'_>,
     group: &RowGroup<'_>,
@@ -365,7 +370,7 @@ fn differences(
     Ok(found)
 }
 
-/// The changes to a stored packing. It is replaced whole, so the first is the conflict that decides for all.
+/// The changes to a stored packing. A packing is replaced whole, so the user's choice on the first change decides all.
 fn repacking(
     context: &Context<'_>,
     group: &RowGroup<'_>,

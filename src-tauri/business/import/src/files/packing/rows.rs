@@ -16,7 +16,7 @@ use trade::packing::types::PackingRow;
 /// The error of a merged figure that cannot be shared among its rows.
 pub(in crate::files) const MERGED_FIGURE: &str = "import.merged-figure";
 
-/// A row that was read.
+/// One product in a range of cartons.
 pub(in crate::files) struct Line {
     /// Without its weights.
     packed: PackingRow,
@@ -40,15 +40,12 @@ impl RowParser<'_> {
         let text = self.given_text(field)?;
         let range = carton_marks::parse_range(&text).filter(|(_, last)| may_be_range || last.is_none());
         if range.is_none() {
-            self.add_error(
-                field,
-                &text,
-                if may_be_range {
-                    "import.bad-range"
-                } else {
-                    "import.not-whole"
-                },
-            );
+            let code = if may_be_range {
+                "import.bad-range"
+            } else {
+                "import.not-whole"
+            };
+            self.add_error(field, &text, code);
         }
         range
     }
@@ -113,7 +110,8 @@ impl RowParser<'_> {
         self.merges.get(field).is_some_and(|merge| merge.top != self.line)
     }
 
-    /// The quantity of the row and that of one carton. A merged one gives way to the other, of which it is a sum.
+    /// The quantity of the row and the quantity per carton. If either cell is merged over several rows, it is their
+    /// sum, and the other cell is used alone. Where that is not possible, the row gets an error.
     fn parse_contents(&mut self, product: &Product, has_count: bool) -> [Option<Quantity>; 2] {
         let [quantity, each] = ["quantity", "per_carton"].map(|field| self.parse_quantity(field, product.unit));
         let is_merged = |field: &str| self.merges.contains_key(field);
@@ -158,9 +156,11 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
     let pallet = row.parse_pallet().or_else(|| beside?.pallet.clone());
     let beside = beside.filter(|above| above.pallet == pallet);
     let [all, each] = [&quantity, &per_carton].map(|amount| Some(amount.as_ref()?.millionths_in(product.unit)));
+    // The cartons that the quantity fills, rounded up.
     let needed = all
         .zip(each)
         .and_then(|(all, each)| u32::try_from(all.checked_add(each - 1)?.checked_div(each)?).ok());
+    // The line above, if this row's goods are in the same cartons.
     let shared = beside.filter(|above| match (&first, cartons) {
         (Some(_), _) => (above.packed.from, &above.packed.mark) == (packed.from, &packed.mark),
         (None, Some(_)) => row.continues_merge("cartons"),
@@ -168,7 +168,9 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
     });
     match (shared, &first) {
         (Some(Line { packed: above, .. }), None) => {
-            (packed.from, packed.to, packed.cartons) = (above.from, above.to, above.cartons);
+            packed.from = above.from;
+            packed.to = above.to;
+            packed.cartons = above.cartons;
             packed.mark.clone_from(&above.mark);
             context.note("import.cartons-shared", row.line.to_string());
         }
@@ -210,7 +212,8 @@ pub(in crate::files) fn read_lines(context: &mut Context<'_>, rows: &mut [RowPar
     lines
 }
 
-/// Pallets are numbered through if they have letters, or if their numbers begin again.
+/// Keeps the written pallet numbers if each pallet has a number of its own. Otherwise, as with letters or with numbers
+/// that restart in each container, numbers all pallets from 1.
 fn number_pallets(context: &mut Context<'_>, lines: &mut [Line]) {
     let key = |line: &Line| Some((line.packed.container.clone(), line.pallet.clone()?));
     let written: BTreeSet<_> = lines.iter().filter_map(key).collect();
@@ -218,7 +221,7 @@ fn number_pallets(context: &mut Context<'_>, lines: &mut [Line]) {
     let mut given = BTreeMap::new();
     for line in lines {
         let Some(key) = key(line) else { continue };
-        let own = key.1.1;
+        let (_, (_, own)) = key;
         let next = u32::try_from(given.len() + 1).ok();
         line.packed.pallet = if numbers.len() == written.len() {
             own

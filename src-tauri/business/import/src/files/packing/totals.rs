@@ -76,12 +76,14 @@ impl SignedFigures {
         }
     }
 
-    /// What is signed for the rows above a total, unless it agrees with those from an earlier total, from row `start`
-    /// or from the top. Rows that were not read leave nothing to compare.
+    /// The sum that will be signed for the rows above the row `total`, if it differs from the `stated` figure. A total
+    /// may cover the rows from an earlier total, from the row `start` or from the top; the nearest of these sums is
+    /// returned. `None` if one of them agrees, or if a row was not read.
     fn differing_sum(
         &self,
         reader: &SheetReader<'_>,
-        [start, total]: [u32; 2],
+        start: u32,
+        total: u32,
         field: &'static str,
         stated: Figure,
     ) -> Option<i128> {
@@ -97,7 +99,9 @@ impl SignedFigures {
                 .get(&(row, field))
                 .copied()
                 .or(reader.skips(row).then(Figure::default))?;
-            (sum.signed, sum.each, sum.leeway) = (sum.signed + signed, sum.each + each, sum.leeway + leeway);
+            sum.signed += signed;
+            sum.each += each;
+            sum.leeway += leeway;
             if at == 0 || row == start || section(at - 1) != section(at) {
                 if distance(&sum.signed).min(distance(&sum.each)) <= sum.leeway + stated.leeway {
                     return None;
@@ -110,10 +114,9 @@ impl SignedFigures {
 
     /// Adds the lines of a packing list, and asks about each of its totals that differs.
     pub(in crate::files) fn compare(&mut self, reader: &SheetReader<'_>, lines: &[Line], rows: &mut [RowParser<'_>]) {
-        lines
-            .iter()
-            .zip(rows.iter_mut())
-            .for_each(|(line, row)| self.add(line, row));
+        for (line, row) in lines.iter().zip(rows.iter_mut()) {
+            self.add(line, row);
+        }
         for mut total in totals_of(reader, rows) {
             for field in ["cartons", "quantity"]
                 .into_iter()
@@ -136,9 +139,11 @@ impl SignedFigures {
                     each: 0,
                     leeway,
                 };
-                if let Some(sum) = self.differing_sum(reader, [rows[0].line, total.line], field, stated) {
-                    let [stated, sum] =
-                        [signed, sum].map(|figure| Decimal::from_minor(i64::try_from(figure).unwrap_or(i64::MAX), 3));
+                if let Some(sum) = self.differing_sum(reader, rows[0].line, total.line, field, stated) {
+                    let decimal =
+                        |thousandths: i128| Decimal::from_minor(i64::try_from(thousandths).unwrap_or(i64::MAX), 3);
+                    let stated = decimal(signed);
+                    let sum = decimal(sum);
                     let value = &format!("{}/{stated}{unit}/{sum}{unit}", total.line);
                     rows[0].ask_with(
                         field,

@@ -9,7 +9,8 @@ use base::error::Result;
 use formats::vocabulary::GRAM;
 use trade::shipments::catalogue::Catalogue;
 
-/// For net and gross: the field of one carton, one whose header does not say, and that of the row.
+/// For net and for gross, the fields of the weight per carton, of a weight whose header does not say, and of the row's
+/// total.
 pub(in crate::files) const WEIGHT_FIELDS: [[&str; 3]; 2] =
     [["net_each", "net", "net_total"], ["gross_each", "gross", "gross_total"]];
 /// A carton so many times heavier than the usual one is doubted.
@@ -53,6 +54,8 @@ pub(in crate::files) fn read(
     line: &Line,
 ) -> Weight {
     let [mut each_field, plain, mut total_field] = fields;
+    // A plain weight column stands in for whichever of the other two the sheet lacks. If it lacks both, the user is
+    // asked, unless the row has a single carton.
     let is_single = line.cartons == 1 && !row.merges.contains_key(plain);
     match (
         row.given_text(plain),
@@ -115,9 +118,10 @@ fn share(lines: &mut [Line], kind: usize, catalogue: &Catalogue) {
     let mut whole: i128 = parts.iter().copied().map(i128::from).sum();
     for (line, part) in lines.iter_mut().zip(parts) {
         let grams = (left * i128::from(part)).checked_div(whole).unwrap_or_default();
-        (left, whole) = (left - grams, whole - i128::from(part));
-        (line.weights[kind].each, line.weights[kind].total) =
-            (None, i64::try_from(grams).ok().filter(|grams| *grams > 0));
+        left -= grams;
+        whole -= i128::from(part);
+        line.weights[kind].each = None;
+        line.weights[kind].total = i64::try_from(grams).ok().filter(|grams| *grams > 0);
     }
 }
 
@@ -182,6 +186,7 @@ pub(in crate::files) fn join_mixed(
             .iter()
             .filter_map(|line| line.grams(NET))
             .fold(0, i64::saturating_add);
+        // A first gross weight below the net weight of all rows cannot be that of the whole carton.
         let is_sum = if adds_up || weight.merge.is_some() || first < net {
             true
         } else if stated.iter().all(|(grams, _)| *grams == first) {
@@ -193,10 +198,8 @@ pub(in crate::files) fn join_mixed(
                 == Some("sum")
         };
         if is_sum {
-            (weight.each, weight.total) = (
-                None,
-                Some(stated.iter().map(|(grams, _)| *grams).fold(0, i64::saturating_add)),
-            );
+            weight.each = None;
+            weight.total = Some(stated.iter().map(|(grams, _)| *grams).fold(0, i64::saturating_add));
         }
         run.iter_mut().for_each(|line| line.weights[GROSS] = Weight::default());
         run[0].weights[GROSS] = weight;

@@ -54,6 +54,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
             let row = group.first().line;
             return amend(context, row, &subject, number, &profile, &usual, is_unlikely).map(Some);
         }
+        // A match that is no partner is our own firm, which a file does not change.
         Some(_) if merged(&context.profile, &profile, &[]) == context.profile => {
             return Ok(Some(Document::unchanged()));
         }
@@ -80,11 +81,9 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     }
     let mut values = field_values::collect(field_values::profile_entries(&profile));
     values.extend(term_values(&usual, context.language));
-    values.extend(
-        number
-            .clone()
-            .map(|number| ("number".to_owned(), ImportValue::Text(number))),
-    );
+    if let Some(number) = &number {
+        values.insert("number".to_owned(), ImportValue::Text(number.clone()));
+    }
     record.profile = profile;
     let new = context
         .firms
@@ -196,7 +195,7 @@ fn normalize(profile: &mut Profile) {
 }
 
 impl RowParser<'_> {
-    /// Names between semicolons are several persons. One without a name is called by its address or number.
+    /// Names between semicolons are several persons. A person without a name is named by their e-mail address or phone.
     fn parse_contacts(&self) -> Vec<ContactPerson> {
         let cells = CONTACT_FIELDS.map(|field| self.given_text(field).unwrap_or_default());
         let count = cells[0].split(';').count();
@@ -216,12 +215,13 @@ impl RowParser<'_> {
     }
 }
 
-/// Persons of one name with different e-mail addresses are two, unless `is_update` and each side has only one.
+/// Adds `persons` to the profile's contacts, or updates the contacts of the same name. The same name with a different
+/// e-mail address is another person, except in an update where that name occurs only once on each side.
 fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: bool) {
     for new in persons.iter().cloned() {
         let all = profile.contacts.get_or_insert_default();
         let name = spelling_key(&new.name);
-        // The rules refuse the profile by now, and each further person would be compared with all others.
+        // The rules refuse a profile with this many contacts anyway, and merging more would take quadratic time.
         if all.len() > MAX_CONTACTS {
             return;
         }
@@ -269,7 +269,9 @@ fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
     if takes("address") && new.address.is_some() {
         all.address.clone_from(&new.address);
     }
-    all.roles.extend(new.roles.iter().filter(|_| takes("role")));
+    if takes("role") {
+        all.roles.extend(&new.roles);
+    }
     for (field, scheme) in IDENTIFIER_FIELDS {
         let found = new.identifiers.iter().find(|id| id.scheme == scheme);
         if let Some(id) = found.filter(|id| takes(field) && !stored.identifiers.contains(id)) {
@@ -292,6 +294,7 @@ fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
     all
 }
 
+/// The stored terms with what the rows state, except in the `kept` fields.
 fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, kept: &[&str]) -> CustomerTerms {
     let takes = |field: &str| !kept.contains(&field);
     let old = stored.clone();
@@ -343,7 +346,8 @@ fn give_number(context: &mut Context<'_>, partner: &mut PartnerNamed, number: St
     })
 }
 
-/// A field that was corrected by hand or would return to an earlier value is a conflict, and so is any stored term.
+/// The changes to a stored partner. A change is a conflict if the field was corrected by hand, would return to an
+/// earlier value or is a stored term of sale. Every change is a conflict if the rows `may_be_another` firm.
 fn amend(
     context: &mut Context<'_>,
     row: u32,

@@ -10,10 +10,11 @@ use systems::parties::records::{Identifier, IdentifierScheme, Registered, Role};
 use workspace::open_ledger::Workspace;
 
 const ROLE_CHOICES: [&str; 6] = ["buyer", "manufacturer", "forwarder", "carrier", "warehouse", "none"];
-/// What a column of types says of a partner that is no role, as keys.
+/// Spelling keys of the words in a column of partner types that name a legal type rather than a role.
 const LEGAL_TYPES: &str = "company individual person business contact organisation organization partnership \
     firma unternehmen privat privatperson kontakt 公司 企业 个人";
 
+/// Whether the rules accept the identifier, tried in a dummy profile.
 fn is_valid(identifier: &Identifier, workspace: &Workspace) -> bool {
     let mut profile = new_partner("x", Role::Buyer, "CN".to_owned()).profile;
     profile.identifiers.push(identifier.clone());
@@ -25,7 +26,7 @@ fn is_valid(identifier: &Identifier, workspace: &Workspace) -> bool {
 
 impl RowParser<'_> {
     /// A column of VAT numbers also holds Chinese credit codes, numbers that lack the prefix of their `country`, and
-    /// national ones. No record can hold the last, so they move to the field `tax_number`.
+    /// national tax numbers. A national number is no identifier, so it moves to the field `tax_number`.
     pub(in crate::files) fn parse_identifier(
         &mut self,
         field: &str,

@@ -18,12 +18,12 @@ const MAYBE_ANOTHER: &str = "import.maybe-another";
 /// A stored firm that rows describe.
 pub(in crate::files) struct ProfileMatch {
     pub(in crate::files) who: PartyRef,
-    /// They may as well describe another firm, so each change is a conflict.
+    /// The rows may as well describe another firm, so each change is a conflict.
     pub(in crate::files) is_unlikely: bool,
 }
 
-/// None for a new partner, or if the rows got an error. `stated` has their profile and the number derived from its name.
-/// `implied` is the role that the headers give them.
+/// Matches by partner number, or else by name and the most alike details. None for a new partner, or if the rows got an
+/// error. `stated` is the partner as the rows describe it, and `implied` the role that the sheet's headers suggest.
 pub(in crate::files) fn find(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
@@ -60,7 +60,8 @@ pub(in crate::files) fn find(
     }
     let claimant = number.map(str::to_owned);
     let claimant = claimant.or_else(|| has_namesake_rows.then(|| format!("row {}", row.line)));
-    // Where the file itself has several firms of this name, or a new number, another address is no move.
+    // A different address usually means that the firm has moved. If the file has several firms of this name, or gives a
+    // new number, it more likely means another firm, so a closer likeness is required.
     let least = if has_namesake_rows {
         Likeness::Possible
     } else if number.is_some() {

@@ -1,4 +1,5 @@
-//! Asks about a row without a head or label that equals the sum above it: a total, or a line of the same amount.
+//! Asks about a row in a list of invoices that has no number or known label and equals the sum of the rows above it.
+//! Such a row is either a total or an invoice line that happens to have that amount.
 
 use crate::files::rows::parser::RowParser;
 use crate::files::source::ImportFile;
@@ -12,7 +13,7 @@ use formats::table::{Row, TOTAL_LABELS, Table};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// Its value is the number of the row.
+/// The value of this question is the row number.
 const TOPIC: &str = "total-or-line";
 const LINE: &str = "line";
 
@@ -26,21 +27,24 @@ fn question(value: &str, row: u32) -> Question<'_> {
     }
 }
 
-/// Whether the user has answered so. The question stays in the report, to be taken back.
+/// Whether the user has answered that the row is a line. The question stays in the report, so the answer can be
+/// changed.
 pub(in crate::files) fn is_line(file: &ImportFile, row: u32) -> bool {
     let value = row.to_string();
     file.answers.has_answer(&question_id(TOPIC, &value))
         && file.answers.ask(question(&value, row)).as_deref() == Some(LINE)
 }
 
-/// The rows whose text is an unknown label of a total, and not an item. One row without a number that is no sum shows
-/// that the list has lines, and a sum of several invoices that it has totals. Otherwise each is a question.
+/// The rows without an invoice number whose amount is the sum of the last invoices above them. Their text may be a
+/// label for a total that we do not know.
 pub(in crate::files) struct WordedSums {
     rows: BTreeSet<u32>,
+    /// Some row sums several invoices, which shows that all are totals. Otherwise the user is asked about each.
     spans_invoices: bool,
 }
 
 impl WordedSums {
+    /// `None` if some row without a number is no such sum, which shows that the list has invoice lines.
     pub(in crate::files) fn find(table: &Table, columns: &Columns<'_>) -> Option<Self> {
         let number = columns.column_of("number")?;
         let amounts = columns.numbers_of("amount").or_else(|| columns.numbers_of("balance"))?;
@@ -49,6 +53,7 @@ impl WordedSums {
             spans_invoices: false,
         };
         let mut running = Decimal::ZERO;
+        // The running sum before each invoice.
         let mut starts = BTreeSet::new();
         let mut last = Decimal::ZERO;
         for ((row, cells), amount) in table.rows.iter().zip(amounts.iter().copied()) {
@@ -98,7 +103,8 @@ pub(super) fn restore_lines(file: &ImportFile, table: &mut Arc<Table>) {
     rows.order_by_key(|(row, _)| *row);
 }
 
-/// Holds the invoice above each such row, unless the list is one with totals. The `differing` ones have their question.
+/// Asks about each unlabelled total, which holds back the invoice above it, unless the list evidently has subtotals.
+/// `differing` are the totals that do not add up, about which the user is asked already.
 pub(super) fn ask(file: &ImportFile, table: &Table, totals: &[&(u32, Row)], differing: &BTreeSet<u32>) {
     let sums = BTreeSet::from_iter(totals.iter().map(|(row, _)| *row));
     let numbers = table.rows.iter().map(|(row, _)| *row);

@@ -15,6 +15,7 @@ use node::RowQuery;
 use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 
+/// The names of our partners and the numbers and GTINs of our products, by which their columns can be recognized.
 fn known_values(workspace: &Workspace) -> Result<KnownValues> {
     let query = RowQuery {
         type_filter: vec![SubjectType::Product, SubjectType::Partner],
@@ -66,7 +67,8 @@ pub(in crate::files) fn propose(workspace: &Workspace, file: &mut ImportFile) ->
     Ok(())
 }
 
-/// The mapping without a firm. For fuzzing, the unread columns are tested too.
+/// The mapping that can be guessed without a workspace. The checks of unread columns run only so that fuzzing covers
+/// them.
 pub(in crate::files) fn standalone_mapping(sheet: SheetKind, table: &Table) -> Mapping {
     let mut mapping = sheet.guess_table_mapping(table);
     columns::propose(sheet, table, &mut mapping, &KnownValues::default(), &|_| false);
@@ -75,8 +77,8 @@ pub(in crate::files) fn standalone_mapping(sheet: SheetKind, table: &Table) -> M
     mapping
 }
 
-/// The unread columns that need an answer, and those that an answer has given a free field: the values that raised its
-/// question need not be in every file.
+/// The unread columns that need an answer. For invoices, also each column that an earlier answer assigned to a field
+/// which is still unmapped: the answer applies even if this file lacks the values that raised the question.
 pub(super) fn suspects(file: &mut ImportFile, sheet: SheetKind, table: &Table) -> Vec<Suspect> {
     // The reader of statuses finds milestones and qualifiers among these columns, and asks about those itself.
     if sheet == SheetKind::Events {
@@ -104,7 +106,7 @@ pub(super) fn suspects(file: &mut ImportFile, sheet: SheetKind, table: &Table) -
     suspects
 }
 
-/// Asks about a column of open amounts that adds up the rows.
+/// Asks whether a column that looks like a running balance is one, or holds the open amount of each invoice.
 fn check_balance(file: &mut ImportFile, sheet: SheetKind, table: &Table) {
     let Some(running) = Columns::new(sheet, table, &file.mapping).running_balance() else {
         return;

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// Rows and cells that a question names.
 const EXAMPLES: usize = 3;
 
-/// These headers, each with some of its cells.
+/// Adds sample cells to each header: `Colour · Size` becomes `Colour (red, blue) · Size (S, M)`.
 fn with_samples(headers: &str, table: &Table) -> String {
     let sampled = |header: &str| {
         let Some(column) = table.headers.iter().position(|known| known == header) else {
@@ -31,6 +31,7 @@ fn with_samples(headers: &str, table: &Table) -> String {
     Vec::from_iter(headers.split(HEADER_SEPARATOR).map(sampled)).join(HEADER_SEPARATOR)
 }
 
+/// A question as the report shows it. A question that names no rows concerns `all_rows`.
 fn describe(asked: Asked, file: &ImportFile, all_rows: u32, language: Language) -> ValueQuestion {
     let fallback = i18n::catalog(language).get(&format!("import.open.{}", asked.topic));
     let first_rows: Vec<u32> = asked.rows.iter().copied().take(EXAMPLES).collect();
@@ -75,7 +76,7 @@ fn describe(asked: Asked, file: &ImportFile, all_rows: u32, language: Language) 
 }
 
 impl Pass {
-    /// Adds the reading, the questions, with those of most rows first, and the outcome of every row.
+    /// Completes the report. The questions that concern the most rows come first.
     pub(in crate::files) fn complete(
         self,
         outcomes: Outcomes,
@@ -93,6 +94,7 @@ impl Pass {
         report
             .questions
             .order_by_key(|question| std::cmp::Reverse(question.rows));
+        // An answer that matches no question or reading has had no effect, which the user is told.
         let mut ids: BTreeSet<&str> = report.questions.iter().map(|question| question.id.as_str()).collect();
         if let Some(all) = &report.reading {
             ids.extend(

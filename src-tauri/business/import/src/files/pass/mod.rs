@@ -24,12 +24,12 @@ use std::sync::Arc;
 
 /// The topic of the one question about all other unread columns of a layout.
 pub(super) const OTHER_COLUMNS: &str = "other-columns";
-/// Between the headers that this question names.
+/// Separates the headers that the `OTHER_COLUMNS` question names.
 pub(super) const HEADER_SEPARATOR: &str = " · ";
 const EACH: &str = "each";
 const IGNORE: &str = "ignore";
 const SKIP: &str = "skip";
-/// What only the first row of an order or packing list may state.
+/// The header fields of an order or packing list, which a sheet may state only in the document's first row.
 const DOCUMENT_FIELDS: &str = "number customer customer_number customer_country address postcode city ordered reference \
     currency incoterm place due payment_terms freight order_discount total order shipment container container_type seal \
     from to mode";
@@ -43,6 +43,7 @@ pub(super) struct Pass {
     pub(super) notes: Vec<ImportNote>,
 }
 
+/// Calls `read`, and calls it again if a question then holds back further rows. Returns the last result.
 pub(super) fn run<T>(
     file: &ImportFile,
     corrections: &[CorrectedCell],
@@ -56,7 +57,7 @@ pub(super) fn run<T>(
         ..file.clone()
     };
     let (mut outcome, notes) = read_and_ask(&mut file, corrections, language, &read)?;
-    // A reader meets a mistyped meaning only after it has looked for the holds of that row.
+    // A reader finds an invalid answer about a status only after it has accepted the row, so it must read again.
     let has_invalid = file
         .answers
         .asked()
@@ -69,6 +70,7 @@ pub(super) fn run<T>(
     Ok((outcome, Pass { file, original, notes }))
 }
 
+/// Applies the answers about columns and rows to `file`, reads it, then asks about unread columns and wrong totals.
 fn read_and_ask<T>(
     file: &mut ImportFile,
     corrections: &[CorrectedCell],
@@ -87,9 +89,9 @@ fn read_and_ask<T>(
     let mut open = apply_answers(file, sheet, &table, suspects, &mut removed);
     stock_column::settle(file, sheet, &table, &mut removed);
     open.retain(|suspect| !file.mapping.columns.contains_key(&table.headers[suspect.column]));
-    removed
-        .iter()
-        .for_each(|(row, reason)| file.answers.leave_out(*row, reason));
+    for (row, reason) in &removed {
+        file.answers.leave_out(*row, reason);
+    }
     if sheet.has_invoices() {
         file.left_out_numbers = left_out_numbers(file, &table, &removed);
     }
@@ -110,7 +112,7 @@ fn is_answered(file: &ImportFile, sheet: SheetKind, header: &str) -> bool {
         .has_answer(&question_id(COLUMN, &column_value(sheet, header)))
 }
 
-/// The unread columns against which nothing is known.
+/// The unread columns that hold information but are neither suspects nor known milestones.
 fn other_columns(file: &ImportFile, sheet: SheetKind, table: &Table, suspects: &[Suspect]) -> Vec<Suspect> {
     let known = milestones::headers_without_field(file);
     let is_other = |column: usize| {
@@ -141,7 +143,7 @@ fn apply_answers(
             None | Some(IGNORE) => {}
             Some(SKIP) => {
                 file.answers.mark_read(header);
-                // Otherwise no word is known as a mark, and each has had its own question.
+                // With `Evidence::Form`, no word is a known mark, and `ask_about_marks` has asked about each word.
                 if suspect.evidence != Evidence::Form {
                     removed.extend(suspect.rows.iter().map(|row| (*row, "marked")));
                 }
@@ -183,7 +185,8 @@ fn ask_about_open(file: &ImportFile, sheet: SheetKind, table: &Table, open: Vec<
     }
 }
 
-/// The answer holds for the set of headers. All rows wait for it, since an empty cell may mean something too.
+/// Asks once whether to ignore the `unexplained` columns or to ask about each. The answer holds for every file with
+/// these headers. All rows wait for it, since an empty cell may mean something too.
 fn ask_about_others(
     file: &ImportFile,
     sheet: SheetKind,
@@ -214,7 +217,7 @@ fn ask_about_others(
     })
 }
 
-/// A header may mean something else in another kind of sheet.
+/// Identifies the question about a column. It includes the kind of sheet, since a header's meaning depends on that.
 pub(super) fn column_value(sheet: SheetKind, header: &str) -> String {
     format!("{}/{header}", sheet.name())
 }
@@ -222,7 +225,9 @@ pub(super) fn column_value(sheet: SheetKind, header: &str) -> String {
 fn ask_about_column(file: &ImportFile, sheet: SheetKind, table: &Table, suspect: &Suspect) -> Option<String> {
     let column = &table.headers[suspect.column];
     let mut choices = vec![IGNORE];
-    choices.extend(suspect.marks_rows.then_some(SKIP));
+    if suspect.marks_rows {
+        choices.push(SKIP);
+    }
     choices.extend(sheet.fields().iter().map(|field| field.name));
     let question = Question {
         topic: COLUMN,
@@ -235,7 +240,8 @@ fn ask_about_column(file: &ImportFile, sheet: SheetKind, table: &Table, suspect:
     file.answers.require_for(question, suspect.rows.iter().copied())
 }
 
-/// Leaving out the marked rows says nothing of a word that is not known as a mark, so each such word is a question.
+/// Asks about each word in an unread column that may mark its row as one to leave out. The answer "skip" for the whole
+/// column covers only the words that are known marks.
 fn ask_about_marks(
     file: &ImportFile,
     sheet: SheetKind,
@@ -275,7 +281,9 @@ fn ask_about_marks(
                 accepts_text: false,
                 is_remembered: true,
             });
-            removed.extend((answer.as_deref() == Some(SKIP)).then_some((row, "marked")));
+            if answer.as_deref() == Some(SKIP) {
+                removed.insert(row, "marked");
+            }
         }
     }
 }
@@ -312,6 +320,7 @@ pub(super) fn skips_struck(file: &ImportFile, rows: impl Iterator<Item = u32>) -
     file.answers.require_for(question, rows).as_deref() == Some(SKIP)
 }
 
+/// The document number of each removed or hidden row that has one.
 fn left_out_numbers(file: &ImportFile, table: &Table, removed: &BTreeMap<u32, &str>) -> BTreeMap<u32, String> {
     let Some(column) = column_of(table, &file.mapping, "number") else {
         return BTreeMap::new();
@@ -323,7 +332,8 @@ fn left_out_numbers(file: &ImportFile, table: &Table, removed: &BTreeMap<u32, &s
         .collect()
 }
 
-/// Removes rows. A removed or hidden row hands the head of its document down, or the next would join the one above.
+/// The table without the `removed` rows. A removed or hidden row of an order or packing list first copies its
+/// `DOCUMENT_FIELDS` into the empty cells of the next row, which would otherwise continue the previous document.
 fn without_rows(file: &ImportFile, sheet: SheetKind, table: &Arc<Table>, removed: &BTreeMap<u32, &str>) -> Arc<Table> {
     let continues = matches!(sheet, SheetKind::Orders | SheetKind::Packing);
     if removed.is_empty() && (!continues || table.source.hidden.is_empty()) {

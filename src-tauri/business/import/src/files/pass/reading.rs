@@ -55,6 +55,7 @@ impl Pass {
         self.file.options.confirm == Some(true)
     }
 
+    /// Adds how each column was read, and notes which readings await confirmation and which the user has just decided.
     fn add_columns(&self, sheet: SheetKind, table: &Table, language: Language, all: &mut FileReading) {
         let answers = &self.file.answers;
         let decisions = answers.decisions();
@@ -65,6 +66,7 @@ impl Pass {
             let key = store::column_key(&id, &all.layout);
             let is_decided = self.confirms() || answers.has_answer(&id);
             let field = mapping.columns.get(header).filter(|field| **field == column.meaning);
+            // The user has mapped the column to another field than its header suggests.
             let is_remapped =
                 field.is_some() && guessed.as_ref().is_some_and(|guess| guess.columns.get(header) != field);
             let mut stored = StoredReading {

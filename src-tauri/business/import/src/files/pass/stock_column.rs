@@ -20,7 +20,8 @@ fn is_stock(header: &str) -> bool {
     (is_quantity && name.mentions("stock")) || is_among(REST_HEADERS, &name.name)
 }
 
-/// The column of what is left, if it differs from the other quantity, and the rows in which it is zero.
+/// The column of the remaining stock, and the rows in which that stock is zero. `None` unless the sheet also has a
+/// column of the quantity made, with different values.
 fn find(file: &ImportFile, table: &Table) -> Option<(usize, Vec<u32>)> {
     let columns = Columns::new(SheetKind::Lots, table, &file.mapping);
     let mut candidates = vec![columns.column_of("quantity")?];
@@ -40,7 +41,7 @@ fn find(file: &ImportFile, table: &Table) -> Option<(usize, Vec<u32>)> {
     (columns.numbers(made)? != left).then_some((stock, used_up))
 }
 
-/// Reads the stock as the quantity if the user says so.
+/// If the user chooses the remaining stock, maps its column to the quantity and removes the rows of used-up lots.
 pub(super) fn settle(
     file: &mut ImportFile,
     sheet: SheetKind,

@@ -26,7 +26,8 @@ const GROUP_FIELDS: &str = "number customer currency product consignee";
 const CREDIT_WORDS: [&str; 5] = ["credit", "gutschrift", "korrektur", "红", "贷"];
 const MAX_NOTES: usize = 20;
 
-/// Whether the user has answered that this row is no total. The question stays in the report, to be taken back.
+/// Whether the user has answered that this row is no total. The question stays in the report, so the answer can be
+/// changed.
 pub(in crate::files) fn is_line(file: &ImportFile, row: u32) -> bool {
     let start = format!("{TOTAL}:{row}/");
     let mut given = file.options.answers.iter().flatten();
@@ -105,17 +106,17 @@ pub(super) fn check(
                 choices: if may_be_line { &["rows", LINE] } else { &["rows"] },
                 ..Question::default()
             };
-            match difference.summands {
-                _ if !kind.is_final() => notes.push(ImportNote {
+            if !kind.is_final() {
+                notes.push(ImportNote {
                     code: DIFFERS.to_owned(),
                     reason: wording(&value, column, language),
                     value,
-                }),
-                Some(rows) => drop(
-                    file.answers
-                        .require_for(question, table.rows[rows].iter().map(|row| row.0)),
-                ),
-                None => drop(file.answers.require(question)),
+                });
+            } else if let Some(summands) = difference.summands {
+                let rows = table.rows[summands].iter().map(|(row, _)| *row);
+                file.answers.require_for(question, rows);
+            } else {
+                file.answers.require(question);
             }
         }
     }
@@ -133,9 +134,11 @@ impl Sheet<'_> {
 
     /// The totals that no reading explains; none if the column cannot be added up.
     fn differences(&self, field: &Field, column: usize) -> Option<Vec<Difference>> {
-        self.totals.iter().find(|(_, row)| !row.text(column).is_empty())?;
         let cells = || self.table.rows.iter().filter_map(|(_, row)| row.get(column));
-        cells().find(|cell| !cell.text.is_empty())?;
+        let has_total = self.totals.iter().any(|(_, row)| !row.text(column).is_empty());
+        if !has_total || cells().all(|cell| cell.text.is_empty()) {
+            return None;
+        }
         let mut texts = cells().filter(|cell| !cell.is_numeric);
         let shown = texts.find_map(|cell| values::decimal_mark_of(values::split_unit(&cell.text).0));
         let marks = match (shown, self.table.source.separator) {
@@ -146,6 +149,7 @@ impl Sheet<'_> {
             .into_iter()
             .flat_map(|mark| [false, true].map(|is_literal| Reading { mark, is_literal }));
         let mut found = readings.map(|reading| self.compare(field, column, reading));
+        // The likeliest reading gives the differences. Any other reading under which a total agrees clears that total.
         let mut differences = found.next()??;
         while !differences.is_empty()
             && let Some(others) = found.next()
@@ -157,6 +161,7 @@ impl Sheet<'_> {
         Some(differences)
     }
 
+    /// The totals that differ under one reading. `None` if a cell is no number, or the column mixes units of mass.
     fn compare(&self, field: &Field, column: usize, reading: Reading) -> Option<Vec<Difference>> {
         let groups: Vec<usize> = GROUP_FIELDS.split(' ').filter_map(|field| self.column(field)).collect();
         let document_type = self.column("document_type");
@@ -176,10 +181,12 @@ impl Sheet<'_> {
             let mut value = Decimal::ZERO;
             if self.counts(*row, column, reading) && !vocabulary::is_placeholder(&cell.text) {
                 let figure = figure(&cell)?;
-                (value, decimals) = (figure.value, decimals.max(figure.decimals));
+                value = figure.value;
+                decimals = decimals.max(figure.decimals);
             }
             let kind = document_type.map(|i| cells.text(i).to_lowercase()).unwrap_or_default();
             if !reading.is_literal && CREDIT_WORDS.iter().any(|word| kind.contains(word)) {
+                // A credit note reduces the sum, whichever sign it is written with.
                 value = value.min(Decimal::ZERO - value);
             }
             let group = |(place, i): (usize, &usize)| match (cells.text(*i), summands.last()) {
@@ -209,19 +216,13 @@ impl Sheet<'_> {
         (masses.len() < 2).then(|| totals::compare(&summands, &stated, row_rounding))
     }
 
+    /// Whether a cell is part of the sum under this reading.
     fn counts(&self, row: u32, column: usize, reading: Reading) -> bool {
+        let merged_top = self.table.source.merged.get(&(column, row));
+        let repeats_merged_cell = merged_top.is_some_and(|top| *top != row);
         match self.left_out.get(&row).copied() {
             Some(TOTAL) => false,
-            _ if self
-                .table
-                .source
-                .merged
-                .get(&(column, row))
-                .is_some_and(|top| *top != row) =>
-            {
-                reading.is_literal
-            }
-            _ if self.file.hides(self.table, row) => reading.is_literal,
+            _ if repeats_merged_cell || self.file.hides(self.table, row) => reading.is_literal,
             None | Some("part" | "kept" | "settled") => true,
             Some(_) => reading.is_literal,
         }

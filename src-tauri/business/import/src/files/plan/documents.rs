@@ -1,4 +1,5 @@
-//! Plans the import of partners, lots, orders, packing lists and invoices, each with the reader of its kind.
+//! What will a sheet of documents (partners, lots, orders, packing lists or invoices) sign? The rows of a document are
+//! accepted or refused together. A document is signed if its reader finds something to sign and the rules accept it.
 
 use super::groups;
 use crate::files::documents::context::Context;
@@ -25,13 +26,14 @@ use std::collections::BTreeMap;
 /// The warnings of a stored document that differs from the file and stays as it is.
 const KEPT_CODES: [&str; 2] = ["import.value-kept", "import.stored-differs"];
 
+/// Reads one document with the reader for its kind of sheet.
 fn read(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
     reader: &SheetReader<'_>,
     counts: Option<&Counts<'_>>,
 ) -> Result<Option<Document>> {
-    let mut document = match reader.sheet {
+    let document = match reader.sheet {
         SheetKind::Partners => profile::read(context, group)?,
         SheetKind::Lots => lot::read(context, group)?,
         SheetKind::Orders => order::read(context, group)?,
@@ -40,21 +42,22 @@ fn read(
         SheetKind::SupplierInvoices => supplier::read(context, group)?,
         SheetKind::Products | SheetKind::Shipments | SheetKind::Events => None,
     };
+    // Taken even if there is no document, so that the next document does not inherit them.
     let products = context.new_products.take();
-    if let Some(document) = &mut document {
-        document.products = products;
-    }
-    if let Some(document) = document.as_mut().filter(|_| reader.sheet.has_invoices()) {
-        // Its lines and instalments are not stored, so they count as parts of its first row.
+    let Some(mut document) = document else {
+        return Ok(None);
+    };
+    document.products = products;
+    if reader.sheet.has_invoices() {
+        // An invoice's lines and instalments are not stored, so they count as parts of its first row.
         document.rows = vec![group.first().line];
     }
     if let Some(counts) = counts
-        && let Some(document) = &mut document
         && !group.has_errors()
     {
-        document.in_count = counts.ask(context, group.first(), document)?;
+        document.in_count = counts.ask(context, group.first(), &document)?;
     }
-    Ok(document)
+    Ok(Some(document))
 }
 
 /// The rows to read. Each hidden row that is left out gets a warning.
@@ -92,17 +95,17 @@ pub(super) fn plan(
     }
     for mut group in groups {
         let document = read(&mut context, &mut group, reader, counts.as_ref())?;
-        // A reader that leaves rows out lists the others.
-        let listed = document
-            .as_ref()
-            .map(|document| document.rows.clone())
-            .filter(|rows| !rows.is_empty());
         let id = group.id.clone();
-        let rows: Vec<u32> = listed.unwrap_or_else(|| group.rows.iter().map(|row| row.line).collect());
-        let document = document.filter(|_| !group.has_errors());
-        let warned = report.doubtful.len();
+        let rows: Vec<u32> = match &document {
+            // A reader that leaves rows out lists the rows that it takes.
+            Some(document) if !document.rows.is_empty() => document.rows.clone(),
+            _ => group.rows.iter().map(|row| row.line).collect(),
+        };
+        let document = if group.has_errors() { None } else { document };
+        let earlier_warnings = report.doubtful.len();
         remarks.extend(report_remarks(group, language, report));
-        if report.doubtful[warned..]
+        let warnings = &report.doubtful[earlier_warnings..];
+        if warnings
             .iter()
             .any(|warning| KEPT_CODES.contains(&warning.code.as_str()))
         {
@@ -110,6 +113,7 @@ pub(super) fn plan(
         }
         match document.map(|document| Document { id, rows, ..document }) {
             Some(document) if document.build.is_some() => unchecked.push(document),
+            // The document is stored already, and there is nothing to sign.
             Some(document) => {
                 if document.differences.as_ref().is_some_and(Vec::is_empty) {
                     identical += document.rows.len();

@@ -1,4 +1,6 @@
-//! Warns in the report of an import that a new partner may be a stored one, or another of the file.
+//! Warns that a new partner may duplicate a stored partner or an earlier one in the same file. Two partners are
+//! suspect if they share an identifier or have similar names. Equal names alone are not reported here: such namesakes
+//! were told apart on purpose, with a warning of their own.
 
 use super::ImportPlan;
 use crate::files::report::notes::import_note;
@@ -14,10 +16,10 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model;
 
-/// Pairs that the note names. Each partner's page names its own.
+/// The most pairs that the note lists. Each partner's page shows its own possible duplicates.
 const MAX_PAIRS: usize = 20;
 
-/// Namesakes are left out: they were told apart on purpose, with a warning of their own.
+/// Puts a note first that lists the suspect pairs as `new ≈ other`.
 pub(super) fn warn(workspace: &Workspace, plan: &mut ImportPlan, language: Language) -> Result<()> {
     let documents = plan.documents.iter().flat_map(|documents| &documents.ready);
     let new = documents.filter_map(|document| Some(&document.partner.as_ref()?.record));
@@ -28,6 +30,7 @@ pub(super) fn warn(workspace: &Workspace, plan: &mut ImportPlan, language: Langu
     }
     let model = read_model::current(workspace, KNOWN_AS.types)?;
     let mut pairs = Vec::new();
+    // The names of the file's earlier partners, by the keys of their identifiers and names.
     let mut earlier = BTreeMap::<String, Vec<&str>>::new();
     for profile in new.into_values() {
         let text = in_language(&profile.name, language);
@@ -38,7 +41,9 @@ pub(super) fn warn(workspace: &Workspace, plan: &mut ImportPlan, language: Langu
         let listed = |key: &String| earlier.get(key).into_iter().flatten().copied();
         let is_similar = |other: &&str| !is_namesake(other) && name.resembles(&FirmName::new(other));
         let by_name = name.search_keys().iter().flat_map(listed).find(is_similar);
-        let mut other = keys.iter().flat_map(listed).next().or(by_name).map(str::to_owned);
+        let by_identifier = keys.iter().flat_map(listed).next();
+        let mut other = by_identifier.or(by_name).map(str::to_owned);
+        // A stored partner takes precedence over one in the file.
         for (subject, same_identifier) in duplicates::find(model, &profile.name, &identifiers)? {
             let stored = names::row(workspace, &subject)?.name;
             if same_identifier || !stored.texts().any(is_namesake) {

@@ -1,4 +1,9 @@
-//! Groups the rows of a sheet by the partner, lot, order or packing list that they belong to.
+//! Which rows of a sheet form one document? Rows with the same number do, with these exceptions:
+//!
+//! - Partners without a number are grouped by name, unless their other details show that they are different firms.
+//! - A customer and a supplier may share a number, since each role has its own number series.
+//! - Lots of different products may share a number. Rows without a lot number form one lot for each product.
+//! - In orders and packing lists, a row without a number continues the document above it.
 
 use crate::files::documents::context::Context;
 use crate::files::invoices::grouping;
@@ -14,7 +19,8 @@ use std::collections::BTreeMap;
 
 const PARTNER_NAMES: [&str; 4] = ["name", "name.en", "name.zh", "name.de"];
 
-/// The group of a partner's row without a number: the last of the most alike `namesakes`, or else the `next`.
+/// The index of the group for a partner's row without a number. The row joins the most alike of the groups with its
+/// name (the last, in a tie). If none can be the same firm, it begins a new group with the index `next`.
 fn place_among(namesakes: &mut Vec<(usize, Particulars)>, stated: Particulars, next: usize) -> usize {
     let rated = namesakes.iter_mut().map(|group| (group.1.likeness(&stated), group));
     let possible = rated.filter(|(likeness, _)| *likeness >= Likeness::Possible);
@@ -26,7 +32,7 @@ fn place_among(namesakes: &mut Vec<(usize, Particulars)>, stated: Particulars, n
     next
 }
 
-/// Notes the customers' names that have several numbers or countries.
+/// Notes each customer name that occurs with several numbers or countries, and so stands for several firms.
 fn note_namesakes(context: &mut Context<'_>, rows: &[RowParser<'_>]) {
     let mut first = BTreeMap::new();
     for row in rows {
@@ -36,15 +42,17 @@ fn note_namesakes(context: &mut Context<'_>, rows: &[RowParser<'_>]) {
             ("customer_number", row.given_text("customer_number")),
             ("customer_country", country),
         ] {
+            let Some(value) = value else { continue };
             let key = (field, spelling_key(&name));
-            if value.is_some_and(|value| *first.entry(key.clone()).or_insert_with(|| value.clone()) != value) {
+            let first_value = first.entry(key.clone()).or_insert_with(|| value.clone());
+            if *first_value != value {
                 context.namesakes.insert(key);
             }
         }
     }
 }
 
-/// Whether two rows of partners with one number are a customer and a supplier of another name.
+/// Whether two rows with the same partner number are different firms: their number series and their names both differ.
 fn is_of_other_series(first: &RowParser<'_>, later: &RowParser<'_>) -> bool {
     let series = |row: &RowParser<'_>| {
         let role = row.given_text("role").or_else(|| row.text(IMPLIED_ROLE))?;
@@ -58,7 +66,7 @@ fn is_of_other_series(first: &RowParser<'_>, later: &RowParser<'_>) -> bool {
     differ_in_series && names.is_some_and(|(one, other)| spelling_key(&one) != spelling_key(&other))
 }
 
-/// What names the document of a row.
+/// The number or name that identifies the document of a row.
 fn document_id(sheet: SheetKind, row: &RowParser<'_>) -> Option<String> {
     let fields: &[&str] = match sheet {
         SheetKind::Partners => &["number", "name", "name.en", "name.zh", "name.de"],
@@ -68,14 +76,27 @@ fn document_id(sheet: SheetKind, row: &RowParser<'_>) -> Option<String> {
     fields.iter().find_map(|field| row.text(field))
 }
 
-/// Groups rows by their number, in the order of the sheet. Order lists and packing lists often have it only in the first
-/// row of each document.
+/// Checks a row without a number that continues the order or packing list in `above`.
+fn check_continuation(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&RowGroup<'_>>) {
+    let firm = ["customer", "supplier"]
+        .into_iter()
+        .find(|field| context.header(field).is_some());
+    if context.header("number").is_some() && firm.is_some_and(|field| row.cell(field).is_some()) {
+        // A row that names a firm may as well begin another order. Its error refuses the order above too.
+        row.add_error("number", "", "import.missing");
+    } else if above.is_some_and(|group| !group.id.is_empty()) {
+        context.note("import.rows-continued", row.line.to_string());
+    }
+}
+
+/// The groups, in the order of their first rows.
 pub(super) fn group_rows<'a>(
     context: &mut Context<'_>,
     sheet: SheetKind,
     rows: Vec<RowParser<'a>>,
 ) -> Vec<RowGroup<'a>> {
     let mut groups = Vec::<RowGroup<'a>>::new();
+    // Indexes into `groups`, where `groups.len()` begins a new group. A line break separates the parts of a key.
     let mut places = BTreeMap::new();
     let mut previous = None;
     let mut by_name = BTreeMap::<String, Vec<_>>::new();
@@ -118,18 +139,7 @@ pub(super) fn group_rows<'a>(
             }
             (Some(id), _) => *places.entry(id.clone()).or_insert(groups.len()),
             (None, Some(previous)) if matches!(sheet, SheetKind::Orders | SheetKind::Packing) => {
-                // With a firm of its own it may as well begin another order, so neither is taken.
-                let firm = ["customer", "supplier"]
-                    .into_iter()
-                    .find(|field| context.header(field).is_some());
-                if context.header("number").is_some() && firm.is_some_and(|field| row.cell(field).is_some()) {
-                    row.add_error("number", "", "import.missing");
-                } else if groups
-                    .get(previous)
-                    .is_some_and(|group: &RowGroup<'a>| !group.id.is_empty())
-                {
-                    context.note("import.rows-continued", row.line.to_string());
-                }
+                check_continuation(context, &mut row, groups.get(previous));
                 previous
             }
             (None, _) => groups.len(),

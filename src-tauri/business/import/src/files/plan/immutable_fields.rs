@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 const IMMUTABLE_RULE: &str = "shared.amendment-fixed";
 const MESSAGE_CODE: &str = "import.value-fixed";
 
-/// Rewrites the errors of that rule.
+/// Replaces the general message of `IMMUTABLE_RULE` with one that names the field and its stored value.
 pub(super) fn explain_rejections(
     workspace: &Workspace,
     existing: &[ExistingRow],

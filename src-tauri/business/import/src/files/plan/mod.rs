@@ -1,5 +1,11 @@
-//! Plans an import: reads the file, compares it with the ledger and checks every row against the rules. A sheet is
-//! planned in sections, so that memory does not grow with its rows.
+//! What will an import sign? Planning reads the file, compares it with the ledger and checks each row, but signs
+//! nothing.
+//!
+//! - Products and shipments are planned row by row, in sections, so that memory does not grow with the sheet.
+//! - The rows of a document, such as an order or a packing list, are accepted or refused together (`documents`).
+//! - An EPCIS document is accepted or refused as a whole.
+//! - A refused row or an open question holds back only its own rows, except as `gaps` says.
+//! - Possible duplicates of partners and sanctions hits are warnings, and never block signing.
 
 mod documents;
 mod duplicates;
@@ -32,7 +38,7 @@ use super::rows::parsed::RowPrice;
 use super::rows::reader::{Importer, SheetReader, current_importer};
 use super::shipments::shared::Finder;
 use super::shops::{self, buyers};
-use super::source::imported::previous_import;
+use super::source::imported::{previous_import, was_completed};
 use super::source::{ImportContent, ImportFile};
 use super::statuses::status;
 use super::types::{CorrectedCell, ImportQuestion, ImportReport, ImportValues};
@@ -61,13 +67,13 @@ pub(super) struct ImportPlan {
     /// Partners that do not exist yet, needed by the rows.
     pub(super) partners: Vec<Payload>,
     pub(super) ready: ReadyRows,
-    /// The actual dates of the shipments among them.
+    /// The actual dates of the shipments in `ready`.
     pub(super) events: Vec<shipping::journey::types::StatusEvent>,
     pub(super) edited_cells: Vec<EditedCells>,
     pub(super) prices: PricePlan,
-    /// Partners, lots, orders or packing lists, which take the place of the above.
+    /// The plan of a sheet of documents, such as orders. The fields above are then empty.
     pub(super) documents: Option<DocumentPlan>,
-    /// The products, lots and series that EPCIS events come to.
+    /// The products, lots and series that the EPCIS events describe.
     pub(super) goods: Option<GoodsPlan>,
     /// Columns that can be read in more than one way.
     pub(super) questions: Vec<ImportQuestion>,
@@ -131,6 +137,7 @@ pub(super) fn plan_import(
     Ok(plan)
 }
 
+/// Plans one reading of the file. `pass::run` may call this several times, as questions hold back rows.
 fn plan_pass(
     workspace: &Workspace,
     file: &ImportFile,
@@ -167,9 +174,10 @@ fn plan_pass(
             let reader = SheetReader::new(*sheet, table, &file.mapping, corrections, &file.options, &importer);
             if sheet.has_documents() {
                 let mut plan = plan_documents(workspace, file, &reader, language, report)?;
-                let later = std::mem::take(&mut plan.report.notes);
+                // The notes about the file as a whole come first.
+                let document_notes = std::mem::take(&mut plan.report.notes);
                 notes::add_file_notes(file, corrections, language, &mut plan.report);
-                plan.report.notes.extend(later);
+                plan.report.notes.extend(document_notes);
                 duplicates::warn(workspace, &mut plan, language)?;
                 return sanctions::with_warnings(workspace, plan, language);
             }
@@ -255,14 +263,10 @@ fn plan_documents(
     if reader.sheet == SheetKind::Orders {
         buyers::ask_if_persons(workspace, file, reader.table)?;
     }
-    // With values for all rows, the same file may stand for another order.
+    // With other default values, the same file may stand for another order, so it does not count as a repeat.
     let has_defaults = file.options.defaults.iter().flatten().next().is_some();
-    let context = Context::load(
-        workspace,
-        file,
-        language,
-        super::source::imported::was_completed(&workspace.local_store, file)? && !has_defaults,
-    )?;
+    let is_repeated = was_completed(&workspace.local_store, file)? && !has_defaults;
+    let context = Context::load(workspace, file, language, is_repeated)?;
     let documents = documents::plan(context, reader, &mut report)?;
     Ok(ImportPlan::of_documents(documents, report))
 }
@@ -328,10 +332,10 @@ impl SheetPlanner<'_> {
             }
             let is_new = |note: &Remark| noted.insert((note.code, note.field.clone(), note.value.clone()));
             remarks.extend(section.notes.into_iter().filter(is_new));
-            let early = section.report;
-            let late = (section.checked.refused, section.checked.doubtful);
-            plan.report.refused.extend(early.refused.into_iter().chain(late.0));
-            plan.report.doubtful.extend(early.doubtful.into_iter().chain(late.1));
+            plan.report.refused.extend(section.report.refused);
+            plan.report.refused.extend(section.checked.refused);
+            plan.report.doubtful.extend(section.report.doubtful);
+            plan.report.doubtful.extend(section.checked.doubtful);
             Ok(())
         })?;
         plan.partners = partners.into_values().map(Payload::PartnerNamed).collect();
@@ -354,7 +358,8 @@ impl SheetPlanner<'_> {
         Ok(plan)
     }
 
-    /// Plans the sections on threads that take turns, and passes them on in their order.
+    /// Passes the plan of each section to `add`, in the order of the sheet. With n threads, each plans every nth
+    /// section.
     fn plan_in_parallel(&self, mut add: impl FnMut(SectionPlan) -> Result<()>) -> Result<()> {
         let sections = &self.survey.sections;
         let count = std::thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS));
@@ -375,11 +380,16 @@ impl SheetPlanner<'_> {
                 queues.push(queue);
             }
             let mut turns = queues.iter().cycle().take(sections.len());
-            let mut outcome = turns.try_for_each(|queue| queue.recv().map_or_else(|_| panicked(), |plan| add(plan?)));
+            let mut outcome = turns.try_for_each(|queue| match queue.recv() {
+                Ok(plan) => add(plan?),
+                Err(_) => panicked(),
+            });
             // After an error, this ends the threads.
             drop(queues);
             for thread in threads {
-                outcome = thread.join().map_or_else(|_| panicked(), |_| outcome);
+                if thread.join().is_err() {
+                    outcome = panicked();
+                }
             }
             outcome
         })
@@ -414,7 +424,8 @@ impl SheetPlanner<'_> {
         repeated_numbers::explain_duplicates(&mut checked, &existing, language);
         immutable_fields::explain_rejections(workspace, &existing, language, &mut checked.refused)?;
         let mut outcomes: Outcomes = read.skipped.iter().map(|(row, ..)| (*row, "part")).collect();
-        // These count as refused, unless the file is a repeat and they are dropped from the report.
+        // The tally overrides this with "refused", unless `close_report` drops the refusal because the file is a
+        // repeat.
         outcomes.extend(checked.refused.iter().map(|problem| (problem.row, tally::UNCHANGED)));
         outcomes.extend(existing.iter().map(|row| (row.row, tally::of_stored(&row.changes))));
         outcomes.extend(checked.ready.iter().map(|row| (row.row, tally::IMPORTED)));

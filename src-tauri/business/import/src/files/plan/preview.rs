@@ -34,18 +34,21 @@ pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec
     }
     let ready: BTreeSet<u32> = ready.iter().map(|row| row.row).collect();
     for row in existing {
-        let (state, count) = match (
-            row.changes.iter().any(|change| change.applied),
-            ready.contains(&row.row) || row.changes.iter().any(|change| change.field == prices::FIELD),
-        ) {
-            (false, _) => (RowState::Unchanged, &mut all.unchanged),
-            (true, true) => (RowState::Changed, &mut all.changed),
-            // The rules reject it, and the report gives the reason.
-            (true, false) => continue,
+        let has_change = row.changes.iter().any(|change| change.applied);
+        // A price is signed with its price list, so a row that changes one need not be among the ready rows.
+        let is_accepted = ready.contains(&row.row) || row.changes.iter().any(|change| change.field == prices::FIELD);
+        let (state, count) = if !has_change {
+            (RowState::Unchanged, &mut all.unchanged)
+        } else if is_accepted {
+            (RowState::Changed, &mut all.changed)
+        } else {
+            // The rules reject the change, and the report gives the reason.
+            continue;
         };
         *count += 1;
         let has_conflict = row.changes.iter().any(|change| change.conflict);
         all.conflicts += u32::from(has_conflict);
+        // Conflicts have a limit of their own, so that other rows do not crowd them out of the preview.
         if *count <= MAX_PREVIEW_ROWS || (has_conflict && all.conflicts <= MAX_PREVIEW_ROWS) {
             all.rows.push(ImportRow {
                 row: row.row,
@@ -93,11 +96,11 @@ fn fill_party_names(workspace: &Workspace, partners: &[Payload], rows: &mut [Imp
             if !known.contains_key(subject.as_str()) {
                 known.insert(subject.clone(), stored_profile(workspace, subject)?);
             }
-            if let Some(profile) = known
-                .get(subject.as_str())
-                .filter(|(name, _)| name.texts().next().is_some())
+            if let Some((known_name, known_country)) = known.get(subject.as_str())
+                && known_name.texts().next().is_some()
             {
-                (*name, *country) = profile.clone();
+                name.clone_from(known_name);
+                country.clone_from(known_country);
             }
         }
     }

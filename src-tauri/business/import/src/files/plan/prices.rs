@@ -1,4 +1,7 @@
-//! Takes the selling prices of a product sheet into the standard price list of their currency.
+//! Which selling prices does a product sheet change? Each goes into the standard price list of its currency.
+//!
+//! A manual correction wins over a file: replacing a stored price is a conflict if no import set that price, or if this
+//! file was imported before. In a conflict the stored price stays, unless the user chooses to overwrite it.
 
 use crate::files::changes::existing::ExistingRow;
 use crate::files::check::ready::ReadyRow;
@@ -37,6 +40,7 @@ impl RowPrice {
         ImportValue::Text(format!("{} {}", price.to_text(&self.currency), self.currency))
     }
 
+    /// The key under which this computer remembers that an import set this price.
     fn key(&self, price: UnitPrice) -> String {
         format!("{} {} {}", self.currency, price.0, self.number)
     }
@@ -46,8 +50,29 @@ fn stored_lists(workspace: &Workspace) -> Result<PriceLists> {
     Ok(details::read(workspace, &Subject::party(&workspace.party()))?.unwrap_or_default())
 }
 
-/// The prices of a list by article number, and how many entries it will have.
-type StoredList = (BTreeMap<String, UnitPrice>, usize);
+#[derive(Default)]
+struct StoredList {
+    /// By article number.
+    base_prices: BTreeMap<String, UnitPrice>,
+    /// The number of entries, including those that the import adds.
+    entries: usize,
+}
+
+fn standard_lists_by_currency(workspace: &Workspace) -> Result<BTreeMap<String, StoredList>> {
+    let mut lists = BTreeMap::new();
+    for list in stored_lists(workspace)?
+        .lists
+        .into_iter()
+        .filter(PriceList::is_standard)
+    {
+        let stored = StoredList {
+            base_prices: list.base_prices(),
+            entries: list.prices.len(),
+        };
+        lists.insert(list.currency, stored);
+    }
+    Ok(lists)
+}
 
 /// The prices that an import changes.
 #[derive(Default)]
@@ -64,8 +89,8 @@ pub(in crate::files) struct PricePlan {
 }
 
 impl PricePlan {
-    /// Compares the prices of a section's accepted rows with the lists, and returns the rows that differ in nothing else.
-    /// A typed price is a conflict, and so is any other price if the file `is_repeated`.
+    /// Compares the prices of a section's accepted rows with the lists. Returns the stored rows that differ only in
+    /// price.
     pub(in crate::files) fn add(
         &mut self,
         workspace: &Workspace,
@@ -75,50 +100,46 @@ impl PricePlan {
         is_repeated: bool,
     ) -> Result<Vec<u32>> {
         if self.stored.is_none() && !prices.is_empty() {
-            let lists = stored_lists(workspace)?
-                .lists
-                .into_iter()
-                .filter(PriceList::is_standard);
-            self.stored = Some(
-                lists
-                    .map(|list| (list.currency.clone(), (list.base_prices(), list.prices.len())))
-                    .collect(),
-            );
+            self.stored = Some(standard_lists_by_currency(workspace)?);
         }
         let ready: BTreeSet<u32> = ready.iter().map(|row| row.row).collect();
         let mut existing: BTreeMap<u32, &mut ExistingRow> = existing.iter_mut().map(|row| (row.row, row)).collect();
         let mut differing = Vec::new();
         for new in prices {
-            let (stored, entries) = self
-                .stored
-                .get_or_insert_default()
-                .entry(new.currency.clone())
-                .or_default();
-            let old = stored.get(&new.number).copied();
+            let lists = self.stored.get_or_insert_default();
+            let list = lists.entry(new.currency.clone()).or_default();
+            let old = list.base_prices.get(&new.number).copied();
             let row = existing.remove(&new.row);
-            let is_alone = row
+            let changes_only_price = row
                 .as_ref()
                 .is_some_and(|row| row.is_active && row.changes.iter().all(|change| !change.applied));
-            if old == Some(new.price) || !(is_alone || ready.contains(&new.row)) {
+            let is_accepted = changes_only_price || ready.contains(&new.row);
+            if old == Some(new.price) || !is_accepted {
                 continue;
             }
-            *entries += usize::from(old.is_none());
-            if old.is_none() && *entries > MAX_LIST_PRICES {
-                self.left_out.push(new.number);
-                continue;
+            if old.is_none() {
+                list.entries += 1;
+                if list.entries > MAX_LIST_PRICES {
+                    self.left_out.push(new.number);
+                    continue;
+                }
             }
-            let conflict = match old.filter(|_| row.is_some()) {
-                Some(old) => is_repeated || workspace.local_store.get(IMPORTED_PRICES, &new.key(old))?.is_none(),
-                None => false,
+            let conflict = match old {
+                Some(old) if row.is_some() => {
+                    is_repeated || workspace.local_store.get(IMPORTED_PRICES, &new.key(old))?.is_none()
+                }
+                _ => false,
             };
             let is_chosen = options
                 .overwrite
                 .iter()
                 .flatten()
-                .any(|cell| cell.0 == new.row && cell.1 == FIELD);
+                .any(|(row, field)| *row == new.row && field == FIELD);
             let applied = !conflict || is_chosen || options.overwrite_all == Some(true);
             if let Some(row) = row {
-                differing.extend(row.changes.is_empty().then_some(row.row));
+                if row.changes.is_empty() {
+                    differing.push(row.row);
+                }
                 row.changes.push(ImportChange {
                     field: FIELD.to_owned(),
                     old: old.map(|old| new.value(old)),
@@ -127,7 +148,9 @@ impl PricePlan {
                     applied,
                 });
             }
-            self.rows_alone.extend((is_alone && applied).then_some(new.row));
+            if changes_only_price && applied {
+                self.rows_alone.push(new.row);
+            }
             if applied {
                 self.changed.push(new)
             } else {
@@ -171,9 +194,9 @@ impl PricePlan {
             ("import.prices-kept", table::join_names(self.kept.drain(..))),
             ("import.price-list-full", table::join_names(self.left_out.drain(..))),
         ] {
-            report
-                .notes
-                .extend((!value.is_empty()).then(|| notes::import_note(code, &value, language)));
+            if !value.is_empty() {
+                report.notes.push(notes::import_note(code, &value, language));
+            }
         }
         Ok(())
     }
@@ -188,7 +211,7 @@ impl PricePlan {
     }
 }
 
-/// The record of the lists as they are now, with these prices. Prices from a quantity on stay.
+/// The record that puts the `changed` prices into the current lists. Volume prices (from 2 units up) stay as they are.
 fn list_changes(workspace: &Workspace, changed: &[RowPrice]) -> Result<Vec<Change>> {
     let mut all = stored_lists(workspace)?;
     for currency in changed.iter().map(|new| &new.currency).collect::<BTreeSet<_>>() {

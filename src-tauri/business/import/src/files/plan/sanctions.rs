@@ -13,7 +13,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 use workspace::records::compose::PrivateValues;
 
-/// Puts a note first for each name with an open hit. As in a review, it never blocks signing.
+/// Screens the firms of every record that the plan will sign, and puts a note first for each name with an open hit.
+/// A hit never blocks signing.
 pub(super) fn with_warnings(workspace: &Workspace, mut plan: ImportPlan, language: Language) -> Result<ImportPlan> {
     let screening = screen_firms(workspace, |firms, pending| {
         let mut add = |payload: &Payload, private: Option<&PrivateValues>| -> Result<()> {

@@ -1,6 +1,6 @@
 //! Parses a section of a sheet of products or shipments into payloads, private fields, errors and warnings.
 
-use super::survey::{Survey, VariantGroups};
+use super::survey::{Survey, VariantGroup, VariantGroups};
 use crate::files::orders::terms;
 use crate::files::products::product;
 use crate::files::report::remark::Remark;
@@ -22,7 +22,7 @@ use workspace::records::compose::PrivateValues;
 /// Maximum rule violations collected per row.
 const MAX_VIOLATIONS: usize = 16;
 
-/// Reads a section of a sheet of products or shipments.
+/// Reads the rows whose positions in the table are listed in `section`.
 pub(in crate::files) fn read(
     reader: &SheetReader<'_>,
     survey: &Survey,
@@ -59,15 +59,17 @@ impl SheetReader<'_> {
         let text = row.text("package_type").or_else(|| {
             let count = row.text("packages")?;
             let header = self.mapping.columns.iter().find(|(_, field)| *field == "packages");
-            let header = header.filter(|_| !count.contains(char::is_alphabetic));
-            Some(header.map_or(count, |(header, _)| header.clone()))
+            match header {
+                Some((header, _)) if !count.contains(char::is_alphabetic) => Some(header.clone()),
+                _ => Some(count),
+            }
         });
         if let Some(code) = text.as_deref().and_then(vocabulary::parse_package_type) {
             row.cells.insert("package_type", Cell::from_text(code));
         }
     }
 
-    /// Beside air waybills, `Pcs` counts packages.
+    /// In a sheet with air waybills (AWB) and no column of packages, the column `Pcs` counts packages.
     fn add_air_pieces(&self, row: &mut RowParser<'_>) {
         let columns = || self.mapping.columns.iter();
         if columns().any(|(header, field)| field == "quantity" && header.eq_ignore_ascii_case("pcs"))
@@ -82,32 +84,35 @@ impl SheetReader<'_> {
 }
 
 impl RowParser<'_> {
-    /// Shops name a product only in the row of its first variant.
+    /// Remembers the first row of a group of variants, because shops name and describe a product only in that row.
     pub(super) fn open_group(&self, groups: &mut VariantGroups) {
         let Some(group) = self.text("group") else { return };
         groups.entry(group).or_insert_with(|| {
             let mut shared = self.cells.clone();
             shared.retain(|field, _| field.starts_with("name") || matches!(*field, "description" | "material"));
-            (self.line, shared)
+            VariantGroup {
+                first_row: self.line,
+                shared,
+            }
         });
     }
 
-    /// Takes the names of the group's first row. `false` for a further row that holds no variant, such as that of a
-    /// picture.
+    /// Fills empty cells from the first row of the group of variants. Returns `false` for a later row of the group that
+    /// is no variant, such as a row that only adds a picture.
     fn join_group(&mut self, groups: &VariantGroups, mapping: &Mapping) -> bool {
         let group = self.cell("group").and_then(|group| groups.get(&group.text));
-        let Some((_, shared)) = group.filter(|(first, _)| *first != self.line) else {
+        let Some(group) = group.filter(|group| group.first_row != self.line) else {
             return true;
         };
         let own = |field: &&str| *field != "group" && !mapping.defaults.contains_key(*field);
         let is_variant = self.cells.keys().any(own);
-        for (field, cell) in shared {
+        for (field, cell) in &group.shared {
             self.cells.entry(*field).or_insert_with(|| cell.clone());
         }
         is_variant
     }
 
-    /// Completes a row that only adds a container from the job above it. Any other row becomes that job.
+    /// A row that only adds a container inherits the cells of the job `above`. Any other row becomes the new `above`.
     fn continue_job(&mut self, above: &mut BTreeMap<&'static str, Cell>) {
         let is_same_job = |number: &Cell| above.get("number").is_some_and(|other| other.text == number.text);
         if self.only_adds_container() && self.cell("number").is_none_or(is_same_job) {
@@ -122,6 +127,7 @@ impl RowParser<'_> {
         }
     }
 
+    /// Parses and validates the row, and adds it to the valid or the invalid rows of `parsed`.
     fn finish(mut self, number: u32, importer: &Importer, survey: &Survey, parsed: &mut ParsedSheet) {
         let id = self.text("number").unwrap_or_default();
         self.remove_unreadable();
@@ -172,7 +178,7 @@ impl RowParser<'_> {
         }
     }
 
-    /// Runs the parsers of a document's row that need no ledger, for fuzzing. Without one the row is never valid.
+    /// Runs the parsers of a document's row that need no ledger, for fuzzing. The row is never valid.
     fn parse_without_ledger(mut self, id: String) -> InvalidRow {
         self.parse_cartons();
         self.parse_size();
@@ -218,7 +224,8 @@ impl RowParser<'_> {
         }
     }
 
-    /// A value that cannot be read refuses the row, or its goods would travel as harmless.
+    /// Reads a dangerous-goods field. An unreadable value refuses the row, since the goods would otherwise ship as
+    /// harmless.
     fn parse_dangerous(&mut self, field: &'static str) -> Option<String> {
         let text = self.text(field)?;
         let value = dangerous_goods::normalise(field, &text);

@@ -12,6 +12,8 @@ use formats::cell_value::ImportValue;
 use formats::decimal::Decimal;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The unit code of UN/ECE Recommendation 20.
+const KILOGRAMS: &str = "KGM";
 const AMOUNTS: [&str; 5] = ["total", "amount", "paid", "balance", "refunded"];
 const MEASURES: [&str; 6] = ["quantity", "cartons", "packages", "weight", "net_total", "gross_total"];
 
@@ -19,6 +21,7 @@ const MEASURES: [&str; 6] = ["quantity", "cartons", "packages", "weight", "net_t
 struct SumKey {
     /// The label of the documents' status, so that cancelled orders are not added to paid ones.
     status: String,
+    /// The field's place in `AMOUNTS` and `MEASURES`, which orders the sums.
     position: usize,
     field: &'static str,
     unit: String,
@@ -57,6 +60,7 @@ impl Sums {
         }
     }
 
+    /// Adds the rows of one document. Its currency and status are the first that any of its rows states.
     fn add(&mut self, rows: &[FieldValues]) {
         let of_document = |field: &str| rows.iter().find_map(|row| text_of(row, field)).unwrap_or_default();
         let currency = of_document("currency");
@@ -68,7 +72,7 @@ impl Sums {
         for row in rows {
             for (position, field) in AMOUNTS.into_iter().chain(MEASURES).enumerate() {
                 let (number, unit) = match row.get(field) {
-                    Some(ImportValue::Mass(number)) => (number, "KGM".to_owned()),
+                    Some(ImportValue::Mass(number)) => (number, KILOGRAMS.to_owned()),
                     Some(ImportValue::Number(number)) if AMOUNTS.contains(&field) => (number, currency.clone()),
                     Some(ImportValue::Number(number)) if field == "quantity" => {
                         (number, text_of(row, "unit").unwrap_or_else(|| first_unit.clone()))

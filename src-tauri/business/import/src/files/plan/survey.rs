@@ -13,8 +13,14 @@ use systems::shared::codes::Gtin;
 /// Rows that are held in memory and checked together.
 pub const SECTION_ROWS: usize = 1_000;
 
-/// The first row of each group of variants, with its names and description.
-pub(in crate::files) type VariantGroups = BTreeMap<String, (u32, BTreeMap<&'static str, Cell>)>;
+/// The variants of one product in a shop's export.
+pub(in crate::files) struct VariantGroup {
+    pub(super) first_row: u32,
+    /// The names, description and material in the first row, which hold for all variants.
+    pub(super) shared: BTreeMap<&'static str, Cell>,
+}
+
+pub(in crate::files) type VariantGroups = BTreeMap<String, VariantGroup>;
 
 /// What holds for the whole sheet.
 #[derive(Default)]
@@ -27,7 +33,8 @@ pub(in crate::files) struct Survey {
     pub(in crate::files) sections: Vec<Vec<usize>>,
 }
 
-/// The numbers that two rows share if one repeats the other's job. None if it has too few to tell.
+/// The numbers that identify a shipping job under any job number. It takes a bill of lading, or both a container and a
+/// reference; otherwise the result is `None`.
 fn job_numbers(row: &RowParser<'_>) -> Option<[Option<String>; 3]> {
     let numbers = ["bill_of_lading", "container", "reference"].map(|field| row.text(field).as_deref().map(number_key));
     matches!(numbers, [Some(_), _, _] | [_, Some(_), Some(_)]).then_some(numbers)
@@ -64,10 +71,10 @@ impl Survey {
                     let (first, holder) = gtins
                         .entry(gtin.as_str().to_owned())
                         .or_insert((*number, product.clone()));
-                    let rows = [*first, *number].into_iter().filter(|_| *holder != product);
-                    survey
-                        .shared_gtins
-                        .extend(rows.map(|row| (row, gtin.as_str().to_owned())));
+                    if *holder != product {
+                        survey.shared_gtins.insert(*first, gtin.as_str().to_owned());
+                        survey.shared_gtins.insert(*number, gtin.as_str().to_owned());
+                    }
                 }
             }
         }

@@ -9,7 +9,11 @@ use trade::shipments::types::Dimensions;
 
 const SIDES: [&str; 3] = ["length", "width", "height"];
 
-/// A number with the micrometres of its unit, if that is written.
+/// Units of length are given in micrometres.
+const MILLIMETRE: i128 = 1_000;
+const CENTIMETRE: i128 = 10_000;
+
+/// A number and its unit, if one is written.
 type Side = (Decimal, Option<i128>);
 
 /// `60`, `35,5 cm`, `24"`, `L60` or `60(L)`.
@@ -33,8 +37,8 @@ fn parse_measure(text: &str, dimension: Dimension) -> Option<Side> {
 }
 
 fn millimetres(side: Decimal, unit: i128) -> Option<u32> {
-    // No side is measured in fractions of a millimetre: `1.200 mm` has a thousands separator.
-    if unit == 1_000 && side.scale > 0 && side.digits < 10_i64.pow(u32::from(side.scale) + 1) {
+    // No side of a carton is under 10 mm, so `1.200 mm` has a thousands separator and means 1200 mm.
+    if unit == MILLIMETRE && side.scale > 0 && side.digits < 10_i64.pow(u32::from(side.scale) + 1) {
         return u32::try_from(side.digits * 10_i64.pow(3_u32.checked_sub(side.scale.into())?)).ok();
     }
     let divisor = 10_i128.pow(u32::from(side.scale) + 3);
@@ -77,7 +81,7 @@ impl RowParser<'_> {
         let common = written.or_else(|| fields.iter().find_map(|field| self.unit_in_header(field)));
         let lengths = sides.iter().zip(fields).map(|((side, unit), field)| {
             let header = self.unit_in_header(field).filter(|_| field != "size");
-            millimetres(*side, unit.or(header).or(common).unwrap_or(10_000))
+            millimetres(*side, unit.or(header).or(common).unwrap_or(CENTIMETRE))
         });
         let [Some(length_mm), Some(width_mm), Some(height_mm)] = lengths.collect::<Vec<_>>()[..] else {
             self.discard_cell(field, &text, "import.bad-size");

@@ -56,8 +56,8 @@ impl Catalog {
         self.0.find(text)
     }
 
-    /// The product that a person has typed. Answers about unknown products count in any spelling that fits only
-    /// one product; `CUP*2` is a multipack, though, and not `CUP-2`.
+    /// The product that an answer names. A similar spelling is enough if it fits only one product, unless the question
+    /// was itself about a similar spelling, or the answer has a `*`: `CUP*2` is a multipack, not `CUP-2`.
     pub(in crate::files) fn answered(&self, answer: &str, topic: &str) -> Option<&Product> {
         match self.find(answer) {
             Match::Exact(product) => Some(product),
@@ -68,13 +68,13 @@ impl Catalog {
         }
     }
 
-    /// The numbers to offer for a text that resembles none.
+    /// The article numbers to offer for a text that matches no product.
     pub(in crate::files) fn proposals(&self, text: &str) -> Vec<&str> {
         let found = self.0.completions(text, MAX_PROPOSALS);
         found.into_iter().map(|product| product.number.as_str()).collect()
     }
 
-    /// The numbers that resemble one which no product has.
+    /// The stored article numbers that resemble a new `number`.
     pub(super) fn numbers_like(&self, number: &str) -> Vec<&str> {
         let similar = self.0.with_number_like(number);
         similar.into_iter().map(|product| product.number.as_str()).collect()

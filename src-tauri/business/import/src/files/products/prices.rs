@@ -38,6 +38,7 @@ impl RowParser<'_> {
         parsed
     }
 
+    /// The currency that the currency column, the price or its format states. Asks if that is missing or ambiguous.
     fn price_currency(&self) -> Option<&'static str> {
         let column = self.text("currency");
         let written = column
@@ -47,8 +48,11 @@ impl RowParser<'_> {
             .chain(self.written_currencies(FIELD));
         let written = written.reduce(|first, next| first.narrowed(next).unwrap_or(first));
         let currency = written.or_else(|| self.cell(FIELD)?.symbol?.currency());
-        let currency = currency.filter(|_| column.as_deref().is_none_or(|text| Currency::parse(text).is_some()));
-        let choices = currency.map_or(vec!["USD", "EUR", "CNY"], |currency| currency.meanings(&[]));
+        let is_column_unreadable = column.as_deref().is_some_and(|text| Currency::parse(text).is_none());
+        let choices = match currency {
+            Some(currency) if !is_column_unreadable => currency.meanings(&[]),
+            _ => vec!["USD", "EUR", "CNY"],
+        };
         let value = column.as_deref().unwrap_or(self.column(FIELD));
         match choices[..] {
             [only] => Some(only),
@@ -73,12 +77,12 @@ impl RowParser<'_> {
             Some(TaxBasis::Gross) => self.ask_of_prices("price-tax", header, &[], rate)?,
             _ => 0,
         };
+        // The tax rate is asked for even while the currency is open, so that both can be answered at once.
         let currency = currency?;
-        let price = self.attempt(|row| row.unit_price(currency, unit, tax));
-        if price.is_none() {
+        let Some((price, selling_unit)) = self.attempt(|row| row.unit_price(currency, unit, tax)) else {
             self.warn(FIELD, &text, "import.price-left-out");
-        }
-        let (price, selling_unit) = price?;
+            return None;
+        };
         Some(RowPrice {
             row: self.line,
             number: self.text("number")?,
@@ -88,6 +92,8 @@ impl RowParser<'_> {
         })
     }
 
+    /// The net price of one `unit`, and the carton if the price is per carton. `tax` is the rate that the cell
+    /// includes, in millionths of a percent.
     fn unit_price(&mut self, currency: &str, unit: Unit, tax: i64) -> Option<(UnitPrice, Option<SellingUnit>)> {
         let (amount, _) = self.parse_money(FIELD, currency, 6)?;
         let is_in_range = |price: &i64| (1..=MAX_AMOUNT).contains(price);

@@ -121,6 +121,7 @@ impl RowParser<'_> {
             self.discard_cell("hs", &text, "import.hs-form");
             return None;
         }
+        // Seven digits, or nine without separators, suggest that a leading zero was lost.
         if digits.len() == 7 || (digits == text && digits.len() == 9) {
             self.discard_cell("hs", &text, "import.zeros-lost");
             return None;
@@ -183,6 +184,7 @@ impl RowParser<'_> {
         let (micrograms, metric) = self.parse_mass(field).filter(|(micrograms, _)| *micrograms > 0)?;
         let text = self.text(field)?;
         let grams = i64::try_from((micrograms + GRAM / 2) / GRAM).unwrap_or(i64::MAX);
+        // A product that is counted by weight has no net weight of its own.
         if let Some(own) = unit.grams() {
             if own != grams {
                 self.warn(field, &text, "import.mass-of-mass");
@@ -200,7 +202,8 @@ impl RowParser<'_> {
     }
 }
 
-/// Keeps of a stored product what this sheet cannot change: the unit if it has no such column, and a saved packing.
+/// Protects what this sheet must not change in a stored product: its unit, if the sheet states none, and its saved
+/// packing.
 pub(in crate::files) fn keep_stored(
     workspace: &Workspace,
     mapping: &Mapping,
@@ -211,12 +214,8 @@ pub(in crate::files) fn keep_stored(
     let (Payload::ProductDefined(new), Some(old)) = (&mut row.payload, stored.product()) else {
         return Ok(());
     };
-    if mapping
-        .columns
-        .values()
-        .chain(mapping.defaults.keys())
-        .all(|field| field != "unit")
-    {
+    let mut fields = mapping.columns.values().chain(mapping.defaults.keys());
+    if fields.all(|field| field != "unit") {
         new.unit = old.unit;
         new.net_grams = new.net_grams.filter(|_| old.unit.grams().is_none());
     }
@@ -254,7 +253,10 @@ pub(in crate::files) fn replace_invalid(product: &mut ProductDefined, path: &str
         "description" => product.description = None,
         "gtin" => product.gtin = None,
         "net_grams" => product.net_grams = None,
-        "hs" => (product.hs, product.tariff) = (None, None),
+        "hs" => {
+            product.hs = None;
+            product.tariff = None;
+        }
         _ => return false,
     }
     true

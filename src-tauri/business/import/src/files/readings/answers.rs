@@ -41,7 +41,7 @@ fn is_topic(topic: &str) -> bool {
     i18n::catalog(Language::En).contains_key(&format!("import.ask.{topic}"))
 }
 
-/// The answers to questions that are still asked. A damaged one is asked for again, and then replaced.
+/// The stored answers whose topic exists. A damaged answer is skipped, so its question is asked again and replaces it.
 fn stored(local_store: &LocalStore) -> Result<impl Iterator<Item = (String, StoredAnswer)>> {
     let all = local_store.list_with_damaged::<StoredAnswer>(ANSWERS_NAMESPACE)?;
     let readable = all.into_iter().filter_map(|(id, stored)| Some((id, stored?)));
@@ -93,7 +93,7 @@ pub(super) fn change(local_store: &LocalStore, id: &str, reading: StoredReading)
     Ok(())
 }
 
-/// Stores the answers that an import was given, and forgets those that it set aside.
+/// Stores the answers that an import was given, and forgets each remembered answer that was given as empty.
 pub(in crate::files) fn remember(
     local_store: &LocalStore,
     file: &ImportFile,
@@ -101,23 +101,21 @@ pub(in crate::files) fn remember(
     questions: &[ValueQuestion],
 ) -> Result<()> {
     let mut entries = Vec::new();
-    for question in questions
-        .iter()
-        .filter(|question| question.is_remembered && !question.was_remembered)
-    {
+    for question in questions {
+        if !question.is_remembered || question.was_remembered {
+            continue;
+        }
         let Some(answer) = question.answer.clone() else {
             continue;
         };
-        // A repeat that signs nothing leaves the answer with the import that can be undone.
+        // A repeated import that signs nothing has no number. The same answer then stays tied to the earlier import, so
+        // that undoing that import still forgets it.
         let before = preference::<StoredAnswer>(local_store, ANSWERS_NAMESPACE, &question.id)?;
         if import.is_some() || before.is_none_or(|before| before.answer != answer) {
-            let topic = question.topic.clone();
-            let value = question.value.clone();
-            let column = question.column.clone();
             let stored = StoredAnswer {
-                topic,
-                value,
-                column,
+                topic: question.topic.clone(),
+                value: question.value.clone(),
+                column: question.column.clone(),
                 answer,
                 file: file.name.clone(),
                 import,
@@ -130,13 +128,8 @@ pub(in crate::files) fn remember(
     if !entries.is_empty() {
         local_store.put_all(ANSWERS_NAMESPACE, entries.into_iter())?;
     }
-    for (id, _) in file
-        .options
-        .answers
-        .iter()
-        .flatten()
-        .filter(|(_, answer)| answer.is_empty())
-    {
+    let given = file.options.answers.iter().flatten();
+    for (id, _) in given.filter(|(_, answer)| answer.is_empty()) {
         local_store.delete(READINGS_NAMESPACE, &normalize(id))?;
         local_store.delete(ANSWERS_NAMESPACE, &normalize(id))?;
     }
@@ -226,14 +219,9 @@ pub(crate) fn detach(local_store: &LocalStore, imports: &BTreeMap<u32, String>) 
     let confirmed = store::confirmed(local_store)?
         .into_iter()
         .filter(|(_, reading)| is_theirs(reading.import, &reading.file))
-        .map(|(id, reading)| {
-            (
-                id,
-                json!(StoredReading {
-                    import: None,
-                    ..reading
-                }),
-            )
+        .map(|(id, mut reading)| {
+            reading.import = None;
+            (id, json!(reading))
         });
     Ok(local_store.put_all(READINGS_NAMESPACE, confirmed)?)
 }

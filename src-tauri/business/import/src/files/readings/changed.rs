@@ -18,7 +18,7 @@ pub(crate) struct Changes {
     pub(crate) freight: ChangedReadings,
     pub(crate) parcels: ChangedReadings,
     pub(crate) imports: ChangedReadings,
-    /// A wrong meaning often keeps an event from being signed at all.
+    /// The freight events that are not signed yet, often because of a wrong meaning.
     pub(crate) waiting: Vec<freight::WaitingEvent>,
 }
 
@@ -57,7 +57,7 @@ impl Changes {
         freight_keys.extend(
             waiting
                 .iter()
-                .filter_map(|one| one.event.reading.as_ref())
+                .filter_map(|waiting| waiting.event.reading.as_ref())
                 .map(UsedReading::key),
         );
         Ok(Self {
@@ -78,8 +78,8 @@ impl Changes {
         let misread = self
             .waiting
             .iter()
-            .filter(|one| freight::reread(&one.event, &self.freight).is_some());
-        subjects.extend(misread.map(|one| one.shipment.clone()));
+            .filter(|waiting| freight::reread(&waiting.event, &self.freight).is_some());
+        subjects.extend(misread.map(|waiting| waiting.shipment.clone()));
         Ok(subjects)
     }
 }
@@ -89,7 +89,8 @@ pub(crate) fn dismissal(key: &str, meaning: &str) -> String {
     UsedReading::new(key, meaning).key()
 }
 
-/// Undoing forgets an import's answers, since any may be the wrong one. Once a person has named that one, the others stay.
+/// Undoing an import forgets its answers, since any of them may be wrong. Once a person has corrected the wrong answer,
+/// this detaches the other answers from the affected imports, so that undoing keeps them.
 pub(crate) fn keep_other_answers(workspace: &Workspace) -> Result<()> {
     let affected = usage::affected(workspace, &Changes::find(workspace)?.imports)?;
     if affected.is_empty() {

@@ -34,7 +34,9 @@ pub(super) fn choices(layout: &str) -> Vec<String> {
     let mut meanings = vec![IGNORE];
     match SheetKind::from_name(store::kind_of(layout)) {
         Some(sheet) => {
-            meanings.extend((sheet == SheetKind::Events).then_some(BY_CONTENT));
+            if sheet == SheetKind::Events {
+                meanings.push(BY_CONTENT);
+            }
             meanings.extend(sheet.fields().iter().map(|field| field.name));
         }
         None => meanings.extend(shop_fields::column_fields()),
@@ -47,7 +49,8 @@ fn is_fieldless(meaning: &str) -> bool {
     i18n::catalog(Language::En).contains_key(&format!("import.meaning.{meaning}"))
 }
 
-/// Loads the decisions for a file, and changes its mapping by them. A caller's own mapping yields only to its answers.
+/// Loads the decisions for a file, and changes its mapping by them. If the caller gave a mapping (`has_mapping`),
+/// only the caller's answers change it, and stored decisions do not.
 pub(in crate::files) fn apply_decisions(
     local_store: &LocalStore,
     file: &mut ImportFile,
@@ -77,8 +80,10 @@ pub(in crate::files) fn apply_decisions(
         }
     }
     if file.shop.is_none() {
-        for (header, meaning) in decisions.chosen_columns.iter().filter(|_| !has_mapping) {
-            assign(&mut file.mapping, sheet, header, meaning);
+        if !has_mapping {
+            for (header, meaning) in &decisions.chosen_columns {
+                assign(&mut file.mapping, sheet, header, meaning);
+            }
         }
         for (header, meaning) in &given {
             assign(&mut file.mapping, sheet, header, meaning);

@@ -130,6 +130,7 @@ pub(crate) fn confirm(workspace: &Workspace, choices: &[ReadingChoice]) -> Resul
     Ok(())
 }
 
+/// Refuses a meaning that is not offered, and a choice made before someone else changed the reading to another meaning.
 fn check(choice: &ReadingChoice, reading: &StoredReading, language: Language) -> Result<()> {
     let is_stale = choice.shown.as_ref().is_some_and(|shown| *shown != reading.meaning);
     if is_stale && choice.meaning != reading.meaning {
@@ -153,14 +154,14 @@ fn with_meaning(reading: &StoredReading, meaning: &str) -> StoredReading {
     changed.other_meanings.clear();
     changed.is_chosen = true;
     changed.is_given = true;
-    // What only the reader could propose, such as a milestone, must stay within reach.
+    // A meaning that only the reader proposes, such as a milestone, stays on offer so that the change can be reverted.
     if !reading.accepts_text && !changed.offered().contains(&reading.meaning) {
         changed.choices.push(reading.meaning.clone());
     }
     changed
 }
 
-/// Whether two columns of a layout have a field that takes only one.
+/// Whether two columns of one layout are mapped to the same field, although it takes only one column.
 fn competes(one: &StoredReading, other: &StoredReading) -> bool {
     let sheet = one.layout.as_deref().map(store::kind_of).and_then(SheetKind::from_name);
     one.layout == other.layout

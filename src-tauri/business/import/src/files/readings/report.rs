@@ -80,6 +80,8 @@ fn add_meaning(readings: &mut StoredReadings, id: &str, reading: &StoredReading)
     }
 }
 
+/// Adds how each status text was read, with the decisive and the most frequent first. If there are too many, those that
+/// were answered or are unconfirmed are kept.
 pub(in crate::files) fn add_statuses(
     answers: &Answers,
     source: &str,
@@ -109,15 +111,12 @@ pub(in crate::files) fn add_statuses(
         // An earlier decision is not stored again, since a colleague may have changed it meanwhile.
         if status.is_remembered && (!status.is_confirmed || stored.is_given) {
             let is_decided = confirms || status.is_answered;
-            add_meaning(
-                if is_decided {
-                    &mut all.decided
-                } else {
-                    &mut all.unconfirmed
-                },
-                &id,
-                &stored,
-            );
+            let readings = if is_decided {
+                &mut all.decided
+            } else {
+                &mut all.unconfirmed
+            };
+            add_meaning(readings, &id, &stored);
         }
         all.statuses.push(Reading {
             rows: saturating_u32(status.rows.len() as u64),

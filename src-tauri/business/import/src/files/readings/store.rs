@@ -26,7 +26,8 @@ pub(super) fn kind_of(layout: &str) -> &str {
     layout.split_once('/').map_or(layout, |(kind, _)| kind)
 }
 
-/// A header such as `Date` means something else in another partner's sheet.
+/// The key of a column's reading includes the layout, because a header such as `Date` means something else in another
+/// partner's sheet.
 pub(crate) fn column_key(id: &str, layout: &str) -> String {
     format!("{id}@{layout}")
 }
@@ -49,7 +50,7 @@ pub(crate) fn confirmed_count(local_store: &LocalStore) -> Result<usize> {
         .count())
 }
 
-/// What feeds have met, without what has since been decided on any of the firm's computers.
+/// The new readings that feeds have met, except those that have since been decided on any of the firm's computers.
 pub(crate) fn unconfirmed(local_store: &LocalStore) -> Result<StoredReadings> {
     let mut met = load(local_store, NEW_READINGS_NAMESPACE)?;
     if !met.is_empty() {
@@ -71,6 +72,7 @@ fn merge(local_store: &LocalStore, namespace: &str, readings: StoredReadings) ->
     let stored = load(local_store, namespace)?;
     let mut entries = Vec::new();
     for (id, mut reading) in readings {
+        // The meaning that a person chose for a column is replaced only by another explicit answer.
         if reading.layout.is_some() && !reading.is_given && stored.get(&id).is_some_and(|before| before.is_chosen) {
             continue;
         }
@@ -109,6 +111,7 @@ pub(crate) fn forget_import(local_store: &LocalStore, import: u32, file: &str) -
     Ok(local_store.delete_all(READINGS_NAMESPACE, readings.into_keys())?)
 }
 
+/// Two layouts are similar if they share two thirds of the headers of the wider one.
 const fn is_similar(shared_headers: usize, width: usize) -> bool {
     shared_headers * 3 >= width * 2
 }
@@ -170,6 +173,7 @@ pub(super) fn decisions(local_store: &LocalStore, layout: &str, headers: &[Strin
             similar.push((nearness, columns));
         }
     }
+    // The nearest layout comes last, so that its decisions replace the others.
     similar.order_by_key(|(nearness, _)| *nearness);
     for column in similar.into_iter().flat_map(|(_, columns)| columns) {
         found.columns.insert(column.text.clone(), column.meaning.clone());

@@ -49,7 +49,7 @@ fn numbers(local_store: &LocalStore, key: &str) -> Result<BTreeSet<u32>> {
     Ok(preference::<BTreeSet<u32>>(local_store, NAMESPACE, key)?.unwrap_or_default())
 }
 
-/// An import has no number if it signed nothing.
+/// Notes that an import used the readings with these keys. `import` is `None` if it signed nothing.
 pub(crate) fn note(local_store: &LocalStore, import: Option<u32>, keys: &[String]) -> Result<()> {
     let Some(import) = import.filter(|_| !keys.is_empty()) else {
         return Ok(());
@@ -86,7 +86,7 @@ pub(super) fn keys(local_store: &LocalStore) -> Result<Vec<String>> {
     Ok(local_store.newest_keys(NAMESPACE, u32::MAX)?)
 }
 
-/// Those that are not undone, newest first.
+/// The imports that used a changed reading and are not undone, newest first.
 pub(crate) fn affected(workspace: &Workspace, changed: &ChangedReadings) -> Result<Vec<PastImport>> {
     let mut all = BTreeSet::new();
     for key in changed.keys() {

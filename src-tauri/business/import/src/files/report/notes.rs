@@ -19,7 +19,8 @@ pub(in crate::files) const PLACE_UNKNOWN: &str = "import.place-unknown";
 pub(in crate::files) const CENTIMETRES: &str = "import.centimetres";
 /// The note on rows that have a volume in place of dimensions.
 pub(in crate::files) const VOLUME: &str = "import.size-is-volume";
-/// Only a hold keeps the remark of its row, since the shipment's other parties read its statuses.
+/// The note on status rows whose remark was dropped. Only a hold keeps its remark, since the shipment's other parties
+/// read its statuses.
 pub(in crate::files) const REMARKS_DROPPED: &str = "import.status-remarks";
 
 /// Adds the notes on the file, and a warning for each uncalculated formula in a mapped column.
@@ -38,16 +39,20 @@ pub(in crate::files) fn add_file_notes(
     let unread = unread.map(|column| table.headers[column].clone());
     let unread =
         table::join_names(unread.filter(|header| !milestones.contains(header) && !file.answers.is_read(header)));
-    let notes = table.source.notes.iter().map(|note| (note.code, note.value.clone()));
-    let notes = notes.chain((!unread.is_empty()).then_some(("import.columns-unread", unread)));
+    let mut notes = Vec::from_iter(table.source.notes.iter().map(|note| (note.code, note.value.clone())));
+    if !unread.is_empty() {
+        notes.push(("import.columns-unread", unread));
+    }
     let hidden = table::join_names(table.source.hidden.iter().map(u32::to_string));
-    let code = match file.options.hidden_rows {
-        Some(true) => "import.hidden-rows-read",
-        _ => "import.hidden-rows",
-    };
-    let notes = notes.chain((!hidden.is_empty()).then_some((code, hidden)));
+    if !hidden.is_empty() {
+        let code = match file.options.hidden_rows {
+            Some(true) => "import.hidden-rows-read",
+            _ => "import.hidden-rows",
+        };
+        notes.push((code, hidden));
+    }
     let sheet = table.source.sheet.as_deref().unwrap_or_default();
-    report.notes.extend(notes.map(|(code, value)| ImportNote {
+    report.notes.extend(notes.into_iter().map(|(code, value)| ImportNote {
         code: code.to_owned(),
         reason: i18n::translate(language, code, &[("value", &value), ("sheet", sheet)]),
         value,

@@ -8,15 +8,22 @@ pub(in crate::files) fn limited(report: &ImportReport, limit: Option<u32>) -> Im
     let limit = limit.unwrap_or(u32::MAX);
     let (refused, unlisted_refused) = split(&report.refused, limit);
     let (doubtful, unlisted_doubtful) = split(&report.doubtful, limit);
-    // Answered questions make room for further open ones.
-    let mut listed = [0_u32; 2];
-    let questions = report.questions.iter().filter(|question| {
-        let count = &mut listed[usize::from(question.answer.is_some())];
+    // Open and answered questions have a limit each, so that answering makes room for further open ones.
+    let mut open = 0_u32;
+    let mut answered = 0_u32;
+    let mut questions = Vec::new();
+    for question in &report.questions {
+        let count = if question.answer.is_some() {
+            &mut answered
+        } else {
+            &mut open
+        };
         *count += 1;
-        *count <= limit
-    });
-    let questions = questions.cloned().collect();
-    let unlisted: u32 = listed.iter().map(|count| count.saturating_sub(limit)).sum();
+        if *count <= limit {
+            questions.push(question.clone());
+        }
+    }
+    let unlisted = open.saturating_sub(limit) + answered.saturating_sub(limit);
     ImportReport {
         questions,
         unlisted_questions: (unlisted > 0).then_some(unlisted),

@@ -20,11 +20,11 @@ const DATE_ORDERS: [(&str, DateOrder); 3] = [
 const MODES: [&str; 5] = ["rail", "sea", "air", "road", "barge"];
 /// The currencies offered for orders that state none.
 pub(in crate::files) const CURRENCIES: [&str; 4] = ["USD", "EUR", "CNY", "GBP"];
-/// Likewise the Incoterms.
+/// The Incoterms offered for orders that state none.
 pub(in crate::files) const INCOTERMS: [&str; 11] = [
     "EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP",
 ];
-/// Likewise what a weight in a packing list stands for.
+/// The answers to what a weight in a packing list stands for.
 pub(in crate::files) const WEIGHTS: [&str; 2] = ["per-row", PER_CARTON];
 pub(in crate::files) const PER_CARTON: &str = "per-carton";
 /// Marks a row that states no mode, among its warnings. [`mode_question`] takes it out of the report.
@@ -42,8 +42,9 @@ pub(in crate::files) fn unstated(field: &str) -> Remark {
 
 /// Refuses a format that does not exist.
 pub(in crate::files) fn check(options: &ImportOptions) -> Result<()> {
-    let exists =
-        |format: &str| DECIMAL_MARKS.iter().any(|one| one.0 == format) || DATE_ORDERS.iter().any(|one| one.0 == format);
+    let exists = |format: &str| {
+        DECIMAL_MARKS.iter().any(|(name, _)| *name == format) || DATE_ORDERS.iter().any(|(name, _)| *name == format)
+    };
     let fits = |field: &str, format: &str| match field {
         "mode" => MODES.contains(&format),
         "currency" => CURRENCIES.contains(&format),
@@ -90,7 +91,9 @@ pub(in crate::files) fn chosen_mode(options: &ImportOptions) -> Option<Mode> {
 
 /// Asks once for all new shipments without a mode. Stored shipments keep theirs.
 pub(in crate::files) fn mode_question(report: &mut ImportReport, options: &ImportOptions) -> Option<ImportQuestion> {
-    report.doubtful.iter().find(|problem| problem.code == MODE_UNSTATED)?;
+    if report.doubtful.iter().all(|problem| problem.code != MODE_UNSTATED) {
+        return None;
+    }
     let chosen = options.formats.as_ref().and_then(|formats| formats.get("mode"));
     report.doubtful.retain(|problem| problem.code != MODE_UNSTATED);
     let read = |name: &str| Some((name.to_owned(), ImportValue::Mode(vocabulary::parse_mode(name)?)));

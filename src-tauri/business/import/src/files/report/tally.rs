@@ -38,7 +38,8 @@ pub(in crate::files) fn count(
     outcomes.extend(file.answers.left_out());
     outcomes.extend(&table.source.skipped);
     outcomes.extend(report.refused.iter().map(|problem| (problem.row, REFUSED)));
-    // Some errors that a question settles have a code of their own.
+    // A row waits if it was refused because of an open question, or its document was. A question with a fallback holds
+    // back no row, and ambiguous numbers and dates have error codes of their own. Later outcomes replace earlier ones.
     let has_fallback = |topic: &str| i18n::catalog(language).contains_key(&format!("import.open.{topic}"));
     let open = file
         .answers

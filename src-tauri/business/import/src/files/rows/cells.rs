@@ -103,7 +103,8 @@ impl RowParser<'_> {
         Some((day, written))
     }
 
-    /// The number of a cell times the multiple in its header, and the factor of the text that follows it.
+    /// The number in a cell, times any multiple in its header (such as thousands). `factor` gets the text after the
+    /// number, and refuses it or gives the factor that is returned beside the number.
     pub(in crate::files) fn parse_amount(
         &mut self,
         field: &'static str,
@@ -177,9 +178,7 @@ impl RowParser<'_> {
             }
         }
     }
-}
 
-impl RowParser<'_> {
     /// The ISO code of the country in a cell.
     pub(in crate::files) fn parse_country(&mut self, field: &str) -> Option<String> {
         let text = self.given_text(field)?;

@@ -28,20 +28,23 @@ pub(super) fn read(
     };
     for (column, (slot, text)) in columns.iter_mut().zip(&table.headers).enumerate() {
         let Some(field) = *slot else { continue };
-        let header = match Header::of_field(sheet, field, text) {
-            // A status sheet is rearranged first, and has checked its own headers by then.
-            (header, false) if sheet != SheetKind::Events && !is_in_own_currency(field, &header) => {
-                let filled = table
-                    .rows
-                    .iter()
-                    .filter(|(_, cells)| cells.text(column).contains(char::is_numeric));
-                let rows: Vec<u32> = filled.map(|(row, _)| *row).collect();
-                ask(sheet, field, header, &rows, answers)
-            }
-            (header, _) => Some(header),
+        let (header, is_understood) = Header::of_field(sheet, field, text);
+        // A status sheet is rearranged first, and has checked its own headers by then.
+        let header = if is_understood || sheet == SheetKind::Events || is_in_own_currency(field, &header) {
+            Some(header)
+        } else {
+            let filled = table
+                .rows
+                .iter()
+                .filter(|(_, cells)| cells.text(column).contains(char::is_numeric));
+            let rows: Vec<u32> = filled.map(|(row, _)| *row).collect();
+            ask(sheet, field, header, &rows, answers)
         };
-        *slot = slot.filter(|_| header.is_some());
-        headers.extend(header.map(|header| (field.name, header)));
+        if let Some(header) = header {
+            headers.insert(field.name, header);
+        } else {
+            *slot = None;
+        }
     }
     headers
 }

@@ -113,9 +113,9 @@ impl Conventions {
                 }
                 CellType::Text if matches!(field.name, "from" | "via" | "to" | "place") => {
                     let texts: Vec<&str> = table.rows.iter().map(|(_, cells)| cells.text(i)).collect();
-                    conventions
-                        .locode_fields
-                        .extend(places::holds_codes(&texts).then_some(field.name));
+                    if places::holds_codes(&texts) {
+                        conventions.locode_fields.insert(field.name);
+                    }
                 }
                 CellType::Text if field.name == "best_before" => {
                     // The column is text, since it may hold months and words too.
@@ -127,12 +127,10 @@ impl Conventions {
                 CellType::Text | CellType::Code => {}
             }
         }
-        let proven: Vec<bool> = numbers
-            .iter()
-            .map(|(field, ..)| conventions.decimal_marks[field].len() == 1)
-            .collect();
+        // A column whose own cells show exactly one decimal mark needs no decision.
+        numbers.retain(|(field, ..)| conventions.decimal_marks[field].len() != 1);
         conventions.fill_decimal_marks(table.source.separator);
-        for ((field, column, texts), _) in numbers.iter().zip(proven).filter(|(_, proven)| !proven) {
+        for (field, column, texts) in &numbers {
             conventions.decide_decimal_mark(field, table, *column, texts, options);
         }
         // The years are needed twice: for the examples of the questions, and again with the orders that were decided.
@@ -163,7 +161,7 @@ impl Conventions {
     }
 
     fn collect_years(&mut self, table: &Table, dates: &DatesByField) {
-        // An expiry date lies years from the others.
+        // An expiry date can lie years after the other dates, so it says nothing about their year.
         for (field, column) in dates.iter().filter(|(field, _)| **field != "best_before") {
             for ((row, _), date) in table.rows.iter().zip(column) {
                 let date = date.as_ref().filter(|date| date.has_year);
@@ -285,6 +283,7 @@ fn candidate_orders(
     let min_spread = orders.iter().map(|order| spread(*order)).min().unwrap_or(0);
     narrow_orders(&mut orders, |order| spread(order) <= min_spread + MAX_EXTRA_SPREAD_DAYS);
     if let (Some(departs), Some(due)) = (file.get("departs"), file.get("eta").or(file.get("due"))) {
+        // Goods depart before they are due.
         narrow_orders(&mut orders, |order| {
             let day = |date: &Option<ParsedDate>| date.as_ref().filter(|date| date.has_year)?.day(&[order]);
             let mut pairs = departs

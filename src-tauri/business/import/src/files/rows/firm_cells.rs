@@ -32,7 +32,7 @@ pub(in crate::files) fn join_address(country: &str, mut text: impl FnMut(&str) -
     address::join(&Vec::from_iter(parts), country)
 }
 
-/// A column of such a field, with what its header says.
+/// A mapped column of a sheet of partners or orders, with what its header says about a firm.
 pub(in crate::files) struct FirmColumn {
     at: usize,
     header: String,
@@ -97,6 +97,7 @@ impl RowParser<'_> {
         self.cells.insert(field, Cell::from_text(text));
     }
 
+    /// Fills each field that several columns feed: the addresses and, for partners, also VAT number, roles and names.
     pub(super) fn join_firm_columns(&mut self, columns: &[FirmColumn], cells: &Row) {
         let filled = |field: &'static str| {
             let of_field = columns.iter().filter(move |column| column.field == field);
@@ -167,8 +168,11 @@ impl RowParser<'_> {
 
     /// First and last name are those of the contact person, and of the partner in a row that has no company.
     fn join_person(&mut self) {
-        let [first, last, contact, name] =
-            ["first_name", "last_name", "contact", "name"].map(|field| self.given_text(field));
+        let first = self.given_text("first_name");
+        let last = self.given_text("last_name");
+        let contact = self.given_text("contact");
+        let name = self.given_text("name");
+        // Chinese names put the surname first, without a space.
         let full = |last: &str| match first
             .as_deref()
             .filter(|first| !last.split(' ').any(|word| word == *first))

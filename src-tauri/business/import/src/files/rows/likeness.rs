@@ -20,7 +20,9 @@ pub(in crate::files) fn is_company(name: &str) -> bool {
 
 /// Whether two texts may be spellings of one address: two thirds of the shorter one's pairs of letters are in the other.
 fn is_similar(a: &str, b: &str) -> bool {
-    let [a, b] = [a, b].map(|text| text.chars().zip(text.chars().skip(1)).collect::<BTreeSet<_>>());
+    let letter_pairs = |text: &str| text.chars().zip(text.chars().skip(1)).collect::<BTreeSet<_>>();
+    let a = letter_pairs(a);
+    let b = letter_pairs(b);
     a.intersection(&b).count() * 3 >= a.len().min(b.len()) * 2
 }
 
@@ -48,7 +50,7 @@ pub(in crate::files) enum Likeness {
 pub(in crate::files) struct Particulars(BTreeMap<&'static str, BTreeSet<String>>);
 
 impl Particulars {
-    /// Those in a row of partners.
+    /// The particulars that a row of a partner sheet states.
     pub(in crate::files) fn of_row(row: &RowParser<'_>, name: &str) -> Self {
         let mut all = Self::default();
         let identifiers = IDENTIFIER_FIELDS.map(|(field, _)| field);
@@ -89,7 +91,8 @@ impl Particulars {
         }
     }
 
-    /// Only the partner's own address counts, not that of an employee; of a company's, only the domain.
+    /// Adds the partner's own e-mail address, but not an employee's. A company has many mailboxes, so only its domain
+    /// counts.
     fn add_email(&mut self, name: &str, contact: &str, email: &str) {
         if contact == email || spelling_key(contact) == spelling_key(name) {
             match email.rsplit_once('@').filter(|_| is_company(name)) {
@@ -115,15 +118,17 @@ impl Particulars {
         (self.0.get("country")).is_some_and(|all| all.contains(&spelling_key(country)))
     }
 
-    /// The weightiest field that both state decides.
+    /// The first of the `findings` that applies decides. A field counts only if both sides state it.
     pub(in crate::files) fn likeness(&self, other: &Self) -> Likeness {
         let shares = |field: &str| Some(!self.0.get(field)?.is_disjoint(other.0.get(field)?));
         let agrees = |fields: &[&str]| fields.iter().any(|field| shares(field) == Some(true));
         let differs = |fields: &[&str]| fields.iter().any(|field| shares(field) == Some(false));
         let identifiers = IDENTIFIER_FIELDS.map(|(field, _)| field);
         let has_similar_address = || {
-            let [ours, theirs] = [self, other].map(|side| side.0.get("address"));
-            (ours.into_iter().flatten()).any(|a| theirs.into_iter().flatten().any(|b| is_similar(a, b)))
+            let (Some(ours), Some(theirs)) = (self.0.get("address"), other.0.get("address")) else {
+                return false;
+            };
+            ours.iter().any(|a| theirs.iter().any(|b| is_similar(a, b)))
         };
         let findings = [
             (agrees(&identifiers), Likeness::Same),

@@ -41,7 +41,8 @@ fn summed_fields(sheet: SheetKind) -> &'static [&'static str] {
 }
 
 impl RowParser<'_> {
-    /// Notes the merged cells, and drops the figures that another row has. Asks if the rows are of several documents.
+    /// Notes the row's merged cells, and removes each merged figure that another row counts. The user decides if the
+    /// figure spans several documents, or several lines of an order.
     pub(super) fn count_merged_once(&mut self, table: &Table, columns: &[Option<&'static Field>]) {
         let merged = &table.source.merged;
         let line = self.line;
@@ -90,6 +91,7 @@ impl RowParser<'_> {
         }
     }
 
+    /// Whether this row keeps a merged figure, which by the user's answer counts once, in each row or not at all.
     fn keeps_merged(&mut self, field: &str, top: u32) -> bool {
         let question = Question {
             topic: "merged",

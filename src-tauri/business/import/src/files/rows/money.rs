@@ -45,7 +45,7 @@ pub(in crate::files) fn is_among(words: &str, text: &str) -> bool {
 }
 
 impl RowParser<'_> {
-    /// What `parse` makes of the user's answer about a value. It refuses nothing.
+    /// Asks about a value and parses the typed answer. Unlike [`Self::ask`], it does not refuse the row meanwhile.
     pub(in crate::files) fn ask_for_text<T>(
         &self,
         field: &str,
@@ -70,7 +70,8 @@ impl RowParser<'_> {
         parsed
     }
 
-    /// What `parse` makes of a text, or else of the text that the user gives for it. Until then the row is refused.
+    /// Parses a text, or else asks the user for a replacement and parses that. The row is refused until either
+    /// succeeds.
     pub(in crate::files) fn parse_or_ask<T>(
         &mut self,
         field: &str,
@@ -92,18 +93,15 @@ impl RowParser<'_> {
         topic: &'static str,
         choices: &[&str],
     ) -> Option<String> {
-        let value = Some(self.column(field))
-            .filter(|header| !header.is_empty())
-            .unwrap_or(field);
-        self.ask_with(
-            field,
-            Question {
-                topic,
-                value,
-                choices,
-                ..Question::default()
-            },
-        )
+        let header = self.column(field);
+        let value = if header.is_empty() { field } else { header };
+        let question = Question {
+            topic,
+            value,
+            choices,
+            ..Question::default()
+        };
+        self.ask_with(field, question)
     }
 
     /// Whether a field's header contains one of these spelling keys.
@@ -172,7 +170,7 @@ impl RowParser<'_> {
     ) -> Option<(i64, bool)> {
         let text = self.given_text(field)?;
         let number = self.parse_number(field)?;
-        // A currency that is still asked for is empty.
+        // `currency` is empty while the question about it is open.
         if let Some(other) = self
             .written_currencies(field)
             .find(|written| !currency.is_empty() && !written.fits(currency))
@@ -234,13 +232,9 @@ impl RowParser<'_> {
             .and_then(|header| header.per)
             .filter(|per| per.quantity != 1 || per.unit.is_some());
         let mut stated = Vec::from_iter(per.map(|per| (self.column(field).to_owned(), in_units(per))));
-        for text in self
-            .priced_per
-            .get(field)
-            .cloned()
-            .into_iter()
-            .chain(self.given_text("price_unit"))
-        {
+        let in_cell = self.priced_per.get(field).cloned();
+        let in_column = self.given_text("price_unit");
+        for text in in_cell.into_iter().chain(in_column) {
             let per = self.parse_or_ask("price_unit", "price-unit", &text, Per::parse)?;
             stated.push((text, in_units(per)));
         }

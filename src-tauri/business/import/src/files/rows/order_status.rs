@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use systems::marketplace::state::OrderStage;
 
-/// What a status comes to.
+/// What a status means for the import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::files) enum Status {
     /// A draft or quotation.
@@ -28,7 +28,7 @@ const DRAFT: &str = "draft quotation quote quoted enquiry inquiry angebot entwur
 const ACCEPTED: &str = "open new active ok confirmed approved accepted acknowledged agreed ordered released submitted booked \
     posted locked sale salesorder offen neu aktiv bestatigt freigegeben angenommen beauftragt bestellt erfasst gebucht auftrag \
     verkaufsauftrag 确认 审核 审批 批准 通过 下单 接单 生效 正常 有效 签约 新";
-/// Steps of an order that stands, whether or not they are taken yet.
+/// The steps of fulfilling an order. Any of them, done or still to do, shows that the order is in force.
 const PROGRESS: &str = "processing processed process progress production produced packed picked ship shipped shipping shipment \
     dispatched sent transit deliver delivered delivery received fulfilled unfulfilled unshipped backorder backordered bill billed \
     invoice invoiced paid unpaid payment deposit settled due overdue outstanding partial late complete completed done finished closed \
@@ -36,7 +36,7 @@ const PROGRESS: &str = "processing processed process progress production produce
     erhalten berechnet fakturiert abgerechnet bezahlt unbezahlt teilbezahlt ausgeglichen beglichen fallig uberfallig gemahnt \
     erledigt abgeschlossen 生产 备货 排产 执行 进行 处理 发货 出货 出库 出运 装船 交付 交货 签收 收到 开票 付款 收款 回款 付清 结清 \
     结算 到期 逾期 完成 完工 收 付";
-/// Those that leave nothing to ship, and the words that may stand beside them.
+/// The steps after which nothing is left to ship.
 const FINISHED: &str = "shipped dispatched delivered fulfilled complete completed done finished closed versandt versendet \
     geliefert ausgeliefert zugestellt erledigt abgeschlossen 发货 出货 出库 出运 交付 交货 签收 完成";
 const WHOLLY: &str = "fully completely and invoiced billed paid komplett vollstandig und berechnet bezahlt 全部";
@@ -45,11 +45,11 @@ const DEGREES: &str = "not yet to be and for in being ready awaiting pending pas
     zu und teilweise komplett vollstandig 未 待 等待 中 部分 全部";
 const FILLERS: &str = "order line item sales by the customer buyer position vom durch kunde kunden 已 订单 客户 行";
 
-/// The states of our own orders and invoices that stand.
+/// The states, in our own lists, of orders and invoices that are in force.
 const OWN_STATES: &str = "ordered agreed packed underway delivered received late willbelate orderclosed orderreceived \
     invoiceopen invoicelate invoiceclosed invoiceincredit owed disputed reported settled pledged partpaid";
 
-/// The labels of our own lists.
+/// The spelling key of each status label in our own lists, in every language, with the state that it names.
 static LABELS: LazyLock<Vec<(String, &'static str)>> = LazyLock::new(|| {
     let messages = [Language::En, Language::Zh, Language::De]
         .into_iter()
@@ -59,7 +59,8 @@ static LABELS: LazyLock<Vec<(String, &'static str)>> = LazyLock::new(|| {
         .collect()
 });
 
-/// Whether a text has a word of the first list, and none but those of the lists.
+/// Whether every word of a text is in one of the lists, and at least one in the first list. Chinese, which has no
+/// spaces, is split at the longest word that matches.
 fn consists_of(text: &str, lists: &[&str]) -> bool {
     let mut has_first = false;
     for token in tokenize(text) {
@@ -74,7 +75,8 @@ fn consists_of(text: &str, lists: &[&str]) -> bool {
             let Some((list, word)) = found.max_by_key(|(_, word)| word.len()) else {
                 return false;
             };
-            (has_first, rest) = (has_first || list == 0, &rest[word.len()..]);
+            has_first |= list == 0;
+            rest = &rest[word.len()..];
         }
     }
     has_first
@@ -146,10 +148,9 @@ impl Status {
         } else {
             "not-final"
         };
-        group
-            .rows
-            .iter()
-            .for_each(|row| row.answers.leave_out(row.line, reason));
+        for row in &group.rows {
+            row.answers.leave_out(row.line, reason);
+        }
     }
 
     fn of_cell(row: &mut RowParser<'_>, field: &str) -> Option<Self> {
@@ -201,18 +202,14 @@ impl Status {
         if is_cancelled {
             return (Self::Cancelled, BTreeSet::new());
         }
+        // A document is an order if any row is, and cancelled only if all rows are.
         let has = |wanted: &Self| all.iter().any(|(_, status)| status == wanted);
         let status = [Self::Order, Self::NoOrder]
             .into_iter()
             .find(has)
             .unwrap_or(Self::Cancelled);
-        (
-            status,
-            all.iter()
-                .filter(|(_, own)| *own != status)
-                .map(|(row, _)| *row)
-                .collect(),
-        )
+        let left_out = all.iter().filter(|(_, own)| *own != status).map(|(row, _)| *row);
+        (status, left_out.collect())
     }
 }
 

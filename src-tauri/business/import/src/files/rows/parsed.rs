@@ -1,4 +1,4 @@
-//! What the rows of a sheet of products or shipments come to.
+//! The results of parsing the rows of a sheet of products or shipments.
 
 use crate::files::field_values::FieldValues;
 use crate::files::report::remark::Remark;
@@ -57,7 +57,7 @@ pub(crate) struct ParsedSheet {
 /// How sure the country of a row's firm is.
 pub(in crate::files) struct FirmClues {
     pub(in crate::files) is_stated_in_row: bool,
-    /// Otherwise it is taken from a place.
+    /// If the file does not state the country, it is taken from a place.
     pub(in crate::files) is_stated_in_file: bool,
     /// An earlier row has a firm of this name in another country.
     pub(in crate::files) is_namesake: bool,

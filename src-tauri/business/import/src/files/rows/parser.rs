@@ -30,7 +30,7 @@ pub(in crate::files) struct RowParser<'a> {
     pub(in crate::files) negative: BTreeSet<&'static str>,
     /// What the usual carton of its product holds, if the row counts cartons.
     pub(in crate::files) usual_carton: Option<Measure>,
-    /// The customer whose own number its product cell holds.
+    /// Set if the product cell holds a customer's own article number: that customer.
     pub(in crate::files) numbered_by: Option<String>,
     pub(in crate::files) errors: Vec<Remark>,
     pub(in crate::files) warnings: Vec<Remark>,
@@ -85,6 +85,8 @@ impl<'a> RowParser<'a> {
         }
     }
 
+    /// Stores a filled cell under its field, normalized. Money keeps only its figure: its currency, its "per" text and
+    /// a permitted minus sign move to `currencies`, `priced_per` and `negative`.
     pub(in crate::files) fn put_cell(&mut self, field: Option<&'static Field>, mut cell: Cell) {
         let Some(field) = field.filter(|_| !cell.text.is_empty()) else {
             return;
@@ -125,7 +127,8 @@ impl<'a> RowParser<'a> {
         if matches!(field.name, "gtin" | "hs")
             && let Some(digits) = values::whole_digits(&cell.text)
         {
-            (cell.text, cell.is_numeric) = (digits, true);
+            cell.text = digits;
+            cell.is_numeric = true;
         }
         self.cells.insert(field.name, cell);
     }
@@ -280,7 +283,7 @@ impl<'a> RowParser<'a> {
     /// import could not add it.
     pub(in crate::files) fn discard_cell(&mut self, field: &str, value: &str, code: &'static str) {
         if self.sheet.is_final() {
-            // These messages say that the field was left out.
+            // The usual messages say that the field was left out, whereas here the row is refused.
             let code = match code {
                 "import.not-a-date" => "import.bad-date",
                 "import.not-a-number" | "import.negative" => "import.bad-number",

@@ -32,7 +32,7 @@ impl RowParser<'_> {
         stated
     }
 
-    /// The row's unit, which in an order is that of its quantity alone.
+    /// The text in the row's unit column. In an order it applies only to the field `quantity`.
     fn row_unit(&self, field: &str) -> Option<String> {
         self.given_text("unit")
             .filter(|_| field == "quantity" || self.sheet != SheetKind::Orders)
@@ -74,7 +74,7 @@ impl RowParser<'_> {
         self.goods_unit(field, &word, Some(package), unit)
     }
 
-    /// Asks how much of a dimension something is.
+    /// Asks for a measure in this dimension, such as `24 pcs`. The row is refused until the answer is valid.
     fn ask_size(&mut self, field: &str, topic: &'static str, value: &str, dimension: Dimension) -> Option<Measure> {
         let answer = self.ask(field, topic, value, &[])?;
         let measure = Measure::parse(&answer).filter(|measure| measure.dimension == dimension);
@@ -182,6 +182,7 @@ impl RowParser<'_> {
         if in_header.is_some() && stated.iter().all(|(_, known, _)| *known != in_header) {
             stated.push((field, in_header, self.column(field).to_owned()));
         }
+        // Every stated unit must be of the product's dimension, and equal to the first.
         let mut first: Option<(Measure, String)> = None;
         for (at, known, word) in stated {
             let measure = self.goods_unit(at, &word, known, unit)?;
@@ -221,6 +222,7 @@ impl RowParser<'_> {
         if digits.contains('0') && digits.chars().all(|c| "0., ".contains(c)) {
             return Some(0);
         }
+        // `parse_quantity` accepts only positive figures, so the cell loses its sign while it is parsed.
         if !size.is_empty() {
             size.clone_into(&mut self.cells.get_mut(field)?.text);
         }

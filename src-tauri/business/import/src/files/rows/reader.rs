@@ -20,7 +20,6 @@ use workspace::query::views;
 /// The importing party and the import date.
 pub(crate) struct Importer {
     pub(crate) party: Party,
-    /// The day of the import.
     pub(crate) today: NaiveDate,
     pub(crate) answers: Answers,
 }
@@ -35,7 +34,7 @@ pub(in crate::files) struct SheetReader<'a> {
     corrections: &'a [CorrectedCell],
     pub(in crate::files) columns: Vec<Option<&'static Field>>,
     firm_columns: Vec<FirmColumn>,
-    /// The columns without a header, from the first that has one. A column of row numbers may precede that.
+    /// The unmapped columns without a header. Leading ones do not count, since they may hold row numbers.
     nameless: Vec<usize>,
     reads_hidden: bool,
 }
@@ -103,7 +102,6 @@ impl<'a> SheetReader<'a> {
     }
 }
 
-/// The field of each column.
 fn column_fields(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
     let field = |header: &String| sheet.public_field(mapping.columns.get(header)?);
     table.headers.iter().map(field).collect()
@@ -127,8 +125,8 @@ impl RowParser<'_> {
         for (end, port) in [("from", "loading"), ("to", "discharge")] {
             let Some(port) = self.given_text(port) else { continue };
             let country = self.conventions.place(&port, false).0.country;
-            let is_its_country = |end: String| country.is_some() && countries::parse_exact(&end) == country;
-            if self.given_text(end).is_none_or(is_its_country) {
+            let is_country_of_port = |text: String| country.is_some() && countries::parse_exact(&text) == country;
+            if self.given_text(end).is_none_or(is_country_of_port) {
                 self.replace_cell(end, Some(&port));
             }
         }

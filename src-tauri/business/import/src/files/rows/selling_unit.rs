@@ -11,9 +11,9 @@ use trade::pricing::{SellingUnit, SellingUnitKind};
 /// How a row was found to be priced.
 #[derive(Clone, Copy)]
 pub(in crate::files) struct PriceBasis {
-    /// How many of the product's unit one price is for, as a fraction.
+    /// How many of the product's units one price covers, as numerator and denominator.
     pub(in crate::files) units: (i128, i128),
-    /// The package that this is.
+    /// The package that the price is for, if it is for one.
     package: Option<SellingUnitKind>,
 }
 
@@ -32,7 +32,8 @@ impl RowParser<'_> {
         }
     }
 
-    /// What a price's header or cell, or the column of price units, says that it is for.
+    /// The quantity and unit that a price is stated for, such as "per 100 pcs". The price's header comes first, then
+    /// its cell, then the column of price units.
     pub(in crate::files) fn stated_per(&self, field: &str) -> Option<Per> {
         let in_header = self.conventions.header(field).and_then(|header| header.per);
         let texts = self
@@ -62,13 +63,14 @@ impl RowParser<'_> {
             digits: content,
             scale: 6,
         })?;
-        // A part-filled last carton also gives another quotient, so neither size counts and it is asked.
+        // The quotient may differ from the usual carton only because the last carton is part-filled. If the two
+        // disagree, neither size is trusted, and the user is asked.
         let is_contradicted = self.usual_carton.take_if(|usual| *usual != stated).is_some();
         (!is_contradicted).then_some(stated)
     }
 
-    /// Whether a price that names no unit is for one of the row's cartons. Both readings are common, so without a
-    /// quantity beside the cartons either the amount proves one or it is asked.
+    /// Whether a price that names no unit is per carton. The row's amount decides if it fits one reading. Otherwise
+    /// a row that counts units is priced per unit, and for a row that counts only cartons the user is asked.
     fn is_carton_price(&mut self, field: &'static str, price: i64, quantity: &Quantity, firm: &str) -> Option<bool> {
         let amount = self.attempt(|row| millionths(row.parse_number("amount")?));
         let cartons = self.attempt(|row| millionths(row.parse_number("cartons")?));
@@ -113,7 +115,7 @@ impl RowParser<'_> {
         Some(basis)
     }
 
-    /// The package that its price is for, or else the one that it counts. It has no price yet.
+    /// The package in which a row is sold: the priced one, else the counted one. Its price is left empty.
     pub(in crate::files) fn selling_unit(&mut self, basis: Option<PriceBasis>, unit: Unit) -> Option<SellingUnit> {
         let priced = basis.and_then(|basis| Some((basis.package?, basis.units)));
         let (kind, (units, packages)) = priced.or_else(|| {

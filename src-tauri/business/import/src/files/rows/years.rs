@@ -16,7 +16,6 @@ pub(in crate::files) struct YearInference {
 }
 
 impl YearInference {
-    /// No date is known yet.
     pub(in crate::files) const fn new(today: NaiveDate) -> Self {
         Self {
             by_row: BTreeMap::new(),
@@ -42,8 +41,10 @@ impl YearInference {
     /// Fills in the year of each interpretation of a row's date.
     pub(super) fn fill_in_year(&self, row: u32, date: &ParsedDate) -> ParsedDate {
         let mut complete = date.clone();
-        for (_, day) in complete.days.iter_mut().filter(|_| !date.has_year) {
-            *day = in_nearest_year(*day, self.reference_date(row)).unwrap_or(*day);
+        if !date.has_year {
+            for (_, day) in &mut complete.days {
+                *day = in_nearest_year(*day, self.reference_date(row)).unwrap_or(*day);
+            }
         }
         complete
     }
@@ -56,20 +57,19 @@ fn in_nearest_year(day: NaiveDate, anchor: NaiveDate) -> Option<NaiveDate> {
 }
 
 impl RowParser<'_> {
-    /// The month and day of a field in the year that the row's other dates suggest, else those of the file.
+    /// Gives a day the year that the row's departure or arrival suggests, else the year of the nearest dated row.
     pub(super) fn with_year(&self, field: &str, day: NaiveDate) -> Option<NaiveDate> {
-        let full = |field| {
-            self.parsed_day(field)
-                .filter(|(_, has_year)| *has_year)
-                .map(|(day, _)| day)
+        let dated = |field| {
+            let (day, has_year) = self.parsed_day(field)?;
+            has_year.then_some(day)
         };
         let departure = || match self.parsed_day("departs")? {
             (day, true) => Some(day),
             (day, false) => self.with_year("departs", day),
         };
         let anchor = match field {
-            "departs" => full("eta")
-                .or_else(|| full("due"))
+            "departs" => dated("eta")
+                .or_else(|| dated("due"))
                 .map(|arrival| arrival - TYPICAL_TRANSIT),
             "eta" | "due" => departure().map(|departure| departure + TYPICAL_TRANSIT),
             _ => departure().map(|departure| departure - TYPICAL_TRANSIT),

@@ -29,6 +29,7 @@ const MILESTONES: [(&str, StatusKind); 6] = [
 ];
 const STATUS_CHOICES: [&str; 5] = ["text", "departed", "arrived", "delivered", "cancelled"];
 
+/// The column that an event was read from. The last free day is the only event that is no milestone.
 pub(in crate::files) fn field_of(event: &StatusEvent) -> &'static str {
     let found = MILESTONES.iter().find(|(_, kind)| *kind == event.kind);
     found.map_or("last_free_day", |(field, _)| *field)
@@ -49,9 +50,10 @@ impl RowParser<'_> {
         Some(time.map_or_else(|| day.to_string(), |time| format!("{day}T{time}{zone}")))
     }
 
-    /// What a status means. The user is asked about one that the row's dates do not bear out.
+    /// What a status cell means, as one of [`STATUS_CHOICES`]. A status that the row's actual dates do not confirm is
+    /// asked about.
     fn ask_about_status(&mut self, text: &str) -> Option<String> {
-        let dated = MILESTONES
+        let last_dated = MILESTONES
             .iter()
             .rposition(|(field, _)| self.given_text(field).is_some());
         let phrase = status_words::read(text, &status_words::Context::default());
@@ -68,7 +70,7 @@ impl RowParser<'_> {
             kind
         };
         let stated = MILESTONES.iter().position(|(_, listed)| *listed == kind);
-        let is_borne_out = (stated.is_some() && stated <= dated) || self.given_text("delivered").is_some();
+        let is_borne_out = (stated.is_some() && stated <= last_dated) || self.given_text("delivered").is_some();
         // Released versions remembered answers under the whole text.
         let is_answered = self.answers.has_answer(&question_id("job-status", text));
         let question = Question {
@@ -89,7 +91,7 @@ impl RowParser<'_> {
                 .unwrap_or_else(|| proposal.to_owned());
             // No planned date stands in for a step that the actual dates have passed.
             let meant = MILESTONES.iter().position(|(field, _)| *field == meaning);
-            return (meant.is_none() || meant > dated).then_some(meaning);
+            return (meant.is_none() || meant > last_dated).then_some(meaning);
         }
         let answer = self.answers.ask(question);
         if answer.is_none() {
@@ -118,6 +120,8 @@ impl RowParser<'_> {
         answer.as_deref() == Some("cancelled")
     }
 
+    /// Reads whether the job is cancelled, and else an event for each milestone that has a date. If the status names a
+    /// milestone without an actual date, the first filled one of its stand-in columns supplies the date.
     pub(in crate::files) fn parse_progress(&mut self, plan: &ShipmentPlanned, today: NaiveDate) -> JobProgress {
         let status = self.given_text("job_status").unwrap_or_default();
         let meaning = match status.as_str() {
@@ -128,7 +132,10 @@ impl RowParser<'_> {
             is_cancelled: meaning.as_deref() == Some("cancelled") || self.is_cancelled_by_remark(),
             ..JobProgress::default()
         };
-        for (field, kind) in MILESTONES.into_iter().filter(|_| !progress.is_cancelled) {
+        if progress.is_cancelled {
+            return progress;
+        }
+        for (field, kind) in MILESTONES {
             let (place, stand_ins): (_, &[&'static str]) = match kind {
                 StatusKind::Departed => (port_of_loading(&plan.legs), &["departs"]),
                 StatusKind::Delivered => (
@@ -170,8 +177,8 @@ pub(in crate::files) fn drop_known(workspace: &Workspace, rows: Vec<&mut ValidRo
     let lines = tracking::preview(workspace, &events, false)?.lines;
     for row in rows {
         for event in std::mem::take(&mut row.progress.events) {
-            let is_its = |other: &StatusEvent| (other.row, other.kind) == (event.row, event.kind);
-            let line = lines.iter().find(|line| is_its(&line.event));
+            let is_same = |other: &StatusEvent| other.row == event.row && other.kind == event.kind;
+            let line = lines.iter().find(|line| is_same(&line.event));
             match line.map(|line| (line.outcome, line.signed.is_some())) {
                 Some((StatusOutcome::Repeat, _)) => {}
                 Some((StatusOutcome::Conflict, true)) => {

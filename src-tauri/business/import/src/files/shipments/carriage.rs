@@ -25,6 +25,7 @@ const HEADER_WORDS: [(Mode, &str); 3] = [
 ];
 const PORT_WORDS: &str = "pol port ladehafen verladehafen abgangshafen verschiffungshafen 港";
 
+/// Whether a header has a word of the space-separated list. Chinese has no spaces, so it matches within a token.
 fn has_word(header: &str, list: &str) -> bool {
     let is_listed = |token: &String| {
         list.split(' ')
@@ -80,34 +81,33 @@ impl RowParser<'_> {
         }
     }
 
+    /// Reads FCL or LCL from the column `load`. Air and road freight are neither, so their cell raises no question.
     fn parse_load_column(&mut self) -> Option<Service> {
         let text = self.given_text("load")?;
-        let is_loose = self.text("mode").and_then(|mode| parse_service(&mode)?.mode);
-        let is_loose = matches!(is_loose, Some(Mode::Air | Mode::Truck));
-        parse_service(&text).or_else(|| {
-            if is_loose {
-                None
-            } else {
-                parse_service(&self.ask("load", "load", &text, &["FCL", "LCL", "neither"])?)
-            }
-        })
+        let mode = self.text("mode").and_then(|mode| parse_service(&mode)?.mode);
+        let service = parse_service(&text);
+        if service.is_some() || matches!(mode, Some(Mode::Air | Mode::Truck)) {
+            return service;
+        }
+        parse_service(&self.ask("load", "load", &text, &["FCL", "LCL", "neither"])?)
     }
 
     /// A leg must have a mode. If the row gives none, this uses the chosen one or else a placeholder, and marks the row.
     /// It leaves `FCL`, `LCL` or nothing in the cell `load`.
     pub(in crate::files) fn parse_mode(&mut self) -> Mode {
         let text = self.given_text("mode");
-        let other = self.parse_load_column().unwrap_or_default();
+        let by_load = self.parse_load_column().unwrap_or_default();
         let parse = |text: &str| self.conventions.services.get(text, || parse_service(text));
         let stated = text.as_deref().map_or(Some(Service::default()), parse);
-        let mut load = stated.and_then(|stated| stated.load).or(other.load);
+        let mut load = stated.and_then(|stated| stated.load).or(by_load.load);
         let known = stated.and_then(|stated| {
-            let chosen = self.conventions.mode.filter(|_| text.is_none());
-            let implied = || self.implied_mode(stated.is_containerised || other.is_containerised);
-            stated
-                .mode
-                .or(other.mode)
-                .or_else(|| implied().filter(|_| chosen.is_none()))
+            if let Some(mode) = stated.mode.or(by_load.mode) {
+                return Some(mode);
+            }
+            // In a row without a mode, the user's choice for the file wins over what other cells imply.
+            let is_chosen = text.is_none() && self.conventions.mode.is_some();
+            let implied = self.implied_mode(stated.is_containerised || by_load.is_containerised);
+            if is_chosen { None } else { implied }
         });
         let mode = known.or_else(|| {
             let Some(text) = &text else {
@@ -122,14 +122,14 @@ impl RowParser<'_> {
         mode.unwrap_or(Mode::Truck)
     }
 
-    /// The port in a field, if the route goes on from it to `end`.
+    /// The port in a field, unless it is the same place as `end`, the origin or destination of the route.
     fn parse_port(&mut self, field: &'static str, end: &Place, mode: Mode) -> Option<Place> {
         let text = self.given_text(field)?;
         let (port, doubt) = self.conventions.place(&text, false);
         if is_same_place(&port, end) {
             return None;
         }
-        // `POD` also heads the proof of delivery.
+        // `POD` also means proof of delivery, so an unlisted text is a port only by sea and if it looks like a name.
         let is_listed = port.country.is_some() && doubt.is_none();
         if !is_listed && (mode != Mode::Vessel || text.len() < 4 || text.contains(char::is_numeric)) {
             self.discard_cell(field, &text, "import.port-unknown");

@@ -6,6 +6,7 @@ use systems::shared::codes::ContainerNumber;
 
 /// More extra digits than this are not a container size but another container or a seal.
 const MAX_SIZE_DIGITS: usize = 4;
+const NUMBER_DIGITS: usize = 7;
 
 impl RowParser<'_> {
     /// The container numbers of the cell.
@@ -14,6 +15,7 @@ impl RowParser<'_> {
             return Vec::new();
         };
         let numbers = numbers_in(&text);
+        // The fourth letter is the equipment category, for which ISO 6346 allows only U, J and Z.
         let fault = match numbers.iter().find(|number| ContainerNumber::parse(number).is_err()) {
             Some(wrong) if matches!(&wrong[3..4], "U" | "J" | "Z") => Some("logistics.container"),
             Some(_) => Some("import.container-category"),
@@ -23,7 +25,7 @@ impl RowParser<'_> {
             self.add_error("container", &text, code);
             return Vec::new();
         }
-        if text.chars().filter(char::is_ascii_digit).count() > 7 * numbers.len() + MAX_SIZE_DIGITS {
+        if text.chars().filter(char::is_ascii_digit).count() > NUMBER_DIGITS * numbers.len() + MAX_SIZE_DIGITS {
             self.warn("container", &text, "import.container-extra");
         }
         numbers

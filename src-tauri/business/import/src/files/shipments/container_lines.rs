@@ -1,4 +1,4 @@
-//! Joins the rows of a sheet that has one for each container into one shipment.
+//! Joins the rows of a job sheet that lists each container on its own row (a *line*) into one shipment per job.
 
 use super::route;
 use crate::files::report::remark::Remark;
@@ -32,7 +32,7 @@ impl RowParser<'_> {
     }
 }
 
-/// Further lines add their containers, their cargo and their dates to the first.
+/// Merges each further line of a job into the job's first row, which gains its containers, cargo and dates.
 pub(in crate::files) fn merge(parsed: &mut ParsedSheet, answers: &Answers) {
     let mut first: BTreeMap<String, usize> = BTreeMap::new();
     let refused = parsed.invalid.iter().map(|row| row.id.clone());
@@ -62,15 +62,19 @@ pub(in crate::files) fn merge(parsed: &mut ParsedSheet, answers: &Answers) {
         answers.leave_out(row.row, "part");
         let is_new = |warning: &Remark| shipment.warnings.iter().all(|known| known.value != warning.value);
         row.warnings.retain(is_new);
-        let dropped = (!dropped.is_empty()).then(|| Remark::new("", &dropped.join(", "), "import.shipment-line"));
-        let remarks = row.warnings.into_iter().chain(dropped);
+        if !dropped.is_empty() {
+            row.warnings
+                .push(Remark::new("", &dropped.join(", "), "import.shipment-line"));
+        }
+        let remarks = row.warnings.into_iter();
         parsed
             .skipped
             .extend(remarks.map(|remark| (row.row, row.id.clone(), remark)));
     }
 }
 
-/// A line that repeats a container is more likely a doubled row, and is refused as one.
+/// Whether a row adds a new container to a shipment with the same firms, ends and mode. A row that repeats a container
+/// is more likely a duplicate, and is refused as one.
 fn is_line_of(line: &ValidRow, shipment: &ValidRow) -> bool {
     let Some((line, shipment)) = plan_of(&line.payload).zip(plan_of(&shipment.payload)) else {
         return false;
@@ -98,7 +102,7 @@ fn sum(a: &str, b: &str) -> Option<String> {
     Some(stored_decimal(&Decimal { digits, scale }.to_text())?.to_text())
 }
 
-/// Makes the events of a line those of its own containers.
+/// Replaces each event that names no container by one event for each container of the plan.
 fn name_containers(events: &mut Vec<StatusEvent>, plan: &ShipmentPlanned) {
     let unnamed = Vec::from_iter(events.extract_if(.., |event| event.container.is_none() && plan.container.is_some()));
     for event in unnamed {
@@ -110,20 +114,23 @@ fn name_containers(events: &mut Vec<StatusEvent>, plan: &ShipmentPlanned) {
     }
 }
 
-/// Vessel, ETD and ETA, and then the numbers.
+/// How many of the leading values of [`comparable`] describe the voyage.
+const VOYAGE_VALUES: usize = 3;
+
+/// The values that a shipment has only once: vessel, ETD, ETA, bill of lading and reference.
 fn comparable(plan: &ShipmentPlanned) -> [Option<String>; 5] {
-    let times = [plan.legs.first().and_then(|leg| leg.departs), plan.eta];
-    let [etd, eta] = times.map(|time| Some(workspace::query::days::day_of(time?).to_string()));
+    let day = |time| workspace::query::days::day_of(time).to_string();
     [
         plan.conveyance.clone(),
-        etd,
-        eta,
+        plan.legs.first().and_then(|leg| leg.departs).map(day),
+        plan.eta.map(day),
         plan.bill_of_lading.clone(),
         plan.reference.clone(),
     ]
 }
 
-/// Returns the values of the line that differ from the first and have no place in the shipment.
+/// Adds a line to the job's first row. Returns the line's values that are lost, because the shipment has room for
+/// only the first row's.
 fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
     let (Payload::ShipmentPlanned(shipment), Some(line)) = (&mut first.payload, plan_of(&row.payload)) else {
         return Vec::new();
@@ -169,7 +176,7 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
     first.progress.lines_differ |= own
         .iter()
         .zip(&known)
-        .take(3)
+        .take(VOYAGE_VALUES)
         .any(|(own, known)| own.is_some() && own != known);
     dropped.extend(
         own.into_iter()

@@ -54,7 +54,8 @@ pub(in crate::files) fn resolve(
     Ok(warnings)
 }
 
-/// The known firm that a row means; none if `partner` is to be created.
+/// The known firm that a row means; none if `partner` is to be created. The firms of that name are narrowed by country
+/// and then by role, and the `stored` firm wins if it is still among them.
 fn choose(
     workspace: &Workspace,
     directory: &mut PartnerDirectory,
@@ -95,16 +96,21 @@ fn choose(
             let is_guessed = if clues.is_stated_in_file {
                 is_abroad
             } else {
-                // A firm with a number of the user's, or with the legal form of its country, just uses a foreign port.
+                // The row's country comes from its port. A firm that the user has numbered, or whose legal form fits
+                // its own country, is taken to ship through a foreign port.
                 directory.likeliest(&fitting, "").len() > 1
                     || (is_abroad && !directory.is_numbered(only) && !countries_of_legal_form(name).contains(&seat))
             };
             let is_doubtful =
                 (clues.is_doubtful || is_guessed) && !is_by_number && matches!(only, PartyRef::Partner(_));
             let is_uncompared = clues.is_stated_in_row && seat.is_empty() && directory.is_known_by_name(only);
-            let code = is_doubtful
-                .then_some(FIRM_ASSUMED)
-                .or(is_uncompared.then_some(NAME_ONLY));
+            let code = if is_doubtful {
+                Some(FIRM_ASSUMED)
+            } else if is_uncompared {
+                Some(NAME_ONLY)
+            } else {
+                None
+            };
             let doubt = code.map(|code| (code, directory.describe(std::slice::from_ref(only))));
             (Some(only.clone()), doubt)
         }

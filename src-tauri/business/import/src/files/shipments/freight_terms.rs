@@ -21,10 +21,11 @@ fn one_each(text: &str, count: usize) -> Option<Vec<&str>> {
     let listed = Vec::from_iter(listed.map(|value| if is_placeholder(value) { NO_VALUE } else { value }));
     let spaced = Vec::from_iter(text.split_whitespace());
     let is_spaced = listed.len() == 1 && spaced.iter().all(|value| value.contains(char::is_numeric));
-    Some(if is_spaced { spaced } else { listed }).filter(|values| values.len() == count)
+    let values = if is_spaced { spaced } else { listed };
+    (values.len() == count).then_some(values)
 }
 
-/// An amount with one reading and one currency, which may be that of the header.
+/// Writes a daily rate as `USD 85`. None if its amount or currency is ambiguous; the header may supply the currency.
 fn parse_rate(text: &str, in_header: Option<&str>) -> Option<String> {
     let lower = values::to_half_width(text).to_lowercase();
     let text = PER_DAY
@@ -37,13 +38,16 @@ fn parse_rate(text: &str, in_header: Option<&str>) -> Option<String> {
     let written = format!("{}{}", &text[..start], &text[end..]).trim().to_uppercase();
     let written = if written.is_empty() { in_header? } else { &written };
     // Carriers' tariffs in dollars are in US dollars; other shared signs are asked about.
-    let currency =
-        currencies::parse(written).filter(|_| !written.contains(['-', '¥', '￥', '/']) && written != "KR")?;
-    let [dot, comma] =
-        [DecimalMark::Dot, DecimalMark::Comma].map(|mark| values::parse_decimal(&text[start..end], mark));
-    let amount = dot
-        .or(comma)
-        .filter(|_| dot.is_none() || comma.is_none() || dot == comma)?;
+    if written.contains(['-', '¥', '￥', '/']) || written == "KR" {
+        return None;
+    }
+    let currency = currencies::parse(written)?;
+    let with_dot = values::parse_decimal(&text[start..end], DecimalMark::Dot);
+    let with_comma = values::parse_decimal(&text[start..end], DecimalMark::Comma);
+    if with_dot.is_some() && with_comma.is_some() && with_dot != with_comma {
+        return None;
+    }
+    let amount = with_dot.or(with_comma)?;
     Some(format!("{currency} {}", amount.to_text()))
 }
 
@@ -113,7 +117,8 @@ impl RowParser<'_> {
                 self.replace_cell(field, None);
             }
         }
-        if let Some(seals) = self.text("seal").filter(|_| containers > 1)
+        if containers > 1
+            && let Some(seals) = self.text("seal")
             && let Some(seals) = one_each(&seals, containers)
         {
             self.replace_cell("seal", Some(&seals.join(", ")));

@@ -20,6 +20,7 @@ fn stored_original(workspace: &Workspace, row: &ValidRow) -> Result<Option<Strin
         .with_confirmed(|tables| repeated_jobs::find(tables, &row.payload, &us))?)
 }
 
+/// Asks what to do with a row that repeats the job `original`. Only a stored job can be updated.
 fn ask(answers: &Answers, row: &ValidRow, original: &str, is_stored: bool) -> Option<String> {
     let choices = [UPDATE, SKIP, "import"];
     answers.ask(Question {
@@ -34,7 +35,7 @@ fn ask(answers: &Answers, row: &ValidRow, original: &str, is_stored: bool) -> Op
     })
 }
 
-/// Gives a row the number of the stored job that the user says it updates. A shipment cannot take another number.
+/// Gives a row the number of the stored job that the user says it updates, since a shipment cannot be renumbered.
 pub(in crate::files) fn follow_renumbered(
     workspace: &Workspace,
     answers: &Answers,
@@ -51,6 +52,7 @@ pub(in crate::files) fn follow_renumbered(
             row.warnings.push(Remark::new("number", &row.id, "import.job-differs"));
             continue;
         };
+        // Asking again lists the answered question, so that the answer is remembered and can be changed.
         ask(answers, row, &original, true);
         for event in &mut row.progress.events {
             event.number = Some(original.clone());
@@ -63,12 +65,12 @@ pub(in crate::files) fn follow_renumbered(
     Ok(())
 }
 
-/// The numbers of the new jobs above, by [`repeated_jobs::job_key`].
+/// The numbers of the new jobs in earlier rows of the sheet, by [`repeated_jobs::job_key`].
 #[derive(Default)]
 pub(in crate::files) struct JobsAbove(BTreeMap<String, String>);
 
 impl JobsAbove {
-    /// The number of the stored job, or of the one above, that a row repeats, and whether it is stored.
+    /// The number of the job that a row repeats, and whether that job is stored (`true`) or an earlier row.
     fn original(&mut self, workspace: &Workspace, row: &ValidRow) -> Result<Option<(String, bool)>> {
         let Some(key) = repeated_jobs::job_key(&row.payload) else {
             return Ok(None);

@@ -12,7 +12,7 @@ use systems::shared::goods::{Place, Point};
 
 /// A route has at most 12 legs (the protocol's limit).
 const MAX_STOPS: usize = 11;
-/// Detours below a degree are alike, since no line is straight.
+/// One degree, in millionths. Shorter detours count as this long, since no route is straight.
 const MIN_DETOUR: i64 = 1_000_000;
 /// Characters that always separate two places.
 const PLACE_SEPARATORS: [char; 8] = [';', '；', '、', '→', '>', '|', '+', '—'];
@@ -31,15 +31,16 @@ impl RowParser<'_> {
         };
         let mut stops: Vec<Place> = Vec::new();
         for (at, name) in names.iter().enumerate() {
-            let found =
-                (is_by_land && self.conventions.place(name, false).1 == Some(places::PLACE_AMBIGUOUS)).then(|| {
-                    let before = stops.iter().rev().find_map(|stop| stop.point).or(from.point)?;
-                    let after = names[at + 1..]
-                        .iter()
-                        .find_map(|name| self.conventions.place(name, false).0.point);
-                    namesake_between(name, before, after.or(to.point)?)
-                });
-            stops.push(found.flatten().unwrap_or_else(|| self.parse_place_text("via", name)));
+            let mut namesake = None;
+            if is_by_land && self.conventions.place(name, false).1 == Some(places::PLACE_AMBIGUOUS) {
+                let before = stops.iter().rev().find_map(|stop| stop.point).or(from.point);
+                let mut later = names[at + 1..].iter();
+                let after = later.find_map(|name| self.conventions.place(name, false).0.point);
+                if let (Some(before), Some(after)) = (before, after.or(to.point)) {
+                    namesake = namesake_between(name, before, after);
+                }
+            }
+            stops.push(namesake.unwrap_or_else(|| self.parse_place_text("via", name)));
         }
         stops.dedup_by(|a, b| same_place(a, b));
         stops.pop_if(|last| same_place(last, to));
@@ -50,7 +51,8 @@ impl RowParser<'_> {
     }
 }
 
-/// The trade place of this name that lies between two points, if each of its namesakes is three times the detour.
+/// Of several trade places with this name, the one on the way between two points. None unless every other would be
+/// more than three times the detour.
 fn namesake_between(name: &str, before: Point, after: Point) -> Option<Place> {
     let distance = gazetteer::flat_distance;
     let with_detour = |entry: GazetteerEntry| {
@@ -83,7 +85,8 @@ pub(in crate::files) fn split_at_stops(direct: Leg, stops: Vec<Place>) -> Vec<Le
             to: stop.clone(),
             ..rest.clone()
         });
-        (rest.from, rest.departs) = (stop, None);
+        rest.from = stop;
+        rest.departs = None;
     }
     route.push(rest);
     route

@@ -1,4 +1,5 @@
-//! Lets the row of a job update the shipment that a customer has booked with us, instead of making a twin of it.
+//! Lets a row of a forwarder's job sheet update the shipment that the customer has booked (a *shared* shipment),
+//! instead of creating a duplicate.
 
 use crate::files::report::remark::Remark;
 use crate::files::rows::parsed::ValidRow;
@@ -30,7 +31,7 @@ pub(in crate::files) struct Finder<'a> {
     workspace: &'a Workspace,
     jobs: &'a SharedJobs,
     answers: &'a Answers,
-    /// Those that rows above have found.
+    /// The shipments that earlier rows have matched.
     taken: BTreeSet<Subject>,
 }
 
@@ -53,7 +54,10 @@ impl<'a> Finder<'a> {
     /// Whether a person says that the row is this shipment; none without an answer.
     fn ask(&self, row: &ValidRow, shared: &Subject) -> Result<Option<bool>> {
         let stored = names::row(self.workspace, shared)?;
-        let shipper = stored.transport.map(|one| one.consignor).unwrap_or_default();
+        let shipper = stored
+            .transport
+            .map(|transport| transport.consignor)
+            .unwrap_or_default();
         let shown = format!("{} ({})", stored.number, base::convert::any_language(&shipper));
         let answer = self.answers.ask(Question {
             topic: TOPIC,
@@ -68,7 +72,7 @@ impl<'a> Finder<'a> {
         Ok(answer.map(|answer| answer == SAME))
     }
 
-    /// Points a row at its shared shipment, if it has one. Returns why it must wait, if that is in doubt.
+    /// Points a row at its shared shipment, if it has one. Returns a remark if the row must wait for the user's answer.
     pub(in crate::files) fn follow(&mut self, row: &mut ValidRow) -> Result<Option<Remark>> {
         let Payload::ShipmentPlanned(plan) = &row.payload else {
             return Ok(None);
@@ -79,7 +83,7 @@ impl<'a> Finder<'a> {
         let is_lcl = row.private.get("load").is_some_and(|load| load == "LCL");
         let mut candidates = self.jobs.like(&Job::of(plan, is_lcl));
         candidates.retain(|(_, shared)| !self.taken.contains(*shared));
-        // A stored twin is merged on its page, with its statuses.
+        // A job that is already stored as our own shipment is merged on the shipment's page, with its statuses.
         if candidates.is_empty() || self.is_own_job(&plan.number)? {
             return Ok(None);
         }
@@ -97,7 +101,8 @@ impl<'a> Finder<'a> {
         Ok(None)
     }
 
-    /// Parties, cargo and the agreed date stay as the customer has stated them.
+    /// Turns a row into an update of the shared shipment. Parties, cargo and the agreed date stay as the customer has
+    /// stated them.
     fn redirect(&mut self, row: &mut ValidRow, shared: Subject) -> Result<()> {
         let next = versions::next_amendment(&versions::load(self.workspace, &shared)?)?;
         let (Payload::ShipmentPlanned(plan), Payload::ShipmentAmended(next)) = (&mut row.payload, next) else {

@@ -28,23 +28,13 @@ impl RowParser<'_> {
         let to = self.parse_place("to");
         let (consignor, sender) = self.parse_partner(&SHIPMENT_SIDES[0], countries, importer).unzip();
         let (consignee, receiver) = self.parse_partner(&SHIPMENT_SIDES[1], countries, importer).unzip();
-        let [start, end] = [from, to.clone()].map(|place| place.unwrap_or_else(placeholder_place));
+        let start = from.unwrap_or_else(placeholder_place);
+        let end = to.clone().unwrap_or_else(placeholder_place);
         let mut legs = self.parse_legs(start, end);
         let departs = legs.first().and_then(|leg| leg.departs);
-        let [due, eta, final_eta] = ["due", "eta", "final_eta"].map(|field| {
-            let arrival = self.parse_date(field, to.as_ref());
-            if departs
-                .zip(arrival)
-                .is_some_and(|(departs, due)| is_before(due, departs))
-            {
-                self.warn(
-                    field,
-                    &self.text(field).unwrap_or_default(),
-                    "import.due-before-departure",
-                );
-            }
-            arrival
-        });
+        let due = self.parse_arrival("due", to.as_ref(), departs);
+        let eta = self.parse_arrival("eta", to.as_ref(), departs);
+        let final_eta = self.parse_arrival("final_eta", to.as_ref(), departs);
         let tracking = self.given_code("tracking");
         let placeholder = |field: &str| {
             SubjectType::Partner
@@ -55,6 +45,7 @@ impl RowParser<'_> {
         self.split_container_cell();
         let mut containers = self.parse_containers().into_iter();
         self.normalise_freight_cells(containers.len());
+        // Beside an ETA at the final destination, the plain ETA is the one at the port of discharge.
         let port = port_of_discharge(&legs).filter(|_| final_eta.is_some()).cloned();
         if let Some(leg) = legs.iter_mut().find(|leg| Some(&leg.to) == port.as_ref()) {
             leg.arrives = eta.filter(|eta| Some(*eta) >= leg.departs);
@@ -81,6 +72,16 @@ impl RowParser<'_> {
             Payload::ShipmentPlanned(shipment),
             sender.into_iter().chain(receiver).collect(),
         ))
+    }
+
+    /// Parses a date of arrival, and warns if it precedes the departure.
+    fn parse_arrival(&mut self, field: &'static str, to: Option<&Place>, departs: Option<Time>) -> Option<Time> {
+        let arrival = self.parse_date(field, to)?;
+        if departs.is_some_and(|departs| is_before(arrival, departs)) {
+            let text = self.text(field).unwrap_or_default();
+            self.warn(field, &text, "import.due-before-departure");
+        }
+        Some(arrival)
     }
 
     /// Goods with a number of packages are cargo that can depart. `private` holds the row's goods and weight, already read.
@@ -123,7 +124,7 @@ impl RowParser<'_> {
     }
 }
 
-/// A day without a time may be any hour of it, in any zone.
+/// Whether `due` certainly precedes `departs`. A day without a time may be any hour of it, in any zone.
 fn is_before(due: Time, departs: Time) -> bool {
     match (day_ending_at(due), day_ending_at(departs)) {
         (Some(due), Some(departs)) => due < departs,

@@ -10,7 +10,7 @@ const TOPIC: &str = "shop-price";
 /// If the rows of an order differ in one of these, its column may hold the share of each line.
 const ORDER_FIELDS: [&str; 4] = ["total", "freight", "total_tax", "order_discount"];
 
-/// In hundredths, since amounts are only compared with each other. None for zero.
+/// The positive number in a cell, in hundredths. The currency is arbitrary, since figures are only compared.
 fn figure(order: &OrderRows<'_>, row: &SheetRow, field: &str) -> Option<i64> {
     let cell = order.export.cell(row, field)?;
     order.money(row.0, field, &cell, 1, "EUR").filter(|amount| *amount > 0)
@@ -25,7 +25,8 @@ fn differences(orders: &[OrderRows<'_>], field: &str) -> Vec<bool> {
     orders.iter().filter_map(of_order).collect()
 }
 
-/// `price` or `amount`, if lines of one article in different quantities show which of them the field holds.
+/// Whether a column holds unit prices (`price`) or line amounts (`amount`). Across lines of one article in different
+/// quantities, a price stays the same and an amount grows with the quantity. None if the votes are tied.
 fn shown_by_quantities(orders: &[OrderRows<'_>], field: &str) -> Option<&'static str> {
     let mut firsts = BTreeMap::new();
     let mut votes_for_price = 0_i64;
@@ -82,6 +83,8 @@ impl Export<'_> {
             .then_some(column)
     }
 
+    /// Asks about each proposed column of amounts that the rows contradict. An answered question is asked again, so
+    /// that its answer applies.
     pub(super) fn check_amounts(&mut self) {
         let orders = self.orders(None);
         let mut shares = Vec::new();

@@ -43,7 +43,8 @@ impl Stated {
         self.goods - discount + self.freight - self.freight_discount + tax + self.duties + self.charges
     }
 
-    /// Some exports leave out refunded pieces, and keep the total and the VAT that is in their prices.
+    /// Some exports drop refunded pieces from the lines, but keep them in the total and the VAT. If the order adds up
+    /// only on that assumption, the refund becomes a charge and its share of the VAT is removed.
     fn without_refunded(self, refunded: i64, modes: &[Vat]) -> Self {
         let Some(total) = self.total.filter(|total| (1..*total).contains(&refunded)) else {
             return self;
@@ -62,24 +63,29 @@ impl Stated {
         if fits && !adds_up(&self, modes) { rest } else { self }
     }
 
-    /// The discount to deduct and the place of VAT that come nearest to the total. An order's discount may add to
-    /// those of its lines, hold them, or be in the prices already.
+    /// The discount and the treatment of VAT with which the parts come nearest to the total. An order's discount may
+    /// come on top of its lines' discounts, include them, or be deducted from the prices already.
     fn reading(&self, modes: &[Vat]) -> (i64, Vat) {
         let lines = self.line_discounts;
         let order = self.order_discount;
         let discounts = [lines + order, lines.max(order), lines];
         let readings = modes.iter().flat_map(|vat| discounts.map(|discount| (discount, *vat)));
-        let distance =
-            |(discount, vat): &(i64, Vat)| match self.total.map_or(0, |total| total - self.sum(*discount, *vat)) {
-                gap if gap != 0 && *vat == Vat::Apart => i64::MAX,
-                gap => gap.abs(),
-            };
+        let distance = |(discount, vat): &(i64, Vat)| {
+            let gap = self.total.map_or(0, |total| total - self.sum(*discount, *vat));
+            // VAT counts as collected by the marketplace only if the total then matches exactly.
+            if gap != 0 && *vat == Vat::Apart {
+                i64::MAX
+            } else {
+                gap.abs()
+            }
+        };
         readings.min_by_key(distance).unwrap_or((lines, Vat::Included))
     }
 }
 
 impl OrderRows<'_> {
-    /// A cell's amount, taken so many times. Exports give discounts and refunds with either sign.
+    /// A cell's amount multiplied by `times`, in minor units. Discounts and refunds may have either sign, and charges
+    /// may be negative. Any other negative or unreadable amount refuses the order and counts as 0.
     pub(super) fn money(&self, row: u32, field: &str, cell: &Cell, times: u32, currency: &str) -> Option<i64> {
         let text = values::to_half_width(&cell.text);
         let (is_negative, _, digits) = currencies::split_signed(&text);
@@ -164,16 +170,18 @@ impl OrderRows<'_> {
         }
     }
 
+    /// The treatments of VAT that the layout allows, the preferred one first.
     fn vat_modes(&self, currency: &str) -> &'static [Vat] {
-        match (
-            self.export.layout.has_trait("vat-added"),
-            self.export.layout.has_trait("vat-included"),
-        ) {
-            (true, _) => &[Vat::Added, Vat::Apart],
+        let layout = self.export.layout;
+        if layout.has_trait("vat-added") {
+            &[Vat::Added, Vat::Apart]
+        } else if !layout.has_trait("vat-included") {
+            &[Vat::Included, Vat::Added]
+        } else if matches!(currency, "USD" | "CAD") {
             // North America's sales tax is never in a price.
-            (_, true) if matches!(currency, "USD" | "CAD") => &[Vat::Added],
-            (_, true) => &[Vat::Included],
-            _ => &[Vat::Included, Vat::Added],
+            &[Vat::Added]
+        } else {
+            &[Vat::Included]
         }
     }
 
@@ -200,7 +208,8 @@ impl OrderRows<'_> {
         let shifted = self
             .once("discounted_subtotal", currency)
             .map_or(0, |subtotal| (subtotal - goods).min(freight).min(discount).max(0));
-        (goods, freight) = (goods + shifted, freight - shifted);
+        goods += shifted;
+        freight -= shifted;
         let gap = total - stated.sum(discount, vat);
         let rounding = 1 + lines.iter().map(|line| i64::from(line.sold.quantity)).sum::<i64>() / 2;
         let is_explained = gap.abs() <= rounding || (!has_prices && stated.goods == 0);
@@ -217,21 +226,23 @@ impl OrderRows<'_> {
         if is_explained || gap < 0 {
             goods += gap;
         }
-        (goods, freight) = (goods.max(0), (freight + goods.min(0)).max(0));
+        // A discount beyond the value of the goods comes off the freight.
+        freight = (freight + goods.min(0)).max(0);
+        goods = goods.max(0);
         if !has_prices && lines.len() > 1 {
             self.warn("", "", "import.shop.no-line-prices");
         }
-        let weight = |line: &Line| {
-            line.amount
-                .filter(|_| has_prices)
-                .map_or(line.sold.quantity.into(), |amount| amount - line.discount)
+        let weight = |line: &Line| match line.amount {
+            Some(amount) if has_prices => amount - line.discount,
+            _ => line.sold.quantity.into(),
         };
         let mut parts = apportion(goods, &lines.iter().map(weight).collect::<Vec<_>>());
         parts.push(freight);
         let taxes = tax_shares(&stated, vat, lines, &parts);
         let net = |at: usize| parts[at] - if vat == Vat::Included { taxes[at] } else { 0 };
         for (at, line) in lines.iter_mut().enumerate() {
-            (line.sold.net, line.sold.vat) = (net(at), taxes[at]);
+            line.sold.net = net(at);
+            line.sold.vat = taxes[at];
         }
         let shipping = net(lines.len());
         let net = (0..lines.len()).map(net).sum::<i64>();

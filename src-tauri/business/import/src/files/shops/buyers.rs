@@ -23,7 +23,7 @@ fn question(layout: &str) -> Question<'_> {
     }
 }
 
-/// Lists the question if it has an answer, so that this is remembered and can be changed.
+/// Returns whether the question has an answer. If so, lists it, so that the answer is remembered and can be changed.
 pub(super) fn note_answer(answers: &Answers, layout: &str) -> bool {
     let is_answered = answers.has_answer(&question_id(TOPIC, layout));
     if is_answered {
@@ -56,7 +56,8 @@ fn names_persons(file: &ImportFile, table: &Table) -> bool {
     columns.contains_key("address") && persons.len() > firms.len()
 }
 
-/// A sheet that names its customers and was imported as business orders before is not asked about.
+/// Asks whether the buyers are consumers, if their names suggest it. A sheet with signs of trade between firms, or
+/// that names its customers and was imported as business orders before, is not asked about.
 pub(in crate::files) fn ask_if_persons(workspace: &Workspace, file: &ImportFile, table: &Table) -> Result<()> {
     let id = file.layout_id.as_str();
     let mapping = &file.mapping;

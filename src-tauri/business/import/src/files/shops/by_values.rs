@@ -32,7 +32,7 @@ fn fits(field: &str, cell: &Cell, catalog: &Catalog) -> bool {
 }
 
 impl Export<'_> {
-    /// Gives a field without a column the only unread one in which most cells fit it.
+    /// Gives each field that lacks a column the unread column in which most cells fit it, if there is exactly one.
     pub(super) fn find_by_values(&mut self, catalog: &Catalog) {
         for field in FIELDS {
             if self.has(field) {

@@ -22,13 +22,11 @@ impl Export<'_> {
         if self.layout.is_custom() {
             self.platform.clone_from(&context.file.layout_id);
             super::buyers::note_answer(answers, &self.platform);
-            // Today's values must not overturn what was confirmed.
+            // Confirmed meanings go first, so that guessing from this file's values cannot overturn them.
             let decisions = answers.decisions();
             for (column, header) in table.headers.iter().enumerate() {
-                if let Some(meaning) = decisions
-                    .columns
-                    .get(header)
-                    .filter(|_| self.field_of(column).is_none())
+                if let Some(meaning) = decisions.columns.get(header)
+                    && self.field_of(column).is_none()
                 {
                     self.assign(column, meaning);
                 }
@@ -60,7 +58,7 @@ impl Export<'_> {
         column_fields().find(|field| self.columns(field).contains(&column))
     }
 
-    /// Gives a column another meaning. One that is no field leaves it unread.
+    /// Gives a column another meaning. A meaning that names no field leaves the column unread.
     pub(super) fn assign(&mut self, column: usize, meaning: &str) {
         if self.field_of(column) == Some(meaning) {
             return;
@@ -82,7 +80,7 @@ impl Export<'_> {
         VALUE_FIELDS.iter().any(|field| self.has(field))
     }
 
-    /// Shops rename and translate headers, and some let their users choose the columns.
+    /// Asks for the columns of missing fields. Shops rename and translate headers, and some let users choose columns.
     fn ask_for_columns(&mut self, language: Language) {
         let is_custom = self.layout.is_custom();
         let needed = if is_custom { NEEDED_IN_CUSTOM } else { NEEDED_FIELDS };
@@ -107,7 +105,7 @@ impl Export<'_> {
         }
     }
 
-    /// The column that the user names for a field. Until then this row waits, or all do.
+    /// Asks which column holds a field. Until the user answers, `row` waits, or every row if it is `None`.
     pub(super) fn ask_for_column(&self, field: &str, row: Option<u32>, language: Language) -> Option<usize> {
         let headers = &self.table.headers;
         let choices: Vec<&str> = ["ignore"]

@@ -18,7 +18,8 @@ const COMPARED_ORDERS: u32 = 50;
 /// How far apart the numbers of two exports of one shop may be, since exports omit drafts and filtered orders.
 const MAX_NUMBER_GAP: i64 = 10;
 
-/// Whether the stored order only has the same number.
+/// Whether a stored order is a different order that merely has the same number. Shops that count their own numbers
+/// can collide, so the platform's id decides, then the buyer's email address, then the day with the name or street.
 pub(super) fn is_another_order(
     pending: &PendingView<'_>,
     rows: &OrderRows<'_>,
@@ -53,7 +54,7 @@ pub(super) fn is_another_order(
     })
 }
 
-/// A number such as `DE-0099-A` with its last digits counted on.
+/// Adds `by` to the last digits of a number: `DE-0099-A` and 1 give `DE-0100-A`.
 fn shifted(number: &str, by: i64) -> Option<String> {
     let (start, suffix) = number.split_at(number.rfind(|c: char| c.is_ascii_digit())? + 1);
     let (prefix, digits) = start.split_at(start.trim_end_matches(|c: char| c.is_ascii_digit()).len());
@@ -62,11 +63,13 @@ fn shifted(number: &str, by: i64) -> Option<String> {
     Some(format!("{prefix}{count:0width$}{suffix}"))
 }
 
-/// The name of a shop, for which all these orders wait.
+/// Asks for the name of a shop. Each order asks, so that all of them wait for the answer.
 fn ask_for_all(orders: &[(OrderRows<'_>, Head)], asked: Question<'_>) -> Option<String> {
-    orders.iter().fold(None, |_, (rows, _)| {
-        rows.ask("shop", asked, |name| Some(name.to_owned()))
-    })
+    let mut answer = None;
+    for (rows, _) in orders {
+        answer = rows.ask("shop", asked, |name| Some(name.to_owned()));
+    }
+    answer
 }
 
 pub(super) struct Directory<'a> {
@@ -106,7 +109,8 @@ impl<'a> Directory<'a> {
             .cloned()
     }
 
-    /// The shop of orders whose rows name the shop `stated`, or none. Returns none while that is an open question.
+    /// The shop of these orders; none while that is an open question. `stated` is the name in their rows, which may be
+    /// empty, and `chosen` the name that the user gave for the whole file.
     pub(super) fn shop_of(
         &mut self,
         stated: &str,
@@ -128,22 +132,24 @@ impl<'a> Directory<'a> {
             shop.details.platform == layout.platform && !self.named.contains(&normalize(&shop.details.name))
         });
         let mut choices: Vec<&str> = candidates.iter().map(|shop| shop.details.name.as_str()).collect();
-        let ask = |asked: Question<'_>| ask_for_all(orders, asked);
         let name = match (stated, chosen) {
             ("", Some(chosen)) => Some(chosen.to_owned()),
             ("", None) if candidates.is_empty() => Some(layout.name().to_owned()),
             ("", None) => match self.recognize(&candidates, orders)? {
                 Some(shop) => return Ok(Some(shop)),
-                None => ask(Question {
-                    is_remembered: false,
-                    ..question("shop", layout.name(), &choices)
-                }),
+                None => ask_for_all(
+                    orders,
+                    Question {
+                        is_remembered: false,
+                        ..question("shop", layout.name(), &choices)
+                    },
+                ),
             },
             _ if candidates.is_empty() || self.find(stated).is_some() => Some(stated.to_owned()),
             // Its orders may have come from the platform's own export, and would be shipped twice.
             _ => {
                 choices.push(stated);
-                ask(question("shop-name", stated, &choices))
+                ask_for_all(orders, question("shop-name", stated, &choices))
             }
         };
         name.map(|name| self.find_or_add(&name, layout.platform)).transpose()
@@ -230,10 +236,11 @@ impl<'a> Directory<'a> {
                 fitting.push(Arc::clone(shop));
             }
         }
-        Ok(fitting.pop().filter(|_| fitting.is_empty()))
+        Ok(if fitting.len() == 1 { fitting.pop() } else { None })
     }
 
-    /// Whether the file's numbers and days adjoin those of a shop's orders. A marketplace's numbers tell nothing.
+    /// Whether the file continues a shop's orders: a stored number lies just below or above the file's, and its day is
+    /// in the same sequence. A shop without orders fits, as does a marketplace, whose numbers tell nothing.
     fn continues(&self, shop: &ImportShop, orders: &[(OrderRows<'_>, Head)]) -> Result<bool> {
         let counted = orders
             .iter()

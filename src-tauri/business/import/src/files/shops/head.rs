@@ -56,7 +56,8 @@ impl Status {
         sale.is_cancelled = self == Self::Cancelled;
         sale.is_on_hold = (self == Self::Held).then_some(true);
         if !sale.is_cancelled {
-            (sale.is_paid, sale.is_shipped_elsewhere) = (self != Self::Unpaid, self == Self::Shipped);
+            sale.is_paid = self != Self::Unpaid;
+            sale.is_shipped_elsewhere = self == Self::Shipped;
         }
     }
 }
@@ -73,6 +74,7 @@ pub(super) struct Head {
     pub(super) ioss: Option<String>,
 }
 
+/// Whether a spreadsheet has rounded a long number to scientific notation, such as `1.23E+15`.
 fn has_lost_digits(cell: &Cell) -> bool {
     values::whole_digits(&cell.text).is_none() && values::parse_code(cell).1 == Some(CodeWarning::Scientific)
 }
@@ -90,7 +92,7 @@ impl OrderRows<'_> {
     pub(super) fn head(&self) -> Head {
         // An order in several parcels is only as far as the last of them.
         let status = self.rows.iter().filter_map(|row| self.status(row)).min();
-        // An unconfirmed status may be among them.
+        // Reading the statuses may have raised a question that holds this order.
         self.note_holds();
         match self.cell("number") {
             None if self.has_errors() && !self.export.has("number") => {}
@@ -128,14 +130,14 @@ impl OrderRows<'_> {
         mut all: impl Iterator<Item = &'n ParcelNumbers>,
     ) -> Option<&'n ParcelNumbers> {
         let first = all.next();
-        let others = Vec::from_iter(all.filter_map(|one| one.tracking.as_deref()));
+        let others = Vec::from_iter(all.filter_map(|numbers| numbers.tracking.as_deref()));
         if !others.is_empty() {
             self.warn("", &others.join(", "), "import.shop.more-tracking");
         }
         first
     }
 
-    /// A code that an order can do without.
+    /// Reads an optional code. One that is unreadable, masked with `**` or rounded is left out.
     pub(super) fn code(&self, cell: Option<Cell>) -> Option<String> {
         let cell = cell.filter(|cell| !cell.broken && !cell.text.contains("**"))?;
         if has_lost_digits(&cell) {
@@ -178,6 +180,7 @@ impl OrderRows<'_> {
         Some(moment.map_or(written, days::day_of))
     }
 
+    /// What a status word means. A known word is proposed for confirmation, and an unknown one is asked about.
     fn status_sense(&self, word: &str) -> Option<&'static str> {
         let parse = |answer: &str| STATUS_SENSES.into_iter().find(|sense| *sense == answer);
         let asked = Question {
@@ -206,7 +209,8 @@ impl OrderRows<'_> {
             .or_else(|| sense(word))
     }
 
-    /// None if this row leaves the status to another.
+    /// The status that a row reports, and whether it says "refunded". None if its status cell is empty, as on the
+    /// further rows of an order.
     fn status(&self, row: &SheetRow) -> Option<(Status, bool)> {
         let words = self.export.cells(row, "status");
         if words.is_empty() && self.export.has("status") {
@@ -235,6 +239,7 @@ impl OrderRows<'_> {
         Some((status, says("refunded")))
     }
 
+    /// Reads the recipient. `prefix` is `billing_` to read the billing address, and else empty.
     fn consumer(&self, prefix: &str, country: &str) -> Consumer {
         let parts = |field: &str| -> Vec<String> {
             let cells = self.cells(&format!("{prefix}{field}"));
@@ -322,7 +327,7 @@ impl OrderRows<'_> {
     }
 }
 
-/// Spaces separate long numbers, or the short groups of one.
+/// Splits a text into its long tracking numbers. Without any, it is one number written in short groups.
 fn tracking_numbers(text: &str) -> Vec<&str> {
     let words = text.split([' ', ':', '：']);
     let long = Vec::from_iter(words.filter(|word| word.len() > 10 && word.contains(char::is_numeric)));

@@ -27,13 +27,14 @@ pub(super) fn header_keys(headers: &[String]) -> String {
     keys.join(" ")
 }
 
-/// Names a layout. It is the platform of the shops that the layout creates.
+/// The id of a new layout. The shops that the layout creates store it as their platform.
 fn id(keys: &str) -> String {
     let digest: String = Hash::of(keys.as_bytes()).to_string().chars().take(8).collect();
     format!("sheet-{digest}")
 }
 
-/// The id of the nearest saved layout, unless the user names another shop; else a new one.
+/// The id of the saved layout with the most similar headers, or else a new id. A layout whose headers differ does not
+/// count if the user names another shop, or if these headers have a saved mapping of their own.
 pub(in crate::files) fn find_id(
     local_store: &LocalStore,
     sheet: SheetKind,
@@ -68,7 +69,7 @@ pub(in crate::files) fn is_requested(choices: &ReadOptions<'_>, options: &Import
     choices.kind == Some(SHOP_ORDERS) || (!has_columns(choices) && defaults.any(|all| all.contains_key("shop")))
 }
 
-/// Names and addresses beside ordered goods are those of buyers, and no list of partners.
+/// Whether a sheet that looks like a list of partners has the columns of orders, so that its names are buyers'.
 fn lists_orders(headers: &[String]) -> bool {
     let columns = ShopLayout::custom()
         .map(|custom| custom.columns(headers))
@@ -77,6 +78,8 @@ fn lists_orders(headers: &[String]) -> bool {
     typical.into_iter().filter(|field| columns.contains_key(field)).count() > 1
 }
 
+/// The layout in which a sheet is read as a shop's orders; none for any other sheet. A platform's layout wins. The
+/// custom layout applies if the user asks for it or says that the buyers are consumers, or else if that is likely.
 pub(in crate::files) fn choose(
     guessed: SheetKind,
     choices: &ReadOptions<'_>,
@@ -111,7 +114,7 @@ pub(in crate::files) fn choose(
         .or(ShopLayout::custom().filter(|_| is_custom))
 }
 
-/// A shop's columns are readings, so a mapping of them is a list of answers.
+/// Turns a mapping of a shop's columns into answers, because their meanings are stored as answers to questions.
 pub(in crate::files) fn answer_with_mapping(
     kind: Option<&str>,
     mapping: Option<&Mapping>,

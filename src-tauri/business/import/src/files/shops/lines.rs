@@ -25,7 +25,7 @@ pub(super) struct Line {
 /// The values of one line by field.
 type Item = BTreeMap<&'static str, String>;
 
-/// `name:Lamp|sku:L-1|quantity:2`.
+/// Parses a cell such as `name:Lamp|sku:L-1|quantity:2`.
 pub(super) fn labelled_item(text: &str) -> Item {
     let pairs = text.rsplit('|').filter_map(|pair| pair.split_once(':'));
     pairs
@@ -62,14 +62,10 @@ fn numbered_items(text: &str) -> Vec<Item> {
     items
 }
 
-/// What a buyer has had engraved or printed may name a person.
+/// A product's name with its variant. Personalisation is cut off, since an engraved or printed text may name a person.
 fn title(name: &str, variant: &str) -> String {
-    match variant
-        .split("Personali")
-        .next()
-        .unwrap_or_default()
-        .trim_matches([' ', ','])
-    {
+    let impersonal = variant.split("Personali").next().unwrap_or_default();
+    match impersonal.trim_matches([' ', ',']) {
         variant if variant == "Default" || name.contains(variant) => name.to_owned(),
         variant => format!("{name} ({variant})"),
     }
@@ -111,6 +107,7 @@ impl OrderRows<'_> {
                 promotions.push(row);
             }
         }
+        // A row without goods is a discount on the line with the same id, or else on the first line.
         for row in promotions {
             let id = export.cell(row, "line_id").map(|cell| cell.text);
             let at = lines.iter().position(|line| line.sold.line_id == id);
@@ -134,11 +131,14 @@ impl OrderRows<'_> {
         let sum = |field: &str| self.sum(row, field, &cells(field), currency);
         let own_status = self.line_sense(&text("line_status"));
         let is_open = status < Status::Shipped;
-        let quantity = match own_status == Some("cancelled") && status != Status::Cancelled {
-            true => 0,
+        let is_cancelled_alone = own_status == Some("cancelled") && status != Status::Cancelled;
+        let quantity = if is_cancelled_alone {
+            0
+        } else if self.export.layout.is_custom() && !self.export.has("quantity") && !self.export.has("items") {
             // Some marketplaces list each piece in a row of its own.
-            false if self.export.layout.is_custom() && !self.export.has("quantity") && !self.export.has("items") => 1,
-            false => self.quantity(row, &text("quantity")),
+            1
+        } else {
+            self.quantity(row, &text("quantity"))
         };
         Line {
             row,

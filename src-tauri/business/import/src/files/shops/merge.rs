@@ -14,7 +14,7 @@ use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD};
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
-/// The file's person, with what its layout leaves out.
+/// The consumer in the file, completed with the stored values that the file leaves out.
 fn completed(new: &Consumer, old: &Consumer) -> Consumer {
     let or_old = |new: &String, old: &String| if new.is_empty() { old.clone() } else { new.clone() };
     // A spreadsheet drops the plus and the leading zeros of a phone number.
@@ -104,7 +104,7 @@ impl<'a> Merge<'a> {
         if self.differences.iter().all(|difference| !difference.applied) {
             return Ok(Vec::new());
         }
-        // One of Amazon's two reports lacks the keys that its confirmation needs.
+        // One of Amazon's two reports lacks the line ids that a shipping confirmation needs, so the other adds them.
         let mut keyed: Vec<_> = file.sale.lines.iter().collect();
         for line in self
             .sale
@@ -133,14 +133,14 @@ impl<'a> Merge<'a> {
         Ok(changes)
     }
 
-    /// Whether any version of a private field fits.
+    /// Whether any stored version of the order's private field `name` satisfies `fits`.
     fn has_had<T: DeserializeOwned>(&self, name: &'static str, fits: impl Fn(&T) -> bool) -> Result<bool> {
         Ok(consumers::versions(self.pending, &self.known.order, name)?
             .iter()
             .any(fits))
     }
 
-    /// Notes a difference, and returns whether the file's value is taken.
+    /// Notes a difference, and returns whether the file's value is taken. A conflict needs the user's consent.
     fn takes(&mut self, field: &str, [old, new]: [String; 2], conflict: bool) -> bool {
         let applied = !conflict || self.reader.context.overwrites(self.reader.rows.first, field);
         let old = Some(ImportValue::Text(old));
@@ -161,7 +161,8 @@ impl<'a> Merge<'a> {
         let old = Status::of(stored);
         let new = Status::of(&file.sale);
         if new != old {
-            self.is_older = new < old && (old, new) != (Status::Paid, Status::Held);
+            let is_put_on_hold = old == Status::Paid && new == Status::Held;
+            self.is_older = new < old && !is_put_on_hold;
             // Many shops call an order shipped as soon as it has one tracking number.
             let may_mean_part = new == Status::Shipped && !self.is_older && self.known.has_part_gone_ahead();
             if may_mean_part {
@@ -199,6 +200,7 @@ impl<'a> Merge<'a> {
         Ok(())
     }
 
+    /// Takes the file's lines and amounts. Once the order has a shipment, a change is only warned of.
     fn merge_goods(&mut self, new: &ShopSale) -> Result<()> {
         let old = &self.known.sale;
         let has_products = new.lines.iter().any(|line| line.product.is_some());
@@ -260,8 +262,9 @@ impl<'a> Merge<'a> {
             let is_covered = new.amounts.total < old.amounts.total && (1..=covered).contains(&new.refunded_in_shop);
             self.sale.refund_assigned = new.refund_assigned.or(is_covered.then_some(new.refunded_in_shop));
             lines.extend(old.lines.iter().filter(|line| line.is_added.is_some()).cloned());
-            (self.sale.lines, self.sale.amounts, self.sale.currency) =
-                (lines, new.amounts.clone(), new.currency.clone());
+            self.sale.lines = lines;
+            self.sale.amounts = new.amounts.clone();
+            self.sale.currency.clone_from(&new.currency);
         }
         Ok(())
     }
@@ -279,7 +282,8 @@ impl<'a> Merge<'a> {
         }
     }
 
-    /// An erased person stays erased, and a masked or missing address replaces none.
+    /// The consumer to store, if the file changes it. An erased person stays erased, and a masked or missing address
+    /// replaces nothing.
     fn merge_consumer(&mut self) -> Result<Option<Consumer>> {
         let known = self.known;
         let head = self.reader.head;
@@ -290,7 +294,7 @@ impl<'a> Merge<'a> {
         let new = completed(&head.consumer, old);
         let address = new.address_in(country);
         let has_moved = !address.is_like(&old.address_in(&known.sale.country));
-        if let (Some(reported), false) = (&old.new_address, has_moved) {
+        if !has_moved && let Some(reported) = &old.new_address {
             // Either the file is an older one, or the buyer has gone back to the first address.
             let texts = [
                 address_text(&old.with_address(reported.clone()), &reported.country),
@@ -302,8 +306,9 @@ impl<'a> Merge<'a> {
             return Ok(None);
         }
         // A new note or phone number in the shop must not bring back the old street.
-        let has_address = |one: &Consumer| {
-            (&one.name, &one.street, &one.postcode, &one.town) == (&new.name, &new.street, &new.postcode, &new.town)
+        let has_address = |known: &Consumer| {
+            (&known.name, &known.street, &known.postcode, &known.town)
+                == (&new.name, &new.street, &new.postcode, &new.town)
         };
         let fits = |earlier: &Consumer| {
             completed(&head.consumer, earlier) == *earlier || (has_address(earlier) && !has_address(old))
@@ -350,21 +355,24 @@ impl<'a> Merge<'a> {
         }))
     }
 
+    /// The tracking number to store, if the file has a new one. Numbers of the order's related parcels do not count.
     fn merge_numbers(&mut self) -> Result<Option<ParcelNumbers>> {
         let old = &self.known.numbers;
         let mut stated = self.reader.head.numbers.clone();
         if self.known.consumer.is_none() {
             return Ok(None);
         }
-        let is_of = |parcel: &ParcelNumbers, one: &ParcelNumbers| {
-            [&parcel.tracking, &parcel.last_mile_tracking].contains(&&one.tracking)
+        let is_of = |parcel: &ParcelNumbers, listed: &ParcelNumbers| {
+            parcel.tracking == listed.tracking || parcel.last_mile_tracking == listed.tracking
         };
         for other in self.known.related() {
             let other = consumers::require(self.pending, other)?.numbers;
-            stated.retain(|one| !is_of(&other, one));
+            stated.retain(|listed| !is_of(&other, listed));
         }
-        let own = stated.iter().find(|one| is_of(old, one));
-        let all = own.into_iter().chain(stated.iter().filter(|one| !is_of(old, one)));
+        let own = stated.iter().find(|listed| is_of(old, listed));
+        let all = own
+            .into_iter()
+            .chain(stated.iter().filter(|listed| !is_of(old, listed)));
         let (Some(new), None) = (self.reader.rows.first_number(all), own) else {
             return Ok(None);
         };

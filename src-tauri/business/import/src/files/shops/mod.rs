@@ -56,7 +56,7 @@ pub(super) fn fields() -> impl Iterator<Item = &'static str> {
     FIELDS.split(' ')
 }
 
-/// The values for all rows that an export has no use for.
+/// The fields with a default value that a shop's export ignores: all but the shop and the currency.
 fn unused_defaults(mapping: &Mapping) -> impl Iterator<Item = &String> {
     mapping
         .defaults
@@ -94,7 +94,7 @@ pub(super) fn read_standalone(layout: &'static ShopLayout, table: &Table) {
     }
 }
 
-/// An order counts as its first row; the others are its parts.
+/// Plans the import of an export of orders or refunds. The report counts each order once, at its first row.
 pub(super) fn plan(
     context: &Context<'_>,
     layout: &'static ShopLayout,
@@ -226,7 +226,7 @@ fn read_order(
         let mut merge = Merge::new(&reader, pending, known);
         let of_file = rows.warnings.take();
         let changes = merge.changes(&file);
-        // The others were given when the order came.
+        // Warnings about the file's cells were given at the first import. Repeat them only if an open order changes.
         if known.shipment.is_none()
             && merge.differences.iter().any(|difference| difference.applied)
             && !merge.sale.is_cancelled
@@ -264,7 +264,7 @@ fn refuse_oversized(order: &OrderRows<'_>) -> Option<Document> {
     Some(refused)
 }
 
-/// What is wrong in a struck order does not matter, but leaving it out does not cancel it.
+/// Leaves out a struck-through order and its remarks. That does not cancel it, so an open one gets a warning.
 fn leave_struck(rows: &OrderRows<'_>, known: Option<&ConsumerOrder>) {
     rows.errors.take();
     rows.warnings.take();
@@ -283,7 +283,8 @@ fn assume_collected(context: &Context<'_>, rows: &OrderRows<'_>, sale: &mut Shop
     Ok(())
 }
 
-/// Downloads are left out, and so is what has no destination and is unpaid or cancelled.
+/// Whether a new order can be entered. It is left out if it has nothing to ship, such as a download, or if it has no
+/// destination and is not ready to ship. A paid order without a destination is refused.
 fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
     let status = Status::of(sale);
     if sale.lines.iter().all(|line| line.product.is_none()) || (sale.country.is_empty() && status != Status::Paid) {
@@ -313,6 +314,7 @@ fn enter(
     Ok(changes)
 }
 
+/// Moves an order's remarks into the report, each once. One refused row refuses the whole order.
 fn report_remarks(context: &Context<'_>, rows: &OrderRows<'_>, report: &mut ImportReport) {
     let mut errors = rows.errors.take();
     let mut warnings = rows.warnings.take();
@@ -326,7 +328,9 @@ fn report_remarks(context: &Context<'_>, rows: &OrderRows<'_>, report: &mut Impo
             rows.export.answers.leave_out(*row, "part");
         }
     }
-    warnings.retain(|_| refused.is_empty());
+    if !refused.is_empty() {
+        warnings.clear();
+    }
     let mut seen = BTreeSet::new();
     for (remarks, problems) in [(errors, &mut report.refused), (warnings, &mut report.doubtful)] {
         let remarks = remarks

@@ -52,7 +52,8 @@ impl OrderRows<'_> {
         day.map(|day| day.to_string())
     }
 
-    /// The refunds that an export of orders dates. A single date is that of what it has `added` to the known ones.
+    /// The dated refunds in an export of orders. If it lists none, the order's date of refund or cancellation is given
+    /// to `added`, the amount refunded since the last import.
     pub(super) fn dated_refunds(&self, added: i64, currency: &str) -> Option<Vec<ShopRefund>> {
         if added <= 0 {
             return None;
@@ -81,7 +82,7 @@ impl OrderRows<'_> {
     }
 }
 
-/// Reports that were pasted together repeat a return.
+/// The refunds in an order's rows, each once, since reports that were pasted together repeat returns.
 fn listed_returns(rows: &OrderRows<'_>, currency: &str) -> Vec<ShopRefund> {
     let export = rows.export;
     let refunds = rows.rows.iter().filter_map(|row| {
@@ -97,6 +98,7 @@ fn listed_returns(rows: &OrderRows<'_>, currency: &str) -> Vec<ShopRefund> {
     BTreeMap::from_iter(refunds).into_values().collect()
 }
 
+/// Sets an order's refunds to those in the report. A lower sum than the stored one is a conflict.
 fn document(
     context: &Context<'_>,
     pending: &PendingView<'_>,

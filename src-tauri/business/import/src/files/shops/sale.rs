@@ -19,6 +19,8 @@ use trade::consumers::types::{ConsumerOrder, SentAhead, Shop, ShopLine, ShopSale
 const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
 /// Hungary's, the highest in the EU.
 const MAX_VAT_PERCENT: i64 = 27;
+/// The fields whose cells or headers may show a currency.
+const AMOUNT_FIELDS: [&str; 3] = ["total", "amount", "price"];
 const PRODUCT_TOPIC: &str = "shop-product";
 const NOT_SHIPPED: &str = "not-shipped";
 
@@ -49,7 +51,7 @@ impl SaleReader<'_> {
         let has_none_left = !lines.is_empty() && lines.iter().all(|line| line.sold.quantity == 0);
         let mut status = self.status(head.is_refunded || is_repaid || is_emptied || has_none_left);
         if has_none_left {
-            // It is entered all the same, or an older export would make work of it.
+            // An emptied order is still entered, or an older export would offer it for shipping.
             lines.iter_mut().for_each(|line| line.sold.quantity = 1);
         }
         lines.retain(|line| line.sold.quantity > 0);
@@ -109,7 +111,8 @@ impl SaleReader<'_> {
         }
     }
 
-    /// Whether the file lists only what is left, so that its total exceeds its lines by the refund, perhaps without VAT.
+    /// Whether the file lists only the pieces that were not refunded. Its total then exceeds its lines by the refund,
+    /// with or without VAT.
     fn lacks_refunded_pieces(&self, sale: &ShopSale) -> bool {
         if sale.refunded_in_shop == 0 {
             return false;
@@ -128,7 +131,7 @@ impl SaleReader<'_> {
             && goods.all(|line| line.is_sent)
     }
 
-    /// The lines with the products to ship, and the products of those that the shop has sent.
+    /// Finds the products of the lines. Returns all lines, and the goods that the shop has sent ahead itself.
     fn with_products(&self, lines: Vec<Line>, status: Status) -> (Vec<ShopLine>, Vec<SentAhead>) {
         // No open question about a product holds back a cancellation.
         let needs_products = self
@@ -137,8 +140,12 @@ impl SaleReader<'_> {
         let mut all = Vec::new();
         let mut sent_ahead = Vec::new();
         for line in lines {
-            let goods = (line.is_physical && (needs_products || line.is_sent)).then(|| self.goods(&line));
-            let mut goods = goods.flatten().unwrap_or_else(|| vec![line.sold]);
+            let goods = if line.is_physical && (needs_products || line.is_sent) {
+                self.goods(&line)
+            } else {
+                None
+            };
+            let mut goods = goods.unwrap_or_else(|| vec![line.sold]);
             if line.is_sent {
                 sent_ahead.extend(goods.iter_mut().filter_map(SentAhead::take));
             }
@@ -147,7 +154,7 @@ impl SaleReader<'_> {
         (all, sent_ahead)
     }
 
-    /// Customs need to know what is in each parcel.
+    /// Warns if the export splits an open order into more parcels than we have, since customs need each one's contents.
     pub(super) fn warn_of_split(&self, sale: &ShopSale) {
         let rows = self.rows;
         let parcels = BTreeSet::from_iter(
@@ -160,7 +167,8 @@ impl SaleReader<'_> {
         }
     }
 
-    /// A whole refund cancels what has not left. What the shop calls shipped is our own parcel, if there is one.
+    /// The status to store. A full refund cancels an order that has not left. An order with our own shipment stays
+    /// paid, because `Shipped` is stored only for orders that the shop has shipped itself.
     fn status(&self, is_refunded: bool) -> Status {
         match (self.head.status, self.known) {
             (Status::Cancelled, _) => Status::Cancelled,
@@ -173,6 +181,7 @@ impl SaleReader<'_> {
         }
     }
 
+    /// The amount refunded so far, if the export tells. Some exports show a refund only by lowering the total.
     fn refunded(&self, sale: &ShopSale) -> Option<i64> {
         let rows = self.rows;
         let stored = self.known.map(|known| &known.sale);
@@ -186,6 +195,8 @@ impl SaleReader<'_> {
         }
     }
 
+    /// The order's currency: from its own column, else from a sign at an amount, else the one set for the file or the
+    /// shop. Failing these, the user is asked or the stored one is kept.
     fn currency(&self, shop: &Shop) -> String {
         let rows = self.rows;
         let export = self.rows.export;
@@ -200,37 +211,35 @@ impl SaleReader<'_> {
         let chosen = super::default_of(self.context.file, "currency")
             .map(parse)
             .or(shop.currency.clone());
-        let mut amounts = ["total", "amount", "price"]
-            .into_iter()
-            .filter_map(|field| rows.cell(field));
+        let mut amounts = AMOUNT_FIELDS.into_iter().filter_map(|field| rows.cell(field));
         let in_header = |field: &str| {
             let header = Header::parse(&export.table.headers[*export.columns(field).first()?]);
             Currency::parse(header.currency.as_deref()?)
         };
-        let in_cell = amounts.find_map(|cell| Currency::split(&cell.text).0.or(cell.symbol.and_then(Symbol::currency)));
-        if let Some(sign) = in_cell.or_else(|| {
-            ["total", "amount", "price"]
-                .into_iter()
-                .filter(|_| export.layout.is_custom())
-                .find_map(in_header)
-        }) {
+        let mut sign =
+            amounts.find_map(|cell| Currency::split(&cell.text).0.or(cell.symbol.and_then(Symbol::currency)));
+        if sign.is_none() && export.layout.is_custom() {
+            sign = AMOUNT_FIELDS.into_iter().find_map(in_header);
+        }
+        if let Some(sign) = sign {
             return chosen
                 .filter(|code| sign.fits(code))
                 .unwrap_or_else(|| sign.likeliest().to_owned());
         }
+        if let Some(chosen) = chosen {
+            return chosen;
+        }
         let stored = self.known.map(|known| known.sale.currency.clone());
         // Amazon's pending and cancelled orders have neither prices nor a currency.
-        let has_amounts = ["total", "amount", "price"]
-            .iter()
-            .any(|field| rows.cell(field).is_some());
+        let has_amounts = AMOUNT_FIELDS.iter().any(|field| rows.cell(field).is_some());
         let asked = question("shop-currency", &shop.name, &CURRENCIES);
         // A stored order has a currency, and its cancellation must not wait.
         let asks =
             has_amounts && (stored.is_none() || export.answers.has_answer(&question_id(asked.topic, asked.value)));
-        chosen
-            .or_else(|| asks.then(|| rows.ask("currency", asked, currencies::parse)).flatten())
-            .or(stored)
-            .unwrap_or_else(|| CURRENCIES[0].to_owned())
+        if asks && let Some(answer) = rows.ask("currency", asked, currencies::parse) {
+            return answer;
+        }
+        stored.unwrap_or_else(|| CURRENCIES[0].to_owned())
     }
 
     /// What is shipped for a line: found by its SKU, or by its title if it has none.
@@ -261,7 +270,7 @@ impl SaleReader<'_> {
         }
         let (topic, mut choices) = topic_and_choices(&found, PRODUCT_TOPIC, text, rows.export.answers);
         let is_answered = rows.export.answers.has_answer(&question_id(topic, text));
-        // A colleague has answered on another computer.
+        // A colleague may have answered on another computer, so the stored order's products count as the answer.
         if let Some(known) = self.known
             && !is_answered
         {

@@ -15,7 +15,8 @@ fn counted<'a>(text: &str, find: &impl Fn(&str) -> Option<&'a Product>) -> Optio
     read(left, right).or_else(|| read(right, left))
 }
 
-/// The parts of an answer such as `POT@30 + 2*CUP@5`, with the weight of their value as `net`. All have a price, or none.
+/// Parses the contents of a set from an answer such as `POT@30 + 2*CUP@5`. Either all parts have a price or none does.
+/// A part's `net` is only its weight for [`divide`].
 pub(super) fn parse<'a>(
     answer: &str,
     sold: &ShopLine,
@@ -68,12 +69,14 @@ pub(super) fn divide(sold: &ShopLine, mut parts: Vec<ShopLine>) -> Vec<ShopLine>
     let shares = apportion(sold.net, &weights)
         .into_iter()
         .zip(apportion(sold.vat, &weights));
-    for (part, share) in parts.iter_mut().zip(shares) {
-        (part.net, part.vat) = share;
+    for (part, (net, vat)) in parts.iter_mut().zip(shares) {
+        part.net = net;
+        part.vat = vat;
         part.quantity = sold
             .quantity
             .saturating_mul(part.set.as_ref().map_or(1, |set| set.pieces));
-        (part.line_id, part.listing_id) = (sold.line_id.clone(), sold.listing_id.clone());
+        part.line_id.clone_from(&sold.line_id);
+        part.listing_id.clone_from(&sold.listing_id);
     }
     parts
 }

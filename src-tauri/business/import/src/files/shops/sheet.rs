@@ -16,7 +16,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-/// Searching fewer rows again costs less than keeping what was found.
+/// From this many rows on, an order caches its cells. Shorter orders are cheaper to search again.
 const LONG_ORDER_ROWS: usize = 16;
 
 /// The sense of a word in `assets/import/shop-words.tsv`.
@@ -43,7 +43,7 @@ pub(super) struct Export<'a> {
     pub(super) date_question: Option<ImportQuestion>,
     /// For amounts such as `1,250`.
     pub(super) decimal_mark: Option<DecimalMark>,
-    /// That of the layout, or the id of a firm's own.
+    /// The platform's name, or the id of a firm's own layout.
     pub(super) platform: String,
     pub(super) table: &'a Table,
     pub(super) columns: ShopColumns,
@@ -121,7 +121,7 @@ impl<'a> Export<'a> {
         !self.columns(field).is_empty()
     }
 
-    /// Whether a column is missing by which its layout tells the orders that are not to be shipped.
+    /// Whether the file lacks a column that its layout needs to tell which orders are not to be shipped.
     pub(super) fn lacks_status(&self) -> bool {
         let is_missing = |field: &str| self.columns.get(field).is_some_and(Vec::is_empty);
         !self.has("status") && ["status", "paid_at", "shipped_at"].into_iter().any(is_missing)
@@ -164,7 +164,7 @@ impl<'a> Export<'a> {
         self.cell(row, field).unwrap_or_default().text
     }
 
-    /// The orders, wherever sorting has put their rows. One with a visible row is read whole.
+    /// Groups the rows by shop and order number, adjacent or not. An order with any visible row is read whole.
     pub(super) fn orders(&self, file: Option<&ImportFile>) -> Vec<OrderRows<'_>> {
         let mut orders = Vec::<OrderRows<'_>>::new();
         let mut places = BTreeMap::new();
@@ -172,7 +172,7 @@ impl<'a> Export<'a> {
         for row in &self.table.rows {
             let number = self.text(row, "number");
             let text = |field: &str| self.text(row, field);
-            // Descriptions of the columns, and footers.
+            // A row without a digit in these fields describes the columns, or is a footer.
             if self.has("number")
                 && !["number", "quantity", "items"]
                     .iter()
@@ -182,16 +182,16 @@ impl<'a> Export<'a> {
                 continue;
             }
             let place = if number.is_empty() {
-                // Merged cells that were saved as CSV.
-                above.filter(|_| {
-                    ["total", "recipient", self.day_field()]
-                        .iter()
-                        .all(|field| text(field).is_empty())
-                })
+                // Merged cells saved as CSV leave an order's further rows without number, total, recipient and day.
+                let is_continuation = ["total", "recipient", self.day_field()]
+                    .iter()
+                    .all(|field| text(field).is_empty());
+                if is_continuation { above } else { None }
             } else {
                 Some(*places.entry((text("shop"), number.clone())).or_insert(orders.len()))
             };
-            let place = *above.insert(place.unwrap_or(orders.len()));
+            let place = place.unwrap_or(orders.len());
+            above = Some(place);
             match orders.get_mut(place) {
                 Some(order) => order.rows.push(row),
                 None => orders.push(OrderRows {
@@ -206,14 +206,17 @@ impl<'a> Export<'a> {
                 }),
             }
         }
-        orders.retain(|order| !file.is_some_and(|file| order.rows.iter().all(|row| file.hides(self.table, row.0))));
-        if let Some(file) = file.filter(|_| !self.table.source.struck.is_empty()) {
-            self.ask_about_struck(file, &mut orders);
+        if let Some(file) = file {
+            orders.retain(|order| !order.rows.iter().all(|row| file.hides(self.table, row.0)));
+            if !self.table.source.struck.is_empty() {
+                self.ask_about_struck(file, &mut orders);
+            }
         }
         orders
     }
 
-    /// Struck goods stand for their line, and any other struck cell for the whole order.
+    /// Marks the struck-through rows that the user leaves out. Struck goods drop their line, and any other struck cell
+    /// drops the whole order.
     fn ask_about_struck(&self, file: &ImportFile, orders: &mut [OrderRows<'_>]) {
         let cells: BTreeSet<_> = self.table.source.struck.iter().copied().collect();
         let is_struck =
@@ -247,6 +250,7 @@ impl<'a> Export<'a> {
 pub(super) struct OrderRows<'a> {
     pub(super) export: &'a Export<'a>,
     pub(super) number: String,
+    /// The number of its first row in the sheet.
     pub(super) first: u32,
     pub(super) rows: Vec<&'a SheetRow>,
     /// The rows that the user has struck and leaves out.

@@ -1,4 +1,4 @@
-//! Words consumers' orders for the preview, and sums up each shop's.
+//! Formats consumers' orders for the preview, and sums up the orders of each shop.
 
 use super::head::Status;
 use crate::files::field_values::FieldValues;
@@ -17,12 +17,8 @@ pub(super) fn status_text(status: Status, language: Language) -> String {
 pub(super) fn goods_text(sale: &ShopSale) -> String {
     let lines = sale.lines.iter().map(|line| {
         let sold = if line.sku.is_empty() { &line.title } else { &line.sku };
-        match line
-            .product
-            .as_ref()
-            .map(number_of)
-            .filter(|ours| !ours.eq_ignore_ascii_case(sold))
-        {
+        let ours = line.product.as_ref().map(number_of);
+        match ours.filter(|ours| !ours.eq_ignore_ascii_case(sold)) {
             Some(ours) => format!("{} × {sold} → {ours}", line.quantity),
             None => format!("{} × {sold}", line.quantity),
         }

@@ -1,4 +1,5 @@
-//! Tests the unread columns of numbers in a firm's own layout against the orders' totals.
+//! Asks about unread columns of numbers in a firm's own layout that seem to belong to the orders' totals, such as
+//! freight under an unknown header.
 
 use super::head::Status;
 use super::sheet::{Export, OrderRows};
@@ -26,9 +27,10 @@ const CHOICES: [&str; 11] = [
 /// What the columns that are read say of an order.
 struct OrderSum {
     first: u32,
-    /// Of its rows in the table.
+    /// The indices of its rows in the table.
     positions: Vec<usize>,
     goods: Decimal,
+    /// Goods, freight, tax and charges, less discounts.
     parts: Decimal,
     total: Option<Decimal>,
 }
@@ -52,7 +54,7 @@ impl OrderSum {
         })
     }
 
-    /// A column's figure for this order, if its rows repeat it and if they share it.
+    /// A column's two possible figures for this order: one that its rows repeat, and the sum of its rows.
     fn figures(&self, column: &[Decimal]) -> [Decimal; 2] {
         let own = || self.positions.iter().map(|at| column[*at].abs());
         [
@@ -61,7 +63,7 @@ impl OrderSum {
         ]
     }
 
-    /// Whether the column, alone or with another, is what the parts lack to give the total.
+    /// Whether the column, alone or with another, fills the gap between the parts and the total.
     fn is_explained_by(&self, column: &[Decimal], others: &[&[Decimal]]) -> bool {
         let gap = self.total.unwrap_or(self.parts) - self.parts;
         self.figures(column)
@@ -76,7 +78,7 @@ impl OrderSum {
             })
     }
 
-    /// Whether the column is of the size of what the buyer has paid.
+    /// Whether the column lies between half and twice the sum of the parts.
     fn may_be_total(&self, column: &[Decimal]) -> bool {
         self.figures(column)
             .into_iter()
@@ -90,14 +92,18 @@ impl OrderSum {
     }
 }
 
-/// The first rows of the orders whose total a column explains or, if none is stated, contradicts.
+/// The first rows of the orders that must wait for the meaning of a column. Where totals are stated, these are the
+/// orders whose gap it fills. Otherwise it may be the total, and they are the orders whose parts differ from it.
 fn doubtful_orders(orders: &[OrderSum], column: &[Decimal], others: &[&[Decimal]]) -> Vec<u32> {
     if orders.iter().all(|order| order.total.is_none()) {
         let fitting = orders.iter().filter(|order| order.may_be_total(column)).count();
-        let is_total = fitting * 4 > orders.len() * 3;
+        let is_mostly_total = fitting * 4 > orders.len() * 3;
+        if !is_mostly_total {
+            return Vec::new();
+        }
         return orders
             .iter()
-            .filter(|order| is_total && !order.is_repeated_by(column))
+            .filter(|order| !order.is_repeated_by(column))
             .map(|order| order.first)
             .collect();
     }
@@ -108,10 +114,10 @@ fn doubtful_orders(orders: &[OrderSum], column: &[Decimal], others: &[&[Decimal]
         order.total.is_some_and(|total| !is_near(total, order.parts)) && order.is_explained_by(column, others)
     });
     // A few matches are chance.
-    open.iter()
-        .filter(|_| open.len() * 2 > filled)
-        .map(|order| order.first)
-        .collect()
+    if open.len() * 2 <= filled {
+        return Vec::new();
+    }
+    open.iter().map(|order| order.first).collect()
 }
 
 impl Export<'_> {

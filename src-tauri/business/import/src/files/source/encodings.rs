@@ -9,7 +9,7 @@ use workspace::reads::preference;
 
 const KEY: &str = "encodings";
 
-/// Their names, newest first.
+/// The names of the encodings that the user has chosen, newest first.
 pub(in crate::files) fn confirmed(local_store: &LocalStore) -> Result<Vec<String>> {
     Ok(preference(local_store, MAPPINGS_NAMESPACE, KEY)?.unwrap_or_default())
 }

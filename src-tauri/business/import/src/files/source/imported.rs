@@ -18,7 +18,7 @@ pub(in crate::files) fn mark_imported(workspace: &Workspace, file: &ImportFile, 
     if let (ImportContent::Sheet(sheet, table), None) = (&file.content, file.shop)
         && file.guessed_columns.is_empty()
     {
-        // The next file with these headers is for another customer or order.
+        // Values given for this import only are not saved, since the next file may be for another customer or order.
         let mut mapping = file.mapping.clone();
         let once = file.options.defaults.clone().unwrap_or_default();
         mapping.defaults.retain(|field, _| !once.contains_key(field));

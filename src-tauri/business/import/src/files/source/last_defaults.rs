@@ -25,7 +25,9 @@ pub(in crate::files) fn load(local_store: &LocalStore, file: &ImportFile) -> Res
 pub(super) fn save(local_store: &LocalStore, file: &ImportFile) -> Result<()> {
     let mut values = file.options.defaults.clone().unwrap_or_default();
     values.retain(|_, value| !value.trim().is_empty());
-    if let Some(key) = key(file).filter(|_| !values.is_empty()) {
+    if !values.is_empty()
+        && let Some(key) = key(file)
+    {
         local_store.put(MAPPINGS_NAMESPACE, &key, &json!(values))?;
     }
     Ok(())

@@ -22,8 +22,8 @@ pub(in crate::files) fn check_mapping(sheet: SheetKind, headers: &[String], mapp
     {
         return Err(ErrorCode::ImportFieldTwice.at("mapping").with("value", field));
     }
-    let fields = mapping.columns.values().chain(mapping.defaults.keys());
-    match fields.into_iter().find(|field| sheet.public_field(field).is_none()) {
+    let mut fields = mapping.columns.values().chain(mapping.defaults.keys());
+    match fields.find(|field| sheet.public_field(field).is_none()) {
         Some(field) => Err(ErrorCode::ImportNoSuchField.at("mapping").with("value", field)),
         None => Ok(()),
     }
@@ -41,7 +41,7 @@ pub(in crate::files) fn saved_mapping(
     sheet: SheetKind,
     headers: &[String],
 ) -> Result<Option<Mapping>> {
-    // An error would block these headers for good. The preview shows the guessed mapping, which then replaces this one.
+    // An invalid saved mapping is ignored, since an error would block these headers for good.
     let stored: Option<Mapping> = preference(local_store, MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
     let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
         return Ok(None);

@@ -6,7 +6,7 @@ use formats::status_words::{Phrase, Qualifier};
 use formats::table::{Cell, Mapping, Table};
 use formats::{dates, status_layout};
 
-/// The milestone columns, without those that hold something else than dates, such as a `Release code`.
+/// The columns that each date one kind of event, such as `Arrived`. One without dates, such as `Release code`, is none.
 pub(in crate::files) fn milestone_columns(table: &Table, mapping: &Mapping) -> Vec<(usize, Phrase)> {
     let mut columns = status_layout::milestones(&table.headers, mapping);
     columns.retain(|(column, _)| {
@@ -53,6 +53,7 @@ pub(in crate::files) fn split_time(cell: &Cell) -> Option<(Cell, &str)> {
     cuts.find_map(|(time, word)| {
         let time = Cell::from_text(time);
         let word = word.trim_matches(|mark: char| !mark.is_alphanumeric());
+        // After a time of day, a short word ending in T is a zone, such as CST or CEST. SAT is a weekday.
         let is_zone = time.text.contains(':')
             && text.starts_with(&time.text)
             && word.ends_with('T')
@@ -66,7 +67,7 @@ pub(in crate::files) fn time_qualifier(word: &str) -> Option<Qualifier> {
     match word {
         "A" => Some(Qualifier::Actual),
         "E" => Some(Qualifier::Estimated),
-        // Also a zone.
+        // EST and IST could mean "estimated" and "actual", but are also time zones.
         "EST" | "IST" | "" => None,
         _ => Qualifier::parse(word),
     }

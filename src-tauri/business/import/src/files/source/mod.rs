@@ -28,9 +28,7 @@ pub(crate) struct ImportFile {
     pub(super) name: String,
     /// SHA-256.
     pub(super) hash: Hash,
-    /// Its parsed content.
     pub(super) content: ImportContent,
-    /// The mapping in use.
     pub(super) mapping: Mapping,
     /// Its layout, if it is a web shop's export. The mapping then has no columns.
     pub(super) shop: Option<&'static ShopLayout>,
@@ -47,7 +45,7 @@ pub(crate) struct ImportFile {
 }
 
 impl ImportFile {
-    /// Replaces the mapping with the caller's. One without columns leaves a shop's export what it is.
+    /// Replaces the mapping with the caller's. If it maps any column, the file stops being read as a shop's export.
     pub(super) fn set_mapping(&mut self, mapping: Mapping) {
         self.shop = self.shop.filter(|_| mapping.columns.is_empty());
         if self.mapping != mapping {

@@ -1,5 +1,5 @@
 //! Finds what the columns of a status sheet hold besides their mapped fields: milestones, codes, zones, and words that
-//! qualify a row. Carriers head these in too many ways, so their cells decide.
+//! qualify a row. Carriers' headers vary too much to rely on, so the cells decide.
 
 use super::sheet::Source;
 use crate::files::report::remark::Remark;
@@ -73,6 +73,8 @@ pub(in crate::files) struct QualifierColumn {
 }
 
 impl QualifierColumn {
+    /// Recognises a column that says whether its rows are actual or estimated, laden or empty. A letter depends on its
+    /// company: `E` is "empty" beside `F` or `L`, and "estimated" beside `A`.
     fn detect(index: usize, header: &str, values: &BTreeSet<&str>) -> Option<Self> {
         use Qualifier::{Actual, Done, Empty, Estimated, Laden, Pending, Unreal};
         let key = spelling_key(header);
@@ -172,7 +174,7 @@ pub(in crate::files) struct Columns {
 }
 
 impl Columns {
-    /// Another reader has the columns that are `taken`.
+    /// Classifies the columns, except those in `taken`, which the reader of parcels uses.
     pub(in crate::files) fn find(source: &Source<'_>, answers: &Answers, taken: &[usize]) -> Self {
         let table = source.table;
         let texts = |index: usize| table.rows.iter().map(move |(_, cells)| cells.text(index));
@@ -254,7 +256,7 @@ fn packages_column(source: &Source<'_>, answers: &Answers) -> Option<usize> {
     Some(index)
 }
 
-/// A cell of a column such as `Customs status` or `On hold` as a status text.
+/// Turns a cell into a status text: `Customs status: held`, or just the header for a "yes" under `On hold`.
 pub(in crate::files) fn further_status(header: &str, text: &str) -> Option<String> {
     match yes_or_no(text) {
         Some(is_set) => is_set.then(|| header.replace("是否", "").replace('?', "")),
@@ -262,7 +264,8 @@ pub(in crate::files) fn further_status(header: &str, text: &str) -> Option<Strin
     }
 }
 
-/// Asks about a column that reports holds or rolls, which would otherwise be lost.
+/// Whether a column holds a further status for its rows. One that reports holds or rollovers is asked about, since
+/// these would otherwise be lost.
 fn is_further_status(table: &Table, index: usize, values: &BTreeSet<&str>, answers: &Answers) -> bool {
     let header = &table.headers[index];
     let is_grave = |text: &&str| {

@@ -76,7 +76,8 @@ fn question_about(kind: ConflictKind, orders: &str) -> Question<'_> {
     }
 }
 
-/// Each conflict with the value of its question. Those after a parcel's first are numbered, to get their own answers.
+/// Pairs each conflict with the text that identifies its question. A parcel's later conflicts carry the number of their
+/// round, so that each gets its own answer.
 fn with_values(found: Vec<Conflict>, round: u32) -> Vec<(Conflict, String)> {
     let mut by_kind = BTreeMap::<ConflictKind, Vec<Conflict>>::new();
     for conflict in found {
@@ -99,7 +100,7 @@ fn with_values(found: Vec<Conflict>, round: u32) -> Vec<(Conflict, String)> {
     named
 }
 
-/// Makes deliveries of the pick-ups among these rows.
+/// Turns the pick-ups among these rows into deliveries, once the user has said that the recipient collected the parcel.
 fn deliver_collected(reports: &mut [ParcelReport], rows: &BTreeSet<u32>) {
     for report in reports.iter_mut().filter(|report| rows.contains(&report.row)) {
         if report.status == ParcelStatus::InTransit && words::read(&report.text, &[]).is_pick_up {

@@ -14,14 +14,14 @@ use shipping::journey::origin::UsedReading;
 use shipping::journey::types::StatusEvent;
 use shipping::tracking::misread::with_meaning;
 
-/// Gives an event the meaning that its codes have in this firm. Returns what it must wait for.
+/// Gives an event the meaning that this firm has chosen for its codes. Returns the open question that holds it, if any.
 fn decide(answers: &Answers, row: u32, event: &mut StatusEvent) -> Option<Hold> {
     let codes = event.codes.take()?;
     let question = Question {
         topic: "status",
         value: &codes,
         row: Some(row),
-        // Codes name no place.
+        // All choices but "place", since codes name none.
         choices: &CHOICES[1..],
         is_remembered: true,
         ..Question::default()

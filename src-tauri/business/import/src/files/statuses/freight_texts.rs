@@ -34,7 +34,7 @@ pub(super) const CHOICES: [&str; 24] = [
     "empty-returned",
 ];
 
-/// The kinds of its statements, as a reading names them. None if it is not understood.
+/// The meaning to propose for a phrase, such as `arrived+discharged`. None if it is not understood.
 fn proposal(phrase: &Phrase) -> Option<String> {
     let kinds = phrase
         .statements
@@ -44,7 +44,8 @@ fn proposal(phrase: &Phrase) -> Option<String> {
     (!names.is_empty()).then(|| names.join("+"))
 }
 
-/// What a phrase says, or what the user says it does. Until then an unclear one is a line of text with a warning.
+/// The statements of a phrase, as understood or as the user has answered. An unclear phrase without an answer is kept
+/// as text, with a warning. `with_place` is the phrase read with its unknown words taken for a place.
 pub(super) fn decide(
     answers: &Answers,
     phrase: &Phrase,
@@ -57,7 +58,11 @@ pub(super) fn decide(
         value: &phrase.pattern,
         column,
         row: Some(draft.row),
-        choices: &CHOICES[usize::from(with_place.is_none())..],
+        choices: if with_place.is_some() {
+            &CHOICES[..]
+        } else {
+            &CHOICES[1..]
+        },
         accepts_text: false,
         is_remembered: true,
     };
@@ -75,6 +80,7 @@ pub(super) fn decide(
     draft.reading = Some(UsedReading::new(&question_id(question.topic, question.value), meaning));
     match (answer.map(|answer| base::json::from_value(answer.into())), with_place) {
         (Some(Ok(kind)), _) => vec![phrase.as_kind(kind)],
+        // The answer is no kind of status, so it is "place".
         (Some(Err(_)), Some(with_place)) => with_place.statements,
         _ if proposal.is_some() => phrase.statements.clone(),
         _ => {

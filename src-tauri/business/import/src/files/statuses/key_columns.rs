@@ -13,14 +13,40 @@ fn has(mapping: &Mapping, fields: &[&str]) -> bool {
 }
 
 pub(super) fn complete_mapping(table: &Table, mapping: &Mapping, answers: &Answers) -> Mapping {
-    with_place_column(table, &with_status_column(table, mapping, answers), answers)
+    let mut completed = mapping.clone();
+    add_status_column(table, &mut completed, answers);
+    add_place_column(table, &mut completed, answers);
+    completed
+}
+
+/// Asks which of these headers holds a field, and maps the answer.
+fn ask_for_column(
+    topic: &'static str,
+    field: &'static str,
+    headers: &[&str],
+    mapping: &mut Mapping,
+    answers: &Answers,
+) {
+    if headers.is_empty() {
+        return;
+    }
+    let answer = answers.require(Question {
+        topic,
+        value: &headers.join(", "),
+        choices: &[headers, &["none"]].concat(),
+        is_remembered: true,
+        ..Question::default()
+    });
+    if let Some(header) = answer.filter(|answer| answer != "none") {
+        answers.read_as(&header, field);
+        mapping.columns.insert(header, field.to_owned());
+    }
 }
 
 /// Without a column of statuses each row would be signed as a mere position.
-fn with_status_column(table: &Table, mapping: &Mapping, answers: &Answers) -> Mapping {
-    let mut completed = mapping.clone();
+fn add_status_column(table: &Table, mapping: &mut Mapping, answers: &Answers) {
     if !status_layout::lacks_statuses(mapping) {
-        return completed;
+        return;
     }
     let of_job = SheetKind::Shipments.guess_mapping(&table.headers).columns;
     let is_text = |cell: Cell| cell.text.contains(char::is_alphabetic) && split_time(&cell).is_none();
@@ -34,29 +60,14 @@ fn with_status_column(table: &Table, mapping: &Mapping, answers: &Answers) -> Ma
         has_text && (is_free || status_layout::holds_statuses(table, *index))
     });
     let headers: Vec<&str> = columns.map(|(_, header)| header.as_str()).collect();
-    if headers.is_empty() {
-        return completed;
-    }
-    let answer = answers.require(Question {
-        topic: "event-column",
-        value: &headers.join(", "),
-        choices: &[headers.as_slice(), &["none"]].concat(),
-        is_remembered: true,
-        ..Question::default()
-    });
-    if let Some(header) = answer.filter(|answer| answer != "none") {
-        answers.read_as(&header, "event");
-        completed.columns.insert(header, "event".to_owned());
-    }
-    completed
+    ask_for_column("event-column", "event", &headers, mapping, answers);
 }
 
-/// The mapping with the column that the user names as the place of the events, if none is mapped and some hold places.
-/// Cells alone cannot tell that place from a destination.
-fn with_place_column(table: &Table, mapping: &Mapping, answers: &Answers) -> Mapping {
-    let mut completed = mapping.clone();
+/// If no place is mapped but some columns hold places, the user decides. Cells alone cannot tell the place of an event
+/// from a destination.
+fn add_place_column(table: &Table, mapping: &mut Mapping, answers: &Answers) {
     if has(mapping, &["place", "location"]) || !has(mapping, &["event", "code"]) {
-        return completed;
+        return;
     }
     let of_route = SheetKind::Shipments.guess_mapping(&table.headers).columns;
     let holds_places = |index: usize| {
@@ -69,19 +80,5 @@ fn with_place_column(table: &Table, mapping: &Mapping, answers: &Answers) -> Map
         !mapping.columns.contains_key(*header) && !of_route.contains_key(*header) && holds_places(*index)
     });
     let headers: Vec<&str> = columns.map(|(_, header)| header.as_str()).collect();
-    if headers.is_empty() {
-        return completed;
-    }
-    let answer = answers.require(Question {
-        topic: "place-column",
-        value: &headers.join(", "),
-        choices: &[headers.as_slice(), &["none"]].concat(),
-        is_remembered: true,
-        ..Question::default()
-    });
-    if let Some(header) = answer.filter(|answer| answer != "none") {
-        answers.read_as(&header, "place");
-        completed.columns.insert(header, "place".to_owned());
-    }
-    completed
+    ask_for_column("place-column", "place", &headers, mapping, answers);
 }

@@ -26,7 +26,10 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments;
 
-/// What a row about a parcel comes to.
+/// How the tracking numbers of common parcel carriers begin.
+const CARRIER_PREFIXES: [&str; 3] = ["YT", "4PX", "LP0"];
+
+/// The outcome of reading a row about a parcel.
 #[derive(Clone)]
 pub(in crate::files) enum ParcelRow {
     Status(Subject, ParcelStatus),
@@ -50,15 +53,16 @@ impl ParcelRow {
 /// The tracking numbers and the order numbers of a row.
 type Numbers = [Vec<String>; 2];
 
+/// What the numbers of a row refer to.
 #[derive(Clone)]
 enum Match {
     Parcel(Rc<ConsumerOrder>),
     /// Found by its order, which has another tracking number.
     Renumbered(Rc<ConsumerOrder>),
-    /// Found by its order, whose tracking number it was.
+    /// Found by its order, under a tracking number that has been replaced.
     Replaced,
     Freight,
-    /// With the key of the reason.
+    /// No parcel, with the translation key of the reason.
     None(&'static str),
 }
 
@@ -89,6 +93,7 @@ fn was_numbered(pending: &PendingView<'_>, order: &ConsumerOrder, tracking: &[St
     Ok(tracking.iter().all(|number| former.contains(&tracking_key(number))))
 }
 
+/// Looks a row's numbers up as a parcel's tracking number, then as a freight shipment, then as an order number.
 fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], numbers: &Numbers) -> Result<Match> {
     let [tracking, references] = numbers;
     let all = numbers.concat();
@@ -107,10 +112,13 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
         let order = consumers::require(pending, &order)?;
         // The carrier may know a further parcel by the number of its first order.
         let is_named = named.is_empty()
-            || order.related().chain([&order.order]).any(|one| named.contains(one))
+            || order
+                .related()
+                .chain([&order.order])
+                .any(|related| named.contains(related))
             || consumers::in_same_box(pending, &order)?
                 .iter()
-                .any(|one| named.contains(one));
+                .any(|boxed| named.contains(boxed));
         return Ok(if is_named {
             Match::Parcel(Rc::new(order))
         } else {
@@ -200,24 +208,33 @@ impl<'a> ParcelRows<'a> {
         rows.match_by_other_rows();
         rows.note_towns();
         rows.note_several_numbers();
-        let has = |is_meant: fn(&Match) -> bool| rows.matches.values().any(is_meant);
-        // The numbers may not have been entered yet, and such rows are no decisions about freight.
-        let is_of_carrier = |number: &String| ["YT", "4PX", "LP0"].iter().any(|start| number.starts_with(start));
-        let is_alike = rows.numbers[0]
-            .iter()
-            .any(|column| is_among(&headers[*column], &[TRACKING, LAST_MILE]))
-            || rows.matches.keys().flatten().flatten().any(is_of_carrier);
-        let is_of_parcels =
-            has(|found| {
-                !matches!(
-                    found,
-                    Match::Freight | Match::None("import.parcel-unknown" | "import.parcel-rounded")
-                )
-            }) || (is_alike && !rows.matches.is_empty() && !has(|found| matches!(found, Match::Freight)));
-        if is_of_parcels {
-            rows.note_columns();
+        if !rows.is_about_parcels() {
+            return Ok(None);
         }
-        Ok(is_of_parcels.then_some(rows))
+        rows.note_columns();
+        Ok(Some(rows))
+    }
+
+    /// Whether any row belongs to an order. Since tracking numbers may not have been entered yet, a sheet without
+    /// freight also counts if its headers or numbers look like a parcel carrier's.
+    fn is_about_parcels(&self) -> bool {
+        let is_of_order = |found: &Match| {
+            !matches!(
+                found,
+                Match::Freight | Match::None("import.parcel-unknown" | "import.parcel-rounded")
+            )
+        };
+        if self.matches.values().any(is_of_order) {
+            return true;
+        }
+        let is_of_carrier = |number: &String| CARRIER_PREFIXES.iter().any(|prefix| number.starts_with(prefix));
+        let [tracking_columns, _] = &self.numbers;
+        let looks_like_parcels = tracking_columns
+            .iter()
+            .any(|column| is_among(&self.source.table.headers[*column], &[TRACKING, LAST_MILE]))
+            || self.matches.keys().flatten().flatten().any(is_of_carrier);
+        let has_freight = self.matches.values().any(|found| matches!(found, Match::Freight));
+        looks_like_parcels && !self.matches.is_empty() && !has_freight
     }
 
     /// Notes the columns that are read although the mapping lacks them.
@@ -248,7 +265,8 @@ impl<'a> ParcelRows<'a> {
         }
     }
 
-    /// They may be several boxes, of which one is delivered while another is held.
+    /// Notes the orders to which the sheet gives several new tracking numbers. These may be several boxes, of which one
+    /// is delivered while another is held.
     fn note_several_numbers(&mut self) {
         let mut first = BTreeMap::new();
         for row in &self.source.table.rows {
@@ -263,7 +281,7 @@ impl<'a> ParcelRows<'a> {
         }
     }
 
-    /// A row may have only a number that another row gives to an order.
+    /// Matches a row with only an unknown tracking number to the one order that other rows give that number.
     fn match_by_other_rows(&mut self) {
         let mut holders = HashMap::<String, Option<Rc<ConsumerOrder>>>::new();
         for ([tracking, _], found) in &self.matches {
@@ -362,6 +380,7 @@ impl<'a> ParcelRows<'a> {
                 self.status_if_same(row, &order, question, field, &mut draft)
             }
             Match::Parcel(order) => self.status(row, &order, &mut draft),
+            // A first last-mile number adds to the tracking number, so it needs no question.
             Match::Renumbered(order)
                 if order.numbers.last_mile_tracking.is_none()
                     && order.further.is_empty()
@@ -439,7 +458,7 @@ impl<'a> ParcelRows<'a> {
     }
 }
 
-/// Cainiao counts milliseconds since 1970.
+/// Converts a time in milliseconds since 1970, as Cainiao writes it. Any other cell stays as it is.
 fn from_epoch(time: Cell) -> Cell {
     let millis = time.text.parse().ok().filter(|_| time.text.len() == 13);
     let moment = millis.and_then(chrono::DateTime::from_timestamp_millis);

@@ -22,10 +22,11 @@ use std::collections::BTreeMap;
 use trade::consumers::types::ParcelStatus;
 use workspace::open_ledger::Workspace;
 
-/// Orders that a note names.
+/// The most orders that a note names.
 const MAX_NAMED: usize = 10;
 
-/// The rows of a sheet that are about parcels. None is stored as an open problem, where no erasure would reach it.
+/// The rows of a sheet that are about parcels. None is stored as an open problem, because erasing a consumer's data
+/// would not reach it there.
 #[derive(Default)]
 pub struct SheetParcels {
     reports: Vec<ParcelReport>,
@@ -35,6 +36,7 @@ pub struct SheetParcels {
     refused: Vec<(u32, String, Remark)>,
     /// By order: its number and an open question.
     unclear: BTreeMap<Subject, (String, Remark)>,
+    /// The tracking numbers that the sheet adds to orders.
     numbers: Reported,
     /// The first row of each order in `numbers`.
     number_rows: BTreeMap<Subject, u32>,
@@ -45,6 +47,7 @@ impl SheetParcels {
         self.reports.is_empty() && self.idle.is_empty() && self.refused.is_empty()
     }
 
+    /// Sorts a row into the reports, the rows without a status or the refused ones.
     pub(in crate::files) fn add(&mut self, parcel: &ParcelRow, draft: &Draft, mut parser: RowParser<'_>) {
         let row = draft.row;
         let number = draft.numbers[1].text.clone();
@@ -67,10 +70,13 @@ impl SheetParcels {
             ParcelRow::Refused(remark) => return self.refused.push((row, number, remark)),
         };
         let needs_attention = matches!(parcel, ParcelRow::Adverse(_));
-        // The last mile lies in the country of destination, whatever else bears the name of its village.
-        let is_far = !place.is_empty() && !(ParcelStatus::WithLastMile..=ParcelStatus::Delivered).contains(&status);
-        let found = is_far.then(|| parser.conventions.place(&place, false).0);
-        let country = found.as_ref().and_then(gazetteer::country_of).map(str::to_owned);
+        // A last-mile place lies in the country of destination, and a lookup might find a namesake elsewhere.
+        let is_last_mile = (ParcelStatus::WithLastMile..=ParcelStatus::Delivered).contains(&status);
+        let country = if place.is_empty() || is_last_mile {
+            None
+        } else {
+            gazetteer::country_of(&parser.conventions.place(&place, false).0).map(str::to_owned)
+        };
         let time = parser.parse_event_time(draft).unwrap_or_default();
         let text = draft.text.text.clone();
         let [errors, warnings, _] = parser.into_remarks();
@@ -107,13 +113,13 @@ impl SheetParcels {
     /// Words that are not understood may tell of a return, so their parcel's delivery waits with them.
     pub(in crate::files) fn hold_deliveries(&mut self) {
         self.reports.retain(|report| {
-            let open = self
-                .unclear
-                .get(&report.order)
-                .filter(|_| report.status == ParcelStatus::Delivered);
-            self.refused
-                .extend(open.cloned().map(|(number, remark)| (report.row, number, remark)));
-            open.is_none()
+            if report.status == ParcelStatus::Delivered
+                && let Some((number, remark)) = self.unclear.get(&report.order)
+            {
+                self.refused.push((report.row, number.clone(), remark.clone()));
+                return false;
+            }
+            true
         });
     }
 

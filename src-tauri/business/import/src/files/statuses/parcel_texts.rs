@@ -19,7 +19,7 @@ struct Text {
     is_code: bool,
     /// A person gave it its meaning.
     is_chosen: bool,
-    /// An erasure does not reach what is remembered.
+    /// It may name a person, so its answer is not remembered: erasing a consumer's data would not reach it.
     is_personal: bool,
 }
 
@@ -29,7 +29,7 @@ pub(super) struct RowTexts<'a> {
     pub(super) place: &'a str,
     /// None once erased.
     pub(super) consumer: Option<&'a Consumer>,
-    /// Only YunExpress's numbers are known as codes.
+    /// The parcel goes with YunExpress, the only carrier whose numeric codes are known.
     pub(super) is_yun: bool,
 }
 
@@ -53,7 +53,7 @@ fn listed(answer: Option<String>) -> Option<&'static str> {
     answer.and_then(|answer| MEANINGS.into_iter().find(|meaning| *meaning == answer))
 }
 
-/// What a person has said of any text counts before the others.
+/// The meaning of a row's texts together. Texts whose meaning the user has chosen count before codes and proposals.
 fn combined(texts: &[Text]) -> &'static str {
     let meanings = |is_meant: fn(&Text) -> bool| {
         let meant = texts.iter().filter(|text| is_meant(text));
@@ -65,7 +65,8 @@ fn combined(texts: &[Text]) -> &'static str {
     }
 }
 
-/// The text for which the other cells cannot stand in, if any.
+/// The text that must be asked about, if any: one that contradicts a delivery, or an unknown one that could change the
+/// meaning of the row. Of several, the longest.
 fn unclear(texts: &[Text]) -> Option<Text> {
     let known = combined(texts);
     let matters = |text: &&Text| match (text.wording.meaning, known) {
@@ -98,7 +99,8 @@ impl<'a> ParcelTexts<'a> {
         }
     }
 
-    /// A text that recurs in several towns is the carrier's own wording, and names no neighbour.
+    /// Notes the recipient's town for each text. A text that recurs in several towns is the carrier's own wording, and
+    /// not the name of a neighbour.
     pub(super) fn note_town(&mut self, cells: Vec<Cell>, town: &str) {
         let town = spelling_key(town);
         for cell in cells {
@@ -123,7 +125,7 @@ impl<'a> ParcelTexts<'a> {
         self.answers.is_remembered(&id)
     }
 
-    /// Only a text that is not understood is read again with the row's own names.
+    /// Reads a text. One that is not understood is read again with the names of the recipient and the place.
     fn read_words(&mut self, text: &str, row: &RowTexts<'_>) -> Text {
         let known = self.wordings.entry(text.to_owned());
         let mut wording = known.or_insert_with(|| words::read(text, &[])).clone();
@@ -195,6 +197,7 @@ impl<'a> ParcelTexts<'a> {
         }
     }
 
+    /// The meaning of a row: proposes each known text, and asks about the one that leaves the row unclear.
     pub(super) fn decide(&mut self, row: &RowTexts<'_>) -> RowMeaning {
         let mut texts = Vec::new();
         for cell in row.cells {
@@ -204,7 +207,7 @@ impl<'a> ParcelTexts<'a> {
                 text.is_chosen = chosen.is_some();
                 text.wording.meaning = chosen.or(Some(proposal));
             } else if text.wording.is_adverse && Qualifier::parse(&cell.text).is_some() {
-                // It is applied to the row afterwards.
+                // A qualifier is no adverse status. It is applied to the row afterwards.
                 text.wording.is_adverse = false;
             }
             texts.push(text);

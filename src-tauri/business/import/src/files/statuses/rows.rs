@@ -30,7 +30,7 @@ pub(in crate::files) const NAMES_ASSUMED: &str = "import.status-names";
 #[derive(Clone, Default)]
 pub(in crate::files) struct Draft {
     pub(in crate::files) row: u32,
-    /// By [`NUMBER_FIELDS`].
+    /// In the order of [`NUMBER_FIELDS`]: the container first, then the bill of lading.
     pub(in crate::files) numbers: [Cell; 6],
     pub(in crate::files) text: Cell,
     pub(in crate::files) place: Cell,
@@ -59,7 +59,7 @@ pub(in crate::files) struct Drafter<'a> {
     source: &'a Source<'a>,
     answers: &'a Answers,
     columns: Columns,
-    /// Of a history without a column of numbers: the containers named last.
+    /// In a sheet without a column of numbers, the containers that a title or an earlier row named last.
     heading: Option<BTreeSet<String>>,
     /// Sheets repeat a few texts. By text, place, conveyance and code.
     phrases: HashMap<[String; 4], Rc<Phrase>>,
@@ -126,6 +126,7 @@ impl<'a> Drafter<'a> {
         Ok(())
     }
 
+    /// Adds the row's own event, if the sheet has such, and one for each milestone column with a date.
     fn add_events(&mut self, row: &(u32, Row)) -> Result<()> {
         let source = self.source;
         let Some(shared) = self.shared(row) else { return Ok(()) };
@@ -165,12 +166,15 @@ impl<'a> Drafter<'a> {
                 draft.place = source.cell(row, "place");
             }
             draft.is_end = !is_of_row;
+            // A qualifier column applies to the milestone on its left. If it is alone and the row has no event of
+            // its own, it applies to every milestone that is not marked as actual.
             let is_only = self.columns.qualifiers.len() == 1 && !has_own_event && !statement.is_actual;
             let columns = self.columns.qualifiers.iter().filter(|column| {
+                let is_adjacent = column.index == index + 1;
                 if column.is_of_milestone {
-                    column.index == index + 1
+                    is_adjacent
                 } else {
-                    is_only || (!has_own_event && column.index == index + 1)
+                    is_only || (!has_own_event && is_adjacent)
                 }
             });
             // Whether the box is empty today says nothing of its earlier milestones.
@@ -184,7 +188,7 @@ impl<'a> Drafter<'a> {
         Ok(())
     }
 
-    /// Adds the draft of a parcel's row. One of its columns of `statuses` may only classify what another says.
+    /// Adds the draft of a parcel's row, with the qualifiers in its `statuses` columns and its qualifier columns.
     pub(in crate::files) fn add_parcel(&mut self, row: &(u32, Row), mut draft: Draft, statuses: &[usize]) {
         let texts = statuses.iter().map(|column| row.1.text(*column));
         let mut qualifiers = Vec::from_iter(texts.filter_map(|text| Some((self.qualifier(text)?, text.to_owned()))));
@@ -202,15 +206,15 @@ impl<'a> Drafter<'a> {
     fn shared(&mut self, row: &(u32, Row)) -> Option<Draft> {
         let source = self.source;
         let mut numbers = NUMBER_FIELDS.map(|field| source.cell(row, field));
-        if let Some(heading) = self
-            .heading
-            .as_mut()
-            .filter(|_| numbers.iter().all(|cell| cell.text.is_empty()))
+        if let Some(heading) = &mut self.heading
+            && numbers.iter().all(|cell| cell.text.is_empty())
         {
             let own: BTreeSet<String> = row.1.texts().flat_map(container::numbers_in).collect();
             if !own.is_empty() {
                 *heading = own;
-                row.1.cells().iter().find(|cell| split_time(cell).is_some())?;
+                if !row.1.cells().iter().any(|cell| split_time(cell).is_some()) {
+                    return None;
+                }
             }
             let question = Question {
                 topic: "status-number",
@@ -219,13 +223,17 @@ impl<'a> Drafter<'a> {
                 accepts_text: true,
                 ..Question::default()
             };
-            let number = heading
-                .first()
-                .filter(|_| heading.len() == 1)
-                .cloned()
-                .or_else(|| self.answers.require(question))
-                .unwrap_or_default();
-            numbers[usize::from(container::numbers_in(&number).is_empty())] = Cell::from_text(&number);
+            let number = match heading.first() {
+                Some(only) if heading.len() == 1 => only.clone(),
+                _ => self.answers.require(question).unwrap_or_default(),
+            };
+            let [container_cell, bill_cell, ..] = &mut numbers;
+            let cell = if container::numbers_in(&number).is_empty() {
+                bill_cell
+            } else {
+                container_cell
+            };
+            *cell = Cell::from_text(&number);
         }
         let given = |field| {
             Some(source.cell(row, field))
@@ -270,12 +278,15 @@ impl<'a> Drafter<'a> {
             .into_iter()
             .find(is_filled)
             .unwrap_or_default();
-        (draft.time, draft.header) = match (source.time(row, "time"), source.time(row, "planned_time")) {
-            (actual, planned) if !is_filled(&actual) && is_filled(&planned) => {
-                (planned, self.columns.planned_time.clone())
-            }
-            (actual, _) => (actual, self.columns.time.clone()),
-        };
+        let actual = source.time(row, "time");
+        let planned = source.time(row, "planned_time");
+        if !is_filled(&actual) && is_filled(&planned) {
+            draft.time = planned;
+            draft.header = self.columns.planned_time.clone();
+        } else {
+            draft.time = actual;
+            draft.header = self.columns.time.clone();
+        }
         let columns = self
             .columns
             .qualifiers
@@ -352,7 +363,7 @@ impl<'a> Drafter<'a> {
                 event.text = format!("{}; {}", event.text, details.text);
             }
         }
-        // What is pending in a remark is something else, and what failed may be the reason of a hold.
+        // "Pending" in a remark is about something other than the event, and beside a hold a remark gives its reason.
         let kind = self.phrase(&event.text, code, draft).kind();
         let is_hold = matches!(
             kind,
@@ -394,6 +405,8 @@ impl<'a> Drafter<'a> {
         phrase
     }
 
+    /// What a status text states. An unclear text is read again with the stops of the shipment's route, and an unclear
+    /// offload as an air cargo's if the shipment flies from that place.
     fn statements(
         &mut self,
         draft: &mut Draft,
@@ -472,12 +485,9 @@ impl<'a> Drafter<'a> {
                 None => draft.header.zone = Some(word.to_owned()),
             }
         }
-        qualifiers.extend(
-            draft
-                .header
-                .is_estimate
-                .then(|| (Qualifier::Estimated, draft.header.text.clone())),
-        );
+        if draft.header.is_estimate {
+            qualifiers.push((Qualifier::Estimated, draft.header.text.clone()));
+        }
         qualifiers.sort();
         qualifiers.dedup_by_key(|found| found.0);
         for (qualifier, word) in qualifiers.into_iter().filter(|found| found.0 >= Qualifier::Empty) {
@@ -504,7 +514,10 @@ fn is_filled(cell: &Cell) -> bool {
 }
 
 impl Draft {
-    /// A date in the words counts, unless the row's time is that day with its hour.
+    /// A year of twelve months of 31 days, in which dates without a year can be compared.
+    const YEAR_DAYS: u32 = 12 * 31;
+
+    /// Prefers a date in the status text to the row's time, unless that is the same day and more exact.
     fn take_own_date(&mut self, is_further: bool, is_event_place: bool) {
         let own = self.statement.date.as_deref().map(Cell::from_text);
         let days = |cell: &Cell| -> BTreeSet<u32> {
@@ -515,7 +528,7 @@ impl Draft {
         let is_ahead = |own: u32| {
             days(&self.time)
                 .iter()
-                .any(|row| (1..180).contains(&((own + 372 - row) % 372)))
+                .any(|row| (1..180).contains(&((own + Self::YEAR_DAYS - row) % Self::YEAR_DAYS)))
         };
         let stated = own.as_ref().map(days).unwrap_or_default();
         if !self.statement.is_past && stated.is_disjoint(&days(&self.time)) && stated.into_iter().any(is_ahead) {

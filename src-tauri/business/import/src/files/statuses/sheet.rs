@@ -1,4 +1,4 @@
-//! Reads the status events of a table: parses the numbers, places and times of the drafts of `status_rows`.
+//! Reads the status events of a table: parses the numbers, places and times of the drafts that `rows` makes.
 
 use super::cross_checks::check_ports;
 use super::parcel_rows::ParcelRows;
@@ -9,6 +9,7 @@ use crate::files::report::remark::Remark;
 use crate::files::rows::parser::RowParser;
 use crate::files::rows::reader::{Importer, SheetReader};
 use crate::files::shipments::container;
+use crate::files::source::mappings::column_of;
 use crate::files::types::{CorrectedCell, ImportOptions, ImportQuestion};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
@@ -67,10 +68,10 @@ impl Source<'_> {
     }
 
     pub(in crate::files) fn column(&self, field: &str) -> Option<usize> {
-        let is_mapped = |header: &String| self.mapping.columns.get(header).is_some_and(|mapped| mapped == field);
-        self.table.headers.iter().position(is_mapped)
+        column_of(self.table, self.mapping, field)
     }
 
+    /// A field's cell: the user's correction, else the sheet's value, else the default for all rows.
     pub(in crate::files) fn cell(&self, (row, cells): &(u32, Row), field: &str) -> Cell {
         let corrected = self
             .corrections
@@ -125,7 +126,7 @@ impl Source<'_> {
             (draft.row, draft.numbers.iter().cloned().chain(own).collect::<Row>())
         };
         let fields = NUMBER_FIELDS.into_iter().chain(["event", "place", "time"]);
-        // The language of the headers helps to read `21.12.26`, so only the time's has one.
+        // The language of the headers helps to read `21.12.26`. The time's header keeps it, and the others are numbers.
         let is_german = fields::detect_language(SheetKind::Events, &self.table.headers) == Language::De;
         let mut headers: Vec<String> = (1..fields.clone().count()).map(|column| column.to_string()).collect();
         headers.push(if is_german { "Datum" } else { "time" }.to_owned());
@@ -184,6 +185,7 @@ impl Source<'_> {
         Ok(drafter)
     }
 
+    /// Reads the whole sheet. Each draft becomes a parcel's report, an event for each of its containers, or an error.
     pub(in crate::files) fn read(&self, importer: &Importer) -> Result<SheetEvents> {
         let drafter = self.drafted(&importer.answers)?;
         let (table, mapping) = self.unpivot(&drafter.drafts);
@@ -216,11 +218,7 @@ impl Source<'_> {
             }
             read.doubtful
                 .extend(draft.warning.clone().map(|warning| (event.clone(), warning)));
-            let rank = if draft.statement.is_minor || event.mode == Some(Mode::Truck) {
-                0
-            } else {
-                1 + u8::from(draft.statement.mode == Some(Mode::Vessel))
-            };
+            let rank = MovementRank::of(draft, &event);
             if containers.is_empty() {
                 read.events.push(event);
             } else {
@@ -263,13 +261,35 @@ fn record_years(reader: &mut SheetReader<'_>, drafts: &[Draft]) {
     }
 }
 
-/// A history tells of one port's truck, vessel and berthing. The highest rank is the movement; the others stay lines.
-fn keep_main_movements(events: &mut [StatusEvent], ranks: &[u8]) {
+/// How directly a departure, arrival or ETA is about the main carriage.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum MovementRank {
+    /// A truck's move, or a step such as berthing.
+    Minor,
+    Ordinary,
+    Vessel,
+}
+
+impl MovementRank {
+    fn of(draft: &Draft, event: &StatusEvent) -> Self {
+        if draft.statement.is_minor || event.mode == Some(Mode::Truck) {
+            Self::Minor
+        } else if draft.statement.mode == Some(Mode::Vessel) {
+            Self::Vessel
+        } else {
+            Self::Ordinary
+        }
+    }
+}
+
+/// A carrier may report several arrivals at one port: of the truck, of the vessel and at the berth. Only those of the
+/// highest rank count as the movement, and the others are kept as text. The same goes for departures and ETAs.
+fn keep_main_movements(events: &mut [StatusEvent], ranks: &[MovementRank]) {
     let key = |event: &StatusEvent| {
-        let place = event
-            .place
-            .as_ref()
-            .filter(|_| matches!(event.kind, StatusKind::Departed | StatusKind::Arrived | StatusKind::Eta))?;
+        if !matches!(event.kind, StatusKind::Departed | StatusKind::Arrived | StatusKind::Eta) {
+            return None;
+        }
+        let place = event.place.as_ref()?;
         let numbers = event.identifiers();
         Some((
             numbers.map(Clone::clone),
@@ -291,14 +311,14 @@ fn keep_main_movements(events: &mut [StatusEvent], ranks: &[u8]) {
 }
 
 impl RowParser<'_> {
-    /// The containers of a cell. A mistyped one beside others would be lost.
+    /// The containers of a cell. A mistyped number beside valid ones is an error, since it would silently be lost.
     fn parse_event_containers(&mut self) -> Vec<String> {
         let text = self.text("container").unwrap_or_default().to_ascii_uppercase();
         let numbers = container::numbers_in(&text);
         let words = text.split(|mark: char| !mark.is_ascii_alphanumeric());
-        let owners =
+        let lookalikes =
             words.filter(|word| word.len() > 8 && word.find(char::is_numeric) == Some(4) && &word[3..4] == "U");
-        if !numbers.is_empty() && owners.count() > numbers.len() {
+        if !numbers.is_empty() && lookalikes.count() > numbers.len() {
             self.add_error("container", &text, "import.container-form");
         }
         numbers
@@ -319,16 +339,15 @@ impl RowParser<'_> {
             .other_place
             .as_ref()
             .map(|name| self.conventions.place(name, false).0);
-        // `Departed for Hamburg` does not say from where.
-        if is_movement
-            && other.is_some_and(|other| {
-                lacks_place
-                    || place
-                        .as_ref()
-                        .is_some_and(|place| gazetteer::is_same_place(place, &other))
-            })
-        {
-            (kind, place) = (StatusKind::Other, None);
+        // `Departed for Hamburg` does not say from where, also if the row's place is Hamburg.
+        let names_only_other_end = match (&place, &other) {
+            (_, None) => false,
+            (None, Some(_)) => lacks_place,
+            (Some(place), Some(other)) => gazetteer::is_same_place(place, other),
+        };
+        if is_movement && names_only_other_end {
+            kind = StatusKind::Other;
+            place = None;
         } else if is_movement && lacks_place && statement.is_minor {
             kind = StatusKind::Other;
         } else if is_movement && lacks_place && !statement.is_actual {
@@ -340,6 +359,7 @@ impl RowParser<'_> {
         }
         let named = statement.conveyance.clone();
         let listed = draft.conveyance.clone();
+        // After a rollover or transloading, the text names the new vessel while the column may still have the old one.
         let is_new = matches!(kind, StatusKind::Rolled | StatusKind::Transloaded)
             && named
                 .as_ref()
@@ -374,7 +394,7 @@ impl RowParser<'_> {
         }
     }
 
-    /// The place of the row or of its words. Where these lie far apart, the user says which counts.
+    /// The place in the row's column or in its status text. If the two lie far apart, the user says which counts.
     fn parse_event_place(&mut self, draft: &Draft, column: &str) -> Option<Place> {
         let has_codes = self.conventions.locode_fields.contains("place");
         let listed = self
@@ -447,11 +467,14 @@ impl RowParser<'_> {
             is_remembered: true,
             row: None,
         };
-        Zone::parse(text).or_else(|| {
-            Zone::parse(&self.ask_with("time", question)?).or_else(|| {
-                self.answers.reject(question.topic, text);
-                Zone::parse(&self.ask_with("time", question)?)
-            })
-        })
+        if let Some(zone) = Zone::parse(text) {
+            return Some(zone);
+        }
+        if let Some(zone) = Zone::parse(&self.ask_with("time", question)?) {
+            return Some(zone);
+        }
+        // The answer is no zone, so the question is opened again.
+        self.answers.reject(question.topic, text);
+        Zone::parse(&self.ask_with("time", question)?)
     }
 }

@@ -148,7 +148,7 @@ fn outcomes(file: &ImportFile, events: &[StatusEvent], lines: &[StatusLine]) -> 
     outcomes
 }
 
-/// Names the shipments for which more is signed than was reported, or less.
+/// Notes the shipments with an inferred event, and those whose movements are not signed for lack of packages.
 fn add_inferred_notes(lines: &[StatusLine], language: Language, report: &mut ImportReport) {
     let mut add = |code: &str, is_meant: fn(&StatusLine) -> bool| {
         let shipments = lines
@@ -157,9 +157,9 @@ fn add_inferred_notes(lines: &[StatusLine], language: Language, report: &mut Imp
             .filter_map(|line| line.shipment.as_ref());
         let numbers = std::collections::BTreeSet::from_iter(shipments.map(|(_, number)| number.clone()));
         let numbers = formats::table::join_names(numbers.into_iter());
-        report
-            .notes
-            .extend((!numbers.is_empty()).then(|| notes::import_note(code, &numbers, language)));
+        if !numbers.is_empty() {
+            report.notes.push(notes::import_note(code, &numbers, language));
+        }
     };
     add("tracking.notes.inferred", |line| line.inferred.is_some());
     add("tracking.notes.no-cargo", |line| {

@@ -112,12 +112,12 @@ pub(crate) struct StoredReading {
     pub(crate) meaning: String,
     /// What a status means in other rows, whose code or place tells more.
     pub(crate) other_meanings: BTreeSet<String>,
-    /// Beside those that follow from a column's layout.
+    /// Further meanings to offer, besides those that follow from a column's layout.
     pub(crate) choices: Vec<String>,
-    /// Of a remembered answer, which is stored with the answers.
+    /// Whether a typed text may be the meaning. Set only for a remembered answer, which is stored elsewhere.
     #[serde(skip)]
     pub(crate) accepts_text: bool,
-    /// Of a column.
+    /// For a column, the layout of its sheet.
     pub(crate) layout: Option<String>,
     /// A person put the meaning in place of the proposed one.
     pub(crate) is_chosen: bool,
