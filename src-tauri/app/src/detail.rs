@@ -33,7 +33,7 @@ use workspace::query::view_types::{Action, AwaitedAnswer, SourceFile, View};
 use workspace::query::views::build_view;
 use workspace::query::{amendment, disclosed, names, recalls, timeline};
 use workspace::reads::Lookups;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::private;
 use workspace::signing::types::TimelineEntry;
 use workspace::{calls, hooks};
@@ -175,7 +175,7 @@ pub(crate) fn open(workspace: &Workspace, subject: Subject) -> Result<Detail> {
     Ok(Detail {
         row,
         freight: freight::stated(&pending, &subject, &records)?,
-        twins: if_here(twin_jobs::find(&pending, &subject))?.flatten(),
+        twins: if_on_this_device(twin_jobs::find(&pending, &subject))?.flatten(),
         reported_place: position.map(|position| position.place),
         received: first_received(workspace, &subject)?,
         expires: expiry::of(&pending, &subject)?.map(|day| day.to_string()),

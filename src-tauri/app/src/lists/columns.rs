@@ -34,7 +34,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
 use workspace::query::{amendment, days, names};
-use workspace::reads::{if_here, is_unreadable};
+use workspace::reads::{if_on_this_device, is_unreadable};
 use workspace::records::details::DetailsReader;
 
 /// The columns of the other tables, which have the headers of the screen.
@@ -536,7 +536,7 @@ impl Reader<'_> {
 
     /// The terms and arrears of a loan; nothing for another subject.
     fn loan(&self, subject: &Subject) -> Result<FieldEntries> {
-        let sheet = if_here(loan::read(self.pending, subject))?
+        let sheet = if_on_this_device(loan::read(self.pending, subject))?
             .map(|loan| loan.sheet)
             .unwrap_or_default();
         let Some(schedule) = sheet.schedule else {
@@ -554,7 +554,7 @@ impl Reader<'_> {
     }
 
     fn invoice(&self, subject: &Subject) -> Result<FieldEntries> {
-        let Some(sheet) = if_here(read_invoice(self.pending, subject))? else {
+        let Some(sheet) = if_on_this_device(read_invoice(self.pending, subject))? else {
             return Ok(Vec::new());
         };
         let customer = self.row(&names::subject_of(&sheet.buyer))?;
@@ -591,7 +591,7 @@ impl Reader<'_> {
             return Ok(consumer_orders::lines(&order, &head));
         }
         // The parts of a large order may not have arrived yet.
-        let sheet = if_here(trade::orders::query::order_sheet(self.pending.workspace, subject))?
+        let sheet = if_on_this_device(trade::orders::query::order_sheet(self.pending.workspace, subject))?
             .ok_or(ErrorCode::DetailsNotHere)?;
         let customer = self.row(&names::subject_of(&sheet.view.buyer))?;
         let seller = self.row(&names::subject_of(&sheet.view.seller))?;

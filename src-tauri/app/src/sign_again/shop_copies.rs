@@ -14,7 +14,7 @@ use trade::consumers::types::{Consumer, ParcelNumbers, Shop, ShopSale};
 use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, PAGE_ALIAS_FIELD, SALE_FIELD};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{Change, Details as _};
 use workspace::records::private::read_private_field;
 use workspace::signing::review::sign_changes;
@@ -124,7 +124,7 @@ pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bo
         let named = Vec::from_iter(original.names.iter().filter(|subject| copied.contains(subject)));
         let builds_on_copy = !named.is_empty() || original.needs.iter().any(|id| work.contains(id));
         let is_setting = original.fields.iter().any(|(name, ..)| name == Shop::NAME);
-        match if_here(is_redundant(&pending, original, &copied))? {
+        match if_on_this_device(is_redundant(&pending, original, &copied))? {
             None => is_done = false,
             Some(true) => redundant.push(original),
             Some(false) if builds_on_copy && original.copy_of.is_none() && !is_setting => {
@@ -140,9 +140,9 @@ pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bo
             Some(work.iter().map(Hash::to_string).collect()),
             Options::default(),
         )?;
-        if_here(consumers::align(workspace, &Vec::from_iter(changed)))?;
+        if_on_this_device(consumers::align(workspace, &Vec::from_iter(changed)))?;
     }
-    is_done &= if_here(keep_page_addresses(workspace, originals))?.is_some();
+    is_done &= if_on_this_device(keep_page_addresses(workspace, originals))?.is_some();
     // The copies go last, since the others are found through them.
     for original in redundant.iter().rev().filter(|_| is_done) {
         original.discard(workspace)?;

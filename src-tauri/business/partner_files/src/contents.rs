@@ -14,7 +14,7 @@ use trade::purchases::expected::advised_lots;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The advised lots of a shipment and their recalled items. A shipment from a file has no packing that would list them.
 pub(super) fn advised_goods(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
@@ -34,10 +34,10 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
     if !shipment.is_a(SubjectType::Shipment) {
         return Ok(found);
     }
-    for lot in if_here(advised_lots(workspace, shipment))?.unwrap_or_default() {
+    for lot in if_on_this_device(advised_lots(workspace, shipment))?.unwrap_or_default() {
         if let Some(State::Lot(state)) = workspace.pending().state(&lot)?.as_deref() {
             let product = state.links.iter().find(|link| link.is_a(SubjectType::Product));
-            let links = if_here(Links::read(workspace, &lot))?.unwrap_or_default();
+            let links = if_on_this_device(Links::read(workspace, &lot))?.unwrap_or_default();
             let runs = links.by.values().flat_map(|link| &link.serials);
             found.push(BoughtInLot {
                 lot: lot.clone(),
@@ -62,7 +62,7 @@ pub fn supplier_numbers(workspace: &Workspace, view: &View) -> Result<Vec<String
     let packed: BTreeSet<_> = contents.map(|one| &one.subject).collect();
     let mut numbers = Vec::new();
     for lot in packed.into_iter().filter(|one| one.is_a(SubjectType::Lot)) {
-        let links = if_here(Links::read(workspace, lot))?.unwrap_or_default();
+        let links = if_on_this_device(Links::read(workspace, lot))?.unwrap_or_default();
         for theirs in links.by.values().filter_map(Link::carton_number) {
             let number = carton_number(&workspace.pending(), lot)?;
             if number.starts_with(&theirs) && !numbers.contains(&number) {

@@ -4,7 +4,7 @@ use super::links::Links;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::Details as _;
 use workspace::records::private::read_private_field;
 
@@ -22,7 +22,7 @@ impl FileCopy {
         let Some(ours) = read_private_field::<Links>(workspace, record, Links::NAME)? else {
             return Ok(None);
         };
-        let known = if_here(Links::read(workspace, about))?.unwrap_or_default();
+        let known = if_on_this_device(Links::read(workspace, about))?.unwrap_or_default();
         Ok(Some(Self {
             is_source: ours.by.values().any(|link| link.is_source),
             is_known: ours.by.values().all(|link| {

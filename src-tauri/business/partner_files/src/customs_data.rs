@@ -11,7 +11,7 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::query::names::number_of;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// How long Home shows a difference. Our value may differ on purpose, so the entry expires.
 const ON_HOME_MILLIS: i64 = 30 * DAY_MILLIS;
@@ -67,7 +67,7 @@ pub(super) fn is_difference(warning: &UserError) -> bool {
 
 /// Lists the recent differences of a product on Home.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    let links = if_here(Links::read(derivation.workspace, derivation.subject))?.unwrap_or_default();
+    let links = if_on_this_device(Links::read(derivation.workspace, derivation.subject))?.unwrap_or_default();
     for (stated, since) in links
         .by
         .into_values()

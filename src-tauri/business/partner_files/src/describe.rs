@@ -38,7 +38,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{amendment, names, recalls, shipments};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change};
 
 /// An advice that is being written.
@@ -367,7 +367,7 @@ impl<'a> Outgoing<'a> {
     /// Gives the lots that came from the recipient its own ids, by which it knows them as a return.
     fn name_supplied(&self, lots: &mut [Lot]) -> Result<()> {
         for lot in lots {
-            lot.yours = if_here(self.ids(&lot.id))?.and_then(|ids| ids.yours);
+            lot.yours = if_on_this_device(self.ids(&lot.id))?.and_then(|ids| ids.yours);
             if let Some(theirs) = &lot.yours {
                 let (_, deliveries) = Deliveries::read(self.workspace, &self.key, theirs)?;
                 let delivery = deliveries.0.into_iter().find(|(_, ours)| *ours == lot.id);
@@ -383,7 +383,7 @@ impl<'a> Outgoing<'a> {
         let pending = self.workspace.pending();
         let packages = shipments::shipment_view(&pending, subject)?.packages;
         let mut lots = lots(&pending, subject, &plan, &packages)?;
-        let list = if_here(packing_list(self.workspace, subject))?;
+        let list = if_on_this_device(packing_list(self.workspace, subject))?;
         for line in list.iter().flat_map(|list| &list.lines) {
             share_masses(line, &mut lots);
         }

@@ -17,7 +17,7 @@ use trade::payables::types::StatedInvoice;
 use trade::purchases::advised_packing::AdvisedPacking;
 use workspace::open_ledger::Workspace;
 use workspace::query::{booking, names, twins};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::{Shape, Sides};
 
@@ -209,7 +209,7 @@ pub(super) struct ImportedReceipt {
 impl Details for Links {
     const NAME: &'static str = "exchange_links";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Group(&[(
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Group(&[(
         "by",
         Shape::Map(&Shape::Computed(newer_link)),
     )])));
@@ -282,7 +282,7 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
             recalled: link.recalled,
         })
     };
-    if_here(Links::read(workspace, subject))?
+    if_on_this_device(Links::read(workspace, subject))?
         .unwrap_or_default()
         .by
         .into_iter()

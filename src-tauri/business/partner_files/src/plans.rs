@@ -19,7 +19,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::{FREIGHT_FIELDS, NO_VALUE, PackedContainer, PlanFields};
 use workspace::query::timeline::DecodedRecord;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
@@ -69,7 +69,7 @@ pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<Priva
     let history = pending.history(shipment)?;
     let fields = PlanFields::read(workspace, &history)?;
     let mut texts = BTreeMap::new();
-    if let Some(list) = if_here(packing_list(workspace, shipment))? {
+    if let Some(list) = if_on_this_device(packing_list(workspace, shipment))? {
         texts = of_packing(&pending, &list)?;
     }
     if !fields.departure_seals.is_empty() {
@@ -100,7 +100,7 @@ pub(super) struct Adopted(pub BTreeMap<String, Hash>);
 impl Details for Adopted {
     const NAME: &'static str = "exchange_adopted";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Map(&Shape::Atomic)));
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Map(&Shape::Atomic)));
 }
 
 fn hash(value: &Value) -> Hash {

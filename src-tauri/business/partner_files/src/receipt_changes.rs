@@ -18,7 +18,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::plan::Plan;
 
 /// Makes the books independent of whether the file or the receipt came first.
@@ -27,7 +27,7 @@ pub struct LateFiles;
 impl CorrectionHooks for LateFiles {
     fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         for changed in changed_receipts(correction) {
-            let Some(links) = if_here(Links::read(correction.after(), &changed))? else {
+            let Some(links) = if_on_this_device(Links::read(correction.after(), &changed))? else {
                 continue;
             };
             let shipment = links.part_of.unwrap_or(changed);

@@ -9,7 +9,7 @@ use systems::RowStatus;
 use systems::view::Row;
 
 /// `None` for a subject or sealed details that this device does not hold. Any other error stays one.
-pub fn if_here<T>(read: Result<T>) -> Result<Option<T>> {
+pub fn if_on_this_device<T>(read: Result<T>) -> Result<Option<T>> {
     match read {
         Err(error) if error.code == ErrorCode::DetailsNotHere || error.code == ErrorCode::UnknownSubject => Ok(None),
         read => read.map(Some),
@@ -23,7 +23,7 @@ pub fn is_unreadable(error: &UserError) -> bool {
 }
 
 /// Shows a failed read as the status of its row, so that one row does not take down a list.
-pub fn or_mark_row<T>(read: Result<Option<T>>, row: &mut Row) -> Result<Option<T>> {
+pub fn or_mark_row_unreadable<T>(read: Result<Option<T>>, row: &mut Row) -> Result<Option<T>> {
     match read {
         Err(error) if is_unreadable(&error) => {
             row.set_status(RowStatus::Unreadable);

@@ -27,7 +27,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{names, timeline, views};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
 
@@ -179,7 +179,7 @@ pub(crate) fn weighted_findings(workspace: &Workspace, documents: &TradeDocument
         finding,
     };
     // Until the firm's own rules have reached this device, the built-in ones apply.
-    let conformity = if_here(::goods::conformity::query::rules::load(workspace))?;
+    let conformity = if_on_this_device(::goods::conformity::query::rules::load(workspace))?;
     let required = conformity.as_ref().map(|(rules, choices)| RequiredCertificates {
         pack: Some(&rules.pack),
         exemptions: &choices.exemptions,

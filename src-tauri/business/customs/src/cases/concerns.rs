@@ -17,7 +17,7 @@ use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role, data_of};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
@@ -121,7 +121,7 @@ fn add_tasks(derivation: &Derivation<'_>, found: &[Concern]) -> Result<bool> {
         return Ok(false);
     }
     let settled = DetailsReader::sharing(derivation.pending)?.read::<Settled>(derivation.subject);
-    let settled = if_here(settled)?.flatten().unwrap_or_default();
+    let settled = if_on_this_device(settled)?.flatten().unwrap_or_default();
     let unsettled = found.iter().filter(|concern| !settled.keys.contains(&key(concern)));
     let unsettled: Vec<Concern> = unsettled.cloned().collect();
     for same_kind in unsettled.chunk_by(|one, next| one.kind == next.kind) {
@@ -140,7 +140,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<b
     let Some(part) = watching_part(derivation, view)? else {
         return Ok(false);
     };
-    let concerns = derivation.or_mark(Finder::deriving(derivation).of(derivation.subject))?;
+    let concerns = derivation.or_mark_unreadable(Finder::deriving(derivation).of(derivation.subject))?;
     let is_recall_unknown = concerns
         .as_ref()
         .is_none_or(|read| read.unknown.contains(&ConcernKind::Recall));

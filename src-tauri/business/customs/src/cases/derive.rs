@@ -23,7 +23,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let is_reopened = concerns::derive(derivation, view)?;
     certificate_files::derive_reminder(derivation, view)?;
     holds::derive(derivation, view);
-    derivation.or_mark(receipts::derive(derivation, view))?;
+    derivation.or_mark_unreadable(receipts::derive(derivation, view))?;
     let declared = declaration_document(derivation.workspace, view)?;
     list::derive(derivation, view, &declared)?;
     earlier::derive(derivation, view, &declared)?;

@@ -30,7 +30,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{names, numbering};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::read_private_field;
 
@@ -417,7 +417,9 @@ impl DraftBuilder<'_> {
         if !is_purchase || shipment.consignee != PartyRef::Party(self.workspace.party()) {
             return Ok(None);
         }
-        let mut articles = if_here(Articles::read(self.workspace, partner))?.unwrap_or_default().0;
+        let mut articles = if_on_this_device(Articles::read(self.workspace, partner))?
+            .unwrap_or_default()
+            .0;
         articles.retain(|(_, our_number)| our_number == ours);
         Ok(match articles.as_slice() {
             [(their_number, _)] => Some(their_number.clone()),

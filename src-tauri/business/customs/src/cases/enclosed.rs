@@ -18,7 +18,7 @@ use trade::orders::types::OrderTerms;
 use trade::papers::consignment::values::invoices_of;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::pieces::field_of;
 use workspace::records::private::{self, ENCLOSED_FIELD, read_private_field};
@@ -79,7 +79,7 @@ impl Enclosure {
 
     /// Adds the invoices if they depart from the orders' prices. One that also bills other orders stays private.
     fn add_invoices(&mut self, workspace: &Workspace, shipment: &Subject, orders: &[OrderView]) -> Result<()> {
-        let invoices = if_here(invoices_of(&workspace.pending(), shipment))?.unwrap_or_default();
+        let invoices = if_on_this_device(invoices_of(&workspace.pending(), shipment))?.unwrap_or_default();
         let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
         let departs = billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced));
         // Customs learn from the order whether an invoice is void, so an invoice without an order must be attached.

@@ -20,7 +20,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The length of the EU's TARIC code. Further digits are a member state's own.
 const TARIC_DIGITS: usize = 10;
@@ -92,7 +92,7 @@ impl Product {
             return Ok(self.view.hs.clone());
         };
         if let Some(tariff) = &view.tariff
-            && let Some(owner) = if_here(names::row(pending.workspace, &Subject::party(&owner)))?
+            && let Some(owner) = if_on_this_device(names::row(pending.workspace, &Subject::party(&owner)))?
             && owner.country.as_deref().is_some_and(is_eu_member)
         {
             return Ok(Some(tariff.chars().take(TARIC_DIGITS).collect()));
@@ -104,7 +104,7 @@ impl Product {
     pub(crate) fn china_tariff(&self, workspace: &Workspace) -> Result<Option<String>> {
         if let Some(tariff) = &self.view.tariff
             && let Some(owner) = self.view.subject.owner()
-            && let Some(owner) = if_here(names::row(workspace, &Subject::party(&owner)))?
+            && let Some(owner) = if_on_this_device(names::row(workspace, &Subject::party(&owner)))?
             && matches!(owner.country.as_deref(), Some("CN" | "HK" | "MO"))
         {
             return Ok(Some(tariff.clone()));
@@ -228,7 +228,7 @@ pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
 /// Builds the lines of a shipment to us from the goods that the supplier's file or our receipt has named.
 pub(super) fn lines_from_delivery(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
     // On a computer that lacks these details there are no lines, and the declarant is asked for the goods.
-    let sent = if_here(goods_of(pending.workspace, shipment))?;
+    let sent = if_on_this_device(goods_of(pending.workspace, shipment))?;
     lines_from_lots(pending, sent.unwrap_or_default())
 }
 
@@ -251,7 +251,7 @@ pub(super) fn add_advised_masses(lines: &mut [Goods], advised: &[AdvisedMass]) {
 
 /// Builds the lines of what has arrived, rejected goods included; none before our receipt.
 pub(super) fn lines_from_receipt(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
-    let arrived = if_here(arrived_goods(pending.workspace, shipment))?;
+    let arrived = if_on_this_device(arrived_goods(pending.workspace, shipment))?;
     lines_from_lots(pending, arrived.unwrap_or_default())
 }
 

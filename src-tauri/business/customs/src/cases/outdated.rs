@@ -33,7 +33,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::{names, shipments, timeline};
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::plan::Plan;
@@ -229,7 +229,7 @@ impl<'a> Filed<'a> {
     fn corrected_codes(&self) -> Result<BTreeSet<(String, [String; 2])>> {
         let mut codes = BTreeSet::new();
         for line in &self.view.declaration.lines {
-            let now = if_here(corrected_code(self.pending, &line.product, &line.tariff))?.flatten();
+            let now = if_on_this_device(corrected_code(self.pending, &line.product, &line.tariff))?.flatten();
             codes.extend(now.map(|now| (names::number_of(&line.product), [line.tariff.clone(), now])));
         }
         Ok(codes)
@@ -276,7 +276,7 @@ impl<'a> Filed<'a> {
             }
         }
         let declared = read_private_field::<Prices>(pending.workspace, &self.version.stored.record.id(), "values")?;
-        let now = if_here(values::of_goods(pending, &self.shipment, &orders, &held))?
+        let now = if_on_this_device(values::of_goods(pending, &self.shipment, &orders, &held))?
             .flatten()
             .and_then(|values| {
                 let goods: Option<i64> = held.keys().map(|product| values.products.get(product).copied()).sum();
@@ -322,7 +322,7 @@ impl<'a> Filed<'a> {
         if found == Differences::default() {
             return Ok(None);
         }
-        let settled = if_here(details::read(self.pending.workspace, &self.view.subject))?;
+        let settled = if_on_this_device(details::read(self.pending.workspace, &self.view.subject))?;
         let settled: Differences = settled.flatten().unwrap_or_default();
         found
             .quantities

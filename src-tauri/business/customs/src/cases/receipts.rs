@@ -21,7 +21,7 @@ use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The receipts of each filing, and those of them that await the user.
 pub(crate) const NAMESPACES: [&str; 2] = [ALL, OPEN];
@@ -93,7 +93,7 @@ fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<V
             let Ok(subject) = SubjectType::Filing.subject(&workspace.party(), &receipt.number) else {
                 return Ok(Vec::new());
             };
-            let view = if_here(find_filing(workspace, &subject))?;
+            let view = if_on_this_device(find_filing(workspace, &subject))?;
             let is_ours = view.is_some_and(|view| is_our_export(workspace, &view));
             Ok(if is_ours { vec![subject] } else { Vec::new() })
         }

@@ -27,12 +27,12 @@ const RECEIPTS: Layout = Layout {
 pub(super) fn namespaces() -> Vec<Shared> {
     let mut all = vec![
         LISTS,
-        Shared::new(CLEARANCES_NAMESPACE, EVERYONE).entered(),
+        Shared::new(CLEARANCES_NAMESPACE, EVERYONE).reporting_overwrites(),
         Shared::new(rule_files::NAMESPACE, EVERYONE)
-            .entered()
+            .reporting_overwrites()
             .with_layout(RULES),
-        Shared::new(units::STORE_NAMESPACE, EVERYONE).entered(),
-        Shared::new(ceb::NAMESPACE, SCOPE).entered(),
+        Shared::new(units::STORE_NAMESPACE, EVERYONE).reporting_overwrites(),
+        Shared::new(ceb::NAMESPACE, SCOPE).reporting_overwrites(),
     ];
     all.extend(receipts::NAMESPACES.map(|namespace| Shared::new(namespace, SCOPE).with_layout(RECEIPTS)));
     all

@@ -42,7 +42,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::private::read_private_field;
 
 /// The private field of an export filing that holds its [`DeclarationDetails`].
@@ -149,7 +149,7 @@ impl Cargo {
         let mut goods = goods::lines_from_packages(pending, subject, &shipment.packages)?;
         // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
         if !goods.is_empty()
-            && let Some(list) = if_here(trade::shipments::packing_list(workspace, subject))?
+            && let Some(list) = if_on_this_device(trade::shipments::packing_list(workspace, subject))?
         {
             let gross = list.with_pallets.gross_grams.map(|grams| Decimal::from_minor(grams, 3));
             waybill.gross = gross.or(waybill.gross);
@@ -157,7 +157,7 @@ impl Cargo {
         }
         if shipment.packages.is_empty() {
             goods = goods::lines_from_delivery(pending, subject)?;
-            let advised = if_here(advised_packing(workspace, subject))?.unwrap_or_default();
+            let advised = if_on_this_device(advised_packing(workspace, subject))?.unwrap_or_default();
             goods::add_advised_masses(&mut goods, &advised.masses);
             waybill.package_kind = advised.kind;
         }
@@ -170,7 +170,7 @@ impl Cargo {
         }
         let quantities = source::quantities(&goods);
         let values = match values::by_billed(enclosed.invoices(workspace, &orders)?.iter(), subject, &quantities)? {
-            None => if_here(values::of_goods(pending, subject, &orders, &quantities))?.flatten(),
+            None => if_on_this_device(values::of_goods(pending, subject, &orders, &quantities))?.flatten(),
             invoiced => invoiced,
         };
         set_packed_values(&mut documents.packed, values.as_ref(), &goods);
@@ -220,7 +220,8 @@ impl Cargo {
     fn revalue(&mut self, pending: &PendingView<'_>) -> Result<()> {
         let shipment = &self.shipment.subject;
         let quantities = source::quantities(&self.goods);
-        self.values = if_here(values::of_goods(pending, shipment, &self.shipment_orders, &quantities))?.flatten();
+        self.values =
+            if_on_this_device(values::of_goods(pending, shipment, &self.shipment_orders, &quantities))?.flatten();
         self.documents.certificates = goods_certificates(pending, &self.goods)?;
         Ok(())
     }
@@ -329,7 +330,7 @@ fn invoiced_discount(
     let mut discount = 0_i64;
     let mut invoices = enclosed.invoices(workspace, std::slice::from_ref(order))?;
     for invoice in &order.invoices {
-        let sheet = if_here(billing::query::read_invoice(&pending, &invoice.subject))?;
+        let sheet = if_on_this_device(billing::query::read_invoice(&pending, &invoice.subject))?;
         invoices.extend(sheet.filter(|sheet| !sheet.cancelled).and_then(|sheet| sheet.billed));
     }
     for billed in invoices {

@@ -45,7 +45,7 @@ impl Details for FirmDeclaration {
     const NAME: &'static str = "export_boxes";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
     // Two declarations may rightly differ, and each keeps its own boxes.
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Group(&[
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Group(&[
         ("boxes", Shape::FLAT),
         ("exits", Shape::Pairs(&Shape::FLAT)),
     ])));

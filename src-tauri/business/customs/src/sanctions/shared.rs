@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use workspace::firm_data::{EVERYONE, Entries, Layout, Shared};
 
 pub(crate) const LISTS: Shared = Shared::new(LISTS_NAMESPACE, EVERYONE)
-    .entered()
+    .reporting_overwrites()
     .with_layout(Layout { to_units, to_stored });
 
 fn to_units(mut stored: Entries) -> Result<Entries> {

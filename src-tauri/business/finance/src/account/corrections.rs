@@ -21,7 +21,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::subjects::main_subject;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
@@ -282,7 +282,7 @@ fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect
     } else {
         "consequence.account-held"
     };
-    let before = if_here(read(&workspace.without_plan()))?
+    let before = if_on_this_device(read(&workspace.without_plan()))?
         .map(|holder| holder.free)
         .unwrap_or_default();
     let currencies: BTreeSet<&String> = before.keys().chain(after.free.keys()).collect();

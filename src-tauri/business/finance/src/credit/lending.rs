@@ -22,7 +22,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SigningEffect;
 
 /// Stops a side from accepting a loan whose terms it cannot read, or whose instalments do not follow from them.
@@ -123,7 +123,7 @@ fn agreement_effects(
 
 fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Vec<SigningEffect>> {
     // The loan may be signed together with this step.
-    let Some(loan) = if_here(loan::read(&signing.workspace.pending(), &record.loan))? else {
+    let Some(loan) = if_on_this_device(loan::read(&signing.workspace.pending(), &record.loan))? else {
         return Ok(Vec::new());
     };
     let state = &loan.state;
@@ -181,7 +181,7 @@ fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> R
     if !record.whole {
         return Ok(effects);
     }
-    let balance = if_here(balance::read(&pending, finance))?.flatten();
+    let balance = if_on_this_device(balance::read(&pending, finance))?.flatten();
     let mut paid = None;
     if let Some(balance) = &balance
         && let Some(before) = balance.received
@@ -198,7 +198,7 @@ fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> R
 }
 
 fn repayment_effects(workspace: &Workspace, finance: &Subject) -> Result<Vec<SigningEffect>> {
-    let balance = if_here(balance::read(&workspace.pending(), finance))?.flatten();
+    let balance = if_on_this_device(balance::read(&workspace.pending(), finance))?.flatten();
     closing_effects(workspace, finance, balance, Some(0), "consequence.loan-repaid")
 }
 
@@ -244,7 +244,7 @@ fn payout_limit_effects(signing: &SigningContext<'_>, position: &Subject) -> Res
     if !signing.workspace.node.planned().is_empty() {
         return Ok(Vec::new());
     }
-    let Some(found) = if_here(figures::read(&signing.workspace.pending(), position))?.flatten() else {
+    let Some(found) = if_on_this_device(figures::read(&signing.workspace.pending(), position))?.flatten() else {
         return Ok(Vec::new());
     };
     let (Some((borrower, debtor)), Some(amount)) = (book::obligors(&found.view, signing.us), found.amount) else {

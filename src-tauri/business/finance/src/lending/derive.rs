@@ -68,7 +68,7 @@ impl DerivationHooks for Lending {
             guarantees::tasks::add(derivation, guarantee)?;
         }
         if let View::Finance(finance) = view {
-            derivation.or_mark(finance_tasks::add(derivation, finance))?;
+            derivation.or_mark_unreadable(finance_tasks::add(derivation, finance))?;
             if let Some(balance) = &figures.balance {
                 finance_tasks::note_balance(derivation, finance, balance)?;
             }

@@ -17,7 +17,7 @@ use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, SharedReads};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// Finds the concerns of many subjects. It remembers what it has read, so it must not outlive a call.
 pub struct Finder<'a> {
@@ -114,7 +114,7 @@ impl<'a> Finder<'a> {
         findings.merge(&facts.findings);
         facts.check_expiry(pending, goods, day, findings)?;
         if self.derivation.is_none() {
-            let read = || if_here(blocking::recalled_off_ledger(pending.workspace));
+            let read = || if_on_this_device(blocking::recalled_off_ledger(pending.workspace));
             let recalled = self.reads.get("recalled off the ledger", read)?;
             if let Some(recalled) = &*recalled {
                 facts.origins.check_notices(pending, goods, recalled, findings)?;
@@ -128,7 +128,9 @@ impl<'a> Finder<'a> {
     fn check_certificates(&self, goods: &Subject, usage: &Use, findings: &mut Findings) -> Result<()> {
         let pending = &self.pending;
         let assessed = self.reads.get(&format!("{goods} {usage:?}"), || {
-            let rules = self.reads.get("rules", || if_here(rules::load(pending.workspace)))?;
+            let rules = self
+                .reads
+                .get("rules", || if_on_this_device(rules::load(pending.workspace)))?;
             certificates::check(pending, Option::as_ref(&*rules), goods, usage)
         })?;
         findings.merge(&assessed);

@@ -23,7 +23,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The state of a subject, unless the reader lacks it or has only the copy of a grant that has ended.
 pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Arc<State>>> {
@@ -290,7 +290,9 @@ impl<'a> Scope<'a> {
     /// The lots from a supplier on another ledger, which has packed nothing on ours. The goods receipt names them, and
     /// until then the supplier's despatch advice.
     fn inbound_lots(&self, shipment: &Subject) -> Result<Vec<Subject>> {
-        let receipts = if_here(receipts::read(&self.pending, shipment))?.into_iter().flatten();
+        let receipts = if_on_this_device(receipts::read(&self.pending, shipment))?
+            .into_iter()
+            .flatten();
         let received: Vec<Subject> = receipts
             .flat_map(|receipt| receipt.lines)
             .map(|line| line.lot)
@@ -299,13 +301,15 @@ impl<'a> Scope<'a> {
             return Ok(received);
         }
         let workspace = self.pending.workspace;
-        Ok(if_here((workspace.systems.questions.advised_lots)(workspace, shipment))?.unwrap_or_default())
+        Ok(if_on_this_device((workspace.systems.questions.advised_lots)(workspace, shipment))?.unwrap_or_default())
     }
 
     /// A forwarder knows no lots, so its customer tells it of a recall of the cargo.
     fn add_stated_recall(&mut self, shipment: &Subject) -> Result<()> {
         let workspace = self.pending.workspace;
-        if let Some(hazard) = if_here((workspace.systems.questions.stated_recall)(workspace, shipment))?.flatten() {
+        if let Some(hazard) =
+            if_on_this_device((workspace.systems.questions.stated_recall)(workspace, shipment))?.flatten()
+        {
             let mut recall = super::findings::concern(&self.pending, ConcernKind::Recall, shipment, None)?;
             recall.hazard = Some(hazard);
             self.findings.add(recall);
@@ -333,7 +337,7 @@ impl<'a> Scope<'a> {
         let state = self.pending.state(shipment)?;
         if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.container.is_some()) {
             let questions = &self.pending.workspace.systems.questions;
-            let eta = if_here((questions.last_container_eta)(&self.pending, shipment))?.flatten();
+            let eta = if_on_this_device((questions.last_container_eta)(&self.pending, shipment))?.flatten();
             announced = announced.max(eta.map(days::day_of));
         }
         Ok(announced)

@@ -22,7 +22,7 @@ use workspace::query::days::day_of_event;
 use workspace::query::names::{display_name, number_of};
 use workspace::query::recalls::direct_recalls;
 use workspace::read_model;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
@@ -60,7 +60,7 @@ fn unreceived_stocks(correction: &Plan) -> Result<BTreeSet<Stock>> {
     for step in &correction.voided {
         if let Payload::GoodsReceived(count) = &step.payload {
             let former = receipts::read(&correction.before().pending(), &count.shipment);
-            for receipt in if_here(former)?.unwrap_or_default() {
+            for receipt in if_on_this_device(former)?.unwrap_or_default() {
                 for line in &receipt.lines {
                     stocks.insert(line.stock());
                 }

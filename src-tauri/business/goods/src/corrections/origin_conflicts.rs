@@ -15,7 +15,7 @@ use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::plan::Plan;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
@@ -51,7 +51,7 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState) {
 pub(crate) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
     let product = derivation.subject;
     if derivation.is_ours()
-        && let Some(usual) = if_here(origin::of_product(derivation.pending, product))?.flatten()
+        && let Some(usual) = if_on_this_device(origin::of_product(derivation.pending, product))?.flatten()
     {
         let mut all = vec![usual];
         all.extend(origin::other_origins(derivation.workspace, product)?);

@@ -15,7 +15,7 @@ use systems::shared::goods::LocalText;
 use systems::supply_chain::records::serial_id;
 use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Merge};
 
 /// A sheet is published in parts of this size, since a publication holds at most 16 KB.
@@ -190,7 +190,7 @@ pub(crate) fn unit_files(workspace: &Workspace, lot: &Subject) -> Result<BTreeMa
         let public = PublicSheet::read(workspace, lot)?;
         Ok(public.unit_files(lot, units::read_all(workspace, lot, public.sheet.nearest())?))
     };
-    Ok(if_here(read())?.unwrap_or_default())
+    Ok(if_on_this_device(read())?.unwrap_or_default())
 }
 
 /// The file among [`unit_files`] that would hold the unit with this serial number.
@@ -203,7 +203,7 @@ pub(crate) fn unit_file(workspace: &Workspace, lot: &Subject, serial: &str) -> R
         }
         Ok(PublicSheet::read(workspace, lot)?.unit_files(lot, units).remove(&group))
     };
-    Ok(if_here(read())?.flatten())
+    Ok(if_on_this_device(read())?.flatten())
 }
 
 /// The records that bring the publications of our product or lot up to date.

@@ -16,7 +16,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::LocalText;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::{Rows, Shape};
 
@@ -65,9 +65,9 @@ impl Details for StoredSheet {
                 ("values", Shape::Map(&Shape::Atomic)),
             ]),
         ),
-        ("supplied", Shape::Silent(&Shape::Atomic)),
-        ("units", Shape::Silent(&Shape::Atomic)),
-        ("unit_keys", Shape::Silent(&Shape::Atomic)),
+        ("supplied", Shape::WithoutConflictReport(&Shape::Atomic)),
+        ("units", Shape::WithoutConflictReport(&Shape::Atomic)),
+        ("unit_keys", Shape::WithoutConflictReport(&Shape::Atomic)),
     ]));
 }
 
@@ -173,7 +173,7 @@ pub(crate) fn missing_attributes(
     if goods.owner() != Some(workspace.party()) {
         return Ok(None);
     }
-    let Some(sheet) = if_here(Sheet::read(workspace, goods))? else {
+    let Some(sheet) = if_on_this_device(Sheet::read(workspace, goods))? else {
         return Ok(None);
     };
     let values = sheet.values(None);

@@ -31,9 +31,9 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     match kind {
         SubjectType::Lot => derive_lot(derivation),
         SubjectType::Product => {
-            derivation.or_mark(home::derive_product(derivation))?;
-            derivation.or_mark(conformity::home::derive(derivation))?;
-            derivation.or_mark(origin_conflicts::derive_product(derivation))?;
+            derivation.or_mark_unreadable(home::derive_product(derivation))?;
+            derivation.or_mark_unreadable(conformity::home::derive(derivation))?;
+            derivation.or_mark_unreadable(origin_conflicts::derive_product(derivation))?;
             derive_passport(derivation)
         }
         SubjectType::Shipment => packings::derive_shipment(derivation),
@@ -53,7 +53,7 @@ pub(super) fn lot_facts(records: Option<&LotRecords>) -> TradeFacts {
 
 fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { pending, subject, .. } = *derivation;
-    let read = derivation.or_mark(LotRecords::read(pending, subject))?;
+    let read = derivation.or_mark_unreadable(LotRecords::read(pending, subject))?;
     let records = read.as_ref().and_then(Option::as_ref);
     if read.is_some() {
         derivation.set_facts(lot_facts(records), None);
@@ -69,9 +69,9 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         stock::derive_lot(derivation, lot, records)?;
         origin_conflicts::derive_lot(derivation, lot);
     }
-    derivation.or_mark(crate::supply_chain::lot_identity::derive(derivation))?;
-    derivation.or_mark(serials::search::derive(derivation, lot))?;
-    derivation.or_mark(home::derive_lot(derivation, lot, records))?;
+    derivation.or_mark_unreadable(crate::supply_chain::lot_identity::derive(derivation))?;
+    derivation.or_mark_unreadable(serials::search::derive(derivation, lot))?;
+    derivation.or_mark_unreadable(home::derive_lot(derivation, lot, records))?;
     derive_passport(derivation)
 }
 

@@ -18,7 +18,7 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use workspace::destination::resolve_destination;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::review::sign_changes;
 
 /// Writes the requested passports. Other pages in the folder stay.
@@ -41,7 +41,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     }
     // The first publication saves the base URL. One that a colleague has saved may not have arrived here, which must
     // not hold up a recall.
-    let has_no_base_url = if_here(labels::address::base_url(workspace))? == Some(None);
+    let has_no_base_url = if_on_this_device(labels::address::base_url(workspace))? == Some(None);
     if has_no_base_url && !wanted.is_empty() {
         let change = labels::address::base_url_change(workspace, &base_url)?;
         sign_changes(workspace, Vec::from_iter(change))?;

@@ -19,7 +19,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::places::localised_name;
 use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
@@ -67,7 +67,7 @@ fn chosen(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<Subject>> {
 
 /// Whether a record of a chosen shipment was voided or corrected after a block.
 pub(super) fn is_corrected_since(workspace: &Workspace, goods: &Subject, height: u64) -> Result<bool> {
-    for shipment in if_here(chosen(workspace, goods))?.unwrap_or_default() {
+    for shipment in if_on_this_device(chosen(workspace, goods))?.unwrap_or_default() {
         let records = history::of_kinds(
             workspace,
             &shipment,
@@ -82,7 +82,7 @@ pub(super) fn is_corrected_since(workspace: &Workspace, goods: &Subject, height:
 
 /// Whether a chosen shipment has changed after a block.
 pub(super) fn has_moved_since(workspace: &Workspace, goods: &Subject, height: u64) -> Result<bool> {
-    for shipment in if_here(chosen(workspace, goods))?.unwrap_or_default() {
+    for shipment in if_on_this_device(chosen(workspace, goods))?.unwrap_or_default() {
         if workspace
             .node
             .entry(&shipment)?

@@ -48,7 +48,7 @@ use std::collections::BTreeSet;
 use systems::{HasSubjectType, SubjectType};
 use types::{PassportShipment, PassportStatus, PassportWitness};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::Declaration;
 use workspace::records::private::find_record;
 use workspace::records::submit::POLL_INTERVAL;
@@ -92,7 +92,8 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
 
 /// Whether a supplier has recalled the goods while we have not, so that their page would wrongly show no recall.
 pub(crate) fn lacks_suppliers_recall(workspace: &Workspace, goods: &Subject) -> Result<bool> {
-    let recalled = if_here((workspace.systems.questions.recalled_by_suppliers)(workspace))?.unwrap_or_default();
+    let recalled =
+        if_on_this_device((workspace.systems.questions.recalled_by_suppliers)(workspace))?.unwrap_or_default();
     let is_named = recalled.iter().any(|(named, _)| named == goods);
     Ok(is_named && published::open_recalls(workspace, goods, &[])?.is_empty())
 }
@@ -149,7 +150,7 @@ fn witnesses_of(workspace: &Workspace, lot: &Subject, shipments: &[PassportShipm
     sources.extend(shipments.iter().map(|shipment| shipment.subject.clone()));
     let mut found: Vec<PassportWitness> = Vec::new();
     for source in &sources {
-        for firm in if_here(witnesses::firms_of(workspace, source))?.unwrap_or_default() {
+        for firm in if_on_this_device(witnesses::firms_of(workspace, source))?.unwrap_or_default() {
             if found.iter().all(|known| known.firm != firm) {
                 found.push(PassportWitness {
                     name: workspace::query::names::display_name(workspace, &firm)?,

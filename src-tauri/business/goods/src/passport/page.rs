@@ -13,7 +13,7 @@ use serde::Serialize;
 use systems::projection::AttestedFacts;
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// What a passport page holds. The default is the page for an unknown label.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -93,7 +93,7 @@ impl PageData {
     pub(crate) fn of(workspace: &Workspace, goods: &Subject) -> Result<Self> {
         let (evidence, facts) = page_evidence(workspace, goods)?;
         let notices = notices::lacking(workspace, goods, &facts)?;
-        let base_url = if_here(labels::address::base_url(workspace))?.flatten();
+        let base_url = if_on_this_device(labels::address::base_url(workspace))?.flatten();
         let address = Address::of(workspace, goods)?;
         Ok(Self {
             evidence: Some(evidence),

@@ -22,7 +22,7 @@ use workspace::query::origins::nearest_origins;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls};
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The local store's namespace for the entries, by subject.
 pub(super) const ENTRIES: &str = "passport-pages";
@@ -153,7 +153,7 @@ impl Entry {
         }
         let mut has_changed = items.len() != self.items
             || self.height == 0
-            || if_here(supplied_serials::are_corrected(workspace, goods))? == Some(true)
+            || if_on_this_device(supplied_serials::are_corrected(workspace, goods))? == Some(true)
             || journey::is_corrected_since(workspace, goods, self.height)?;
         for subject in [Some(goods.clone()), own_product(workspace, goods)?].iter().flatten() {
             let entry = workspace.node.entry(subject)?;

@@ -28,7 +28,7 @@ use systems::{HasSubjectType, KindId, State, SubjectType};
 use types::{SerialCheck, SerialSource, SerialsPage, SeriesLine};
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{Declaration, DetailsReader};
 use workspace::signing::review;
@@ -84,7 +84,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
         subject: goods.clone(),
         is_digital_link: address.is_gs1(),
         gtin: address.gtin,
-        base_url: if_here(labels::address::base_url(workspace))?.flatten(),
+        base_url: if_on_this_device(labels::address::base_url(workspace))?.flatten(),
         hidden_codes: !secrets.is_empty(),
         series: Vec::new(),
         serials: 0,

@@ -12,7 +12,7 @@ use systems::view::Stage;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge, MergeRules, parse_merged};
 use workspace::records::merge::rows;
 use workspace::records::shape::{Rows, Shape};
@@ -100,7 +100,7 @@ pub(super) fn repeated_elsewhere(
     workspace.node.wait_for_views();
     for other in workspace.node.derived_from(lot)? {
         if other.is_a(SubjectType::Shipment) && other != *shipment {
-            let entered = if_here(shipped(workspace, &other))?.and_then(|mut by_lot| by_lot.remove(lot));
+            let entered = if_on_this_device(shipped(workspace, &other))?.and_then(|mut by_lot| by_lot.remove(lot));
             let repeated = entered.into_iter().flatten().find(|serial| serials.contains(serial));
             if let Some(serial) = repeated
                 && !names::row(workspace, &other)?.has_status(Stage::Cancelled)

@@ -21,7 +21,7 @@ use workspace::query::days::parse_day;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, DetailsReader, Merge, MergeRules};
 use workspace::records::shape::Shape;
 use workspace::signing::types::SigningEffect;
@@ -91,7 +91,9 @@ fn published_or_noted(pending: &PendingView<'_>, lot: &Subject) -> Result<Option
     }
     let reader = DetailsReader::sharing(pending)?;
     let noted = carton_key(pending.workspace, lot).and_then(|key| reader.read::<CartonExpiry>(&key));
-    Ok(if_here(noted)?.flatten().and_then(|noted| noted.day?.parse().ok()))
+    Ok(if_on_this_device(noted)?
+        .flatten()
+        .and_then(|noted| noted.day?.parse().ok()))
 }
 
 /// The record that gives a lot the typed date; `None` if that is its date already. An empty text removes the date.

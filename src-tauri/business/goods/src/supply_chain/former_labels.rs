@@ -35,7 +35,7 @@ pub struct FormerLabels {
 impl Details for FormerLabels {
     const NAME: &'static str = "former_labels";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Group(&[
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Group(&[
         ("owners", Shape::Set),
         ("gtins", Shape::Set),
         ("serials", Shape::Map(&Shape::SerialRuns)),

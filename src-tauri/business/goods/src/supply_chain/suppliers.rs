@@ -23,7 +23,7 @@ pub struct Deliveries(pub BTreeMap<String, Subject>);
 impl Details for Deliveries {
     const NAME: &'static str = "supplier_deliveries";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Map(&Shape::Atomic)));
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Map(&Shape::Atomic)));
 }
 
 impl Deliveries {

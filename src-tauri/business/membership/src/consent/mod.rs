@@ -19,7 +19,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::overwritten::void_with_figures;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{main_subject, topic};
 use workspace::signing::consent;
@@ -73,7 +73,7 @@ impl ReviewHooks for Consents {
         let effect = |party| party_effect(signing.workspace, code, &PartyRef::Party(party));
         let mut effects = party.into_iter().map(effect).collect::<Result<Vec<_>>>()?;
         if let Payload::ConsentAnswered(answer) = signing.payload {
-            let request = if_here(Request::read(&signing.workspace.pending(), &answer.request))?;
+            let request = if_on_this_device(Request::read(&signing.workspace.pending(), &answer.request))?;
             let number = request.map(|request| names::number_of(&request.asked.about));
             effects.extend(
                 number.map(|number| effect_message("consequence.consent-about", []).with_value("number", number)),

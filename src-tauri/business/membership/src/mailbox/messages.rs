@@ -186,7 +186,7 @@ impl DerivationHooks for UnreadMessages {
             for (subject, mut messages) in load(derivation.workspace, topic)? {
                 messages.retain(|message| message.unread);
                 if !messages.is_empty() && derivation.workspace.confirmed_state(&subject)?.is_some() {
-                    derivation.or_mark(add_tasks(derivation, &subject, &messages))?;
+                    derivation.or_mark_unreadable(add_tasks(derivation, &subject, &messages))?;
                 }
             }
         }

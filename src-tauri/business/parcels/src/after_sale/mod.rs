@@ -24,7 +24,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::Declaration;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
@@ -55,7 +55,7 @@ impl ReviewHooks for AfterSale {
         let Payload::Packed(packed) = signing.payload else {
             return Ok(Vec::new());
         };
-        Ok(if_here(wrong_goods::warnings(&signing.workspace.pending(), packed))?.unwrap_or_default())
+        Ok(if_on_this_device(wrong_goods::warnings(&signing.workspace.pending(), packed))?.unwrap_or_default())
     }
 }
 

@@ -17,7 +17,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, start_of, today};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
@@ -96,7 +96,7 @@ pub(super) fn set(workspace: &Workspace, days: u32) -> Result<ParcelRetention> {
 
 /// Erases what the saved period no longer covers.
 pub fn erase_expired(workspace: &Workspace) -> Result<()> {
-    let Some((days, head)) = if_here(saved(workspace))?.zip(workspace.node.head()) else {
+    let Some((days, head)) = if_on_this_device(saved(workspace))?.zip(workspace.node.head()) else {
         return Ok(());
     };
     // A clock that has jumped ahead must not erase consumers early, so it is trusted for at most a week beyond the

@@ -29,7 +29,7 @@ use workspace::query::days::{day_of, start_of};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::read_model::without_collecting;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
@@ -218,7 +218,8 @@ impl Plan {
     /// Explains a shortage of a product whose stock includes single items.
     fn mention_items(&mut self, run: &Run<'_>) -> Result<()> {
         for shortage in &mut self.report.shortages {
-            if if_here(items::are_held(&without_collecting(run.workspace), &shortage.product))? == Some(true) {
+            if if_on_this_device(items::are_held(&without_collecting(run.workspace), &shortage.product))? == Some(true)
+            {
                 shortage.text = run.text("parcel-batch.short-items", &[("shortage", shortage.text.as_str())]);
             }
         }

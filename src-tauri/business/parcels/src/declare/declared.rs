@@ -41,7 +41,7 @@ pub(super) const UNDECLARED_UNDER_WAY: Role =
 impl Details for ParcelDeclared {
     const NAME: &'static str = "parcel_declared";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::FLAT));
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::FLAT));
 }
 
 impl ParcelDeclared {

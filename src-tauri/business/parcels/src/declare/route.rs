@@ -18,7 +18,7 @@ use trade::consumers::types::ConsumerOrder;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// Country and start of the postcode of places outside the EU's VAT area (Directive 2006/112/EC, Article 6). Shops
 /// name some of them by a country code of their own.
@@ -193,7 +193,8 @@ pub(crate) fn packing_country<'a>(
 ) -> Result<String> {
     if is_in_eu(home) {
         // The packing records the country, so that a later change of our details does not alter what this parcel needs.
-        let usual = if_here(usual_dispatch_country(pending))?.filter(|country| country_name(country).is_some());
+        let usual =
+            if_on_this_device(usual_dispatch_country(pending))?.filter(|country| country_name(country).is_some());
         return Ok(usual.unwrap_or_else(|| home.to_owned()));
     }
     let warehouse = common_warehouse(lots, &|lot| eu_warehouse(pending, lot))?;

@@ -11,7 +11,7 @@ use trade::consumers::types::ParcelStatus::{
     self, Announced, AtPickupPoint, Damaged, Delivered, InTransit, Notice, OutForDelivery, Returned, Returning,
 };
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// Scans of one day come out of order, since sheets mix time zones and days without an hour.
 const SLACK_MILLIS: i64 = DAY_MILLIS * 3 / 4;
@@ -145,7 +145,7 @@ pub fn find<'a>(
     let mut conflicts = Vec::new();
     for (subject, reports) in by_order {
         let order = consumers::require(&pending, subject)?;
-        let Some(mut history) = if_here(History::read(&pending, &order, false))? else {
+        let Some(mut history) = if_on_this_device(History::read(&pending, &order, false))? else {
             continue;
         };
         let mut new_rows = Vec::new();

@@ -15,7 +15,7 @@ use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::private::read_private_field;
 
 /// The private field that holds a [`Label`], in each record that replaces a tracking number.
@@ -298,13 +298,13 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]
         return Ok(None);
     };
     // Most parcels have no such event, and reading an order costs more than its events.
-    let Some(history) = if_here(History::read_of(pending, subject, Some(shipment), false))? else {
+    let Some(history) = if_on_this_device(History::read_of(pending, subject, Some(shipment), false))? else {
         return Ok(None);
     };
     if history.standing().all(|entry| entry.status != ParcelStatus::Lost) {
         return Ok(None);
     }
-    let order = if_here(consumers::read(pending, subject))?.flatten();
+    let order = if_on_this_device(consumers::read(pending, subject))?.flatten();
     if order.is_none_or(|order| order.shipment.as_ref() != Some(shipment)) {
         return Ok(None);
     }

@@ -19,7 +19,7 @@ use workspace::hooks::traits::ReviewHooks;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SigningEffect;
 
 /// Compares what a record takes with the stock less the goods whose lot is unknown.
@@ -30,7 +30,7 @@ impl ReviewHooks for UnknownLotWarning {
         if !matches!(signing.payload, Payload::Packed(_) | Payload::Processed(_)) {
             return Ok(Vec::new());
         }
-        Ok(if_here(warnings(&signing.workspace.pending(), signing.payload))?.unwrap_or_default())
+        Ok(if_on_this_device(warnings(&signing.workspace.pending(), signing.payload))?.unwrap_or_default())
     }
 }
 

@@ -25,7 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{days, names, twins};
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 pub(super) const TYPES: &[SubjectType] = &[SubjectType::Order, SubjectType::Shipment];
 /// Our documents by each connected partner that they concern, the last derived first.
@@ -80,9 +80,9 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         super::notes::shared_on(workspace, derivation.subject)?;
         // A shipment's letter passes on what another partner has counted, data sheets and our statements.
         if derivation.subject.is_a(SubjectType::Shipment) {
-            if_here(ReportedCounts::read(workspace, derivation.subject))?;
-            if_here(crate::data_sheets::watch(derivation))?;
-            if_here(crate::statements::watch(derivation, partner))?;
+            if_on_this_device(ReportedCounts::read(workspace, derivation.subject))?;
+            if_on_this_device(crate::data_sheets::watch(derivation))?;
+            if_on_this_device(crate::statements::watch(derivation, partner))?;
         }
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending().state(derivation.subject)?.as_deref() {

@@ -14,7 +14,7 @@ use systems::{HasSubjectType, Payload, State};
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::traits::ReviewHooks;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::{ReviewRecord, SigningEffect};
 
 /// The other one of two sides, if we are one.
@@ -36,7 +36,7 @@ fn followers(workspace: &Workspace, row: &Row, is_invoiced: bool) -> Result<Vec<
         _ => None,
     };
     let mut firms = Vec::from_iter(side.filter(|_| is_invoiced || !documents::is_finished(row)));
-    for partner in if_here(Links::read(workspace, subject))?
+    for partner in if_on_this_device(Links::read(workspace, subject))?
         .unwrap_or_default()
         .by
         .into_keys()

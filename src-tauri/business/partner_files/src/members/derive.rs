@@ -16,7 +16,7 @@ use workspace::query::booking::Booking;
 use workspace::query::shipments::{FLAGGED, RECALLED};
 use workspace::query::{names, parties, recalls, twins};
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details;
 
 /// Our business with a partner, by the member that it has become. The data is the status.
@@ -52,7 +52,7 @@ fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> 
     };
     let theirs = as_first_known(workspace, theirs)?;
     let key = foreign_key(workspace, &format!("{partner} {theirs}"))?;
-    Ok(if_here(details::read::<Target>(workspace, &key))?
+    Ok(if_on_this_device(details::read::<Target>(workspace, &key))?
         .flatten()
         .map(|target| target.0))
 }
@@ -103,18 +103,18 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
     } = *derivation;
     let mut firms = sides(pending.state(subject)?.as_deref());
     if row.is_a(SubjectType::Shipment) && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
-        let links = if_here(Links::read(workspace, subject))?.unwrap_or_default();
+        let links = if_on_this_device(Links::read(workspace, subject))?.unwrap_or_default();
         if !links.by.is_empty() {
-            if !row.recalled && if_here(holds_recalled(workspace, subject, &links))? == Some(true) {
+            if !row.recalled && if_on_this_device(holds_recalled(workspace, subject, &links))? == Some(true) {
                 derivation.relate(FLAGGED, RECALLED);
             }
-            if_here(serial_search::derive(derivation))?;
-            if_here(bought_returns::derive(derivation, &links))?;
+            if_on_this_device(serial_search::derive(derivation))?;
+            if_on_this_device(bought_returns::derive(derivation, &links))?;
         }
         late_shipments::derive(derivation, &links)?;
         if let Some(State::Shipment(state)) = pending.state(subject)?.as_deref() {
             firms.extend(state.forwarder.clone());
-            if_here(super::bookings::derive(derivation, state))?;
+            if_on_this_device(super::bookings::derive(derivation, state))?;
         }
         firms.extend(links.by.keys().cloned().map(PartyRef::Partner));
     }
@@ -139,7 +139,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
 
 /// Lists a member's shipment that we forward as recalled, if its booking says so.
 fn derive_forwarded(derivation: &Derivation<'_>) -> Result<()> {
-    let stated = if_here(Booking::recall_stated_to_us(derivation.pending, derivation.subject))?;
+    let stated = if_on_this_device(Booking::recall_stated_to_us(derivation.pending, derivation.subject))?;
     if stated.flatten().is_some() && !derivation.row.recalled {
         derivation.relate(FLAGGED, RECALLED);
     }

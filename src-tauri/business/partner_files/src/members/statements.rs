@@ -19,7 +19,7 @@ use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::review::sign_changes;
 
 const TOPIC: &str = "supply-chain.witness";
@@ -137,9 +137,9 @@ impl DerivationHooks for Statements {
         if derivation.is_ours() {
             // Only members state anything about a lot by itself.
             if subject.is_a(SubjectType::Shipment) || workspace.is_alliance() {
-                if_here(witnesses::derive(derivation))?;
+                if_on_this_device(witnesses::derive(derivation))?;
             }
-        } else if let Some(draft) = if_here(Draft::of(derivation.pending, subject))?.flatten()
+        } else if let Some(draft) = if_on_this_device(Draft::of(derivation.pending, subject))?.flatten()
             && workspace
                 .local_store
                 .get_as::<Option<Hash>>(SENT_NAMESPACE, subject.as_str())?

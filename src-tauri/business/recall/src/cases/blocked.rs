@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
@@ -38,7 +38,7 @@ fn reached(workspace: &Workspace, notice: &Notice) -> Result<Matches> {
 /// The goods that a notice reaches and that nobody has released.
 pub(super) fn unreleased(workspace: &Workspace, notice: &Notice) -> Result<Matches> {
     let stored = details::read::<Released>(workspace, &foreign_key(workspace, &notice.id)?);
-    let Released(released) = if_here(stored)?.flatten().unwrap_or_default();
+    let Released(released) = if_on_this_device(stored)?.flatten().unwrap_or_default();
     let matches = reached(workspace, notice)?;
     Ok(Matches {
         same: &matches.same - &released,

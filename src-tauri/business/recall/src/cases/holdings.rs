@@ -13,7 +13,7 @@ use systems::{HasSubjectType, SubjectType};
 use trade::consumers;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The sums of valid quantities by unit, without zeros.
 pub(super) fn by_unit<'a>(quantities: impl IntoIterator<Item = &'a Quantity>) -> Vec<Quantity> {
@@ -124,7 +124,7 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
     let mut shipments = holder.lines.iter().filter_map(|line| line.shipment.as_ref());
     let is_on_ledger = shipments.all(|shipment| shipment.subject.is_a(SubjectType::Shipment));
     let shop = match holder_ref(&holder.id) {
-        Some(PartyRef::Partner(partner)) => if_here(consumers::shop(workspace, &partner))?.flatten(),
+        Some(PartyRef::Partner(partner)) => if_on_this_device(consumers::shop(workspace, &partner))?.flatten(),
         _ => None,
     };
     Ok(RecallHolding {

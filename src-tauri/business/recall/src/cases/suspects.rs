@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
@@ -45,7 +45,7 @@ pub(super) fn answer_id(case: &Case) -> &str {
 fn excluded(workspace: &Workspace, id: &str) -> Result<BTreeSet<Subject>> {
     let answers = receipts::versions::<Exclusion>(&workspace.pending(), &foreign_key(workspace, id)?);
     let mut lots = BTreeSet::new();
-    for answer in if_here(answers)?.unwrap_or_default() {
+    for answer in if_on_this_device(answers)?.unwrap_or_default() {
         if answer.excluded {
             lots.extend(answer.lots);
         } else {

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::{Hazard, RecallRemedy};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The codes of the messages `recall.risk.CODE` and `recall.reason.CODE`.
 pub(super) const RISKS: [(&str, Hazard); 8] = [
@@ -36,7 +36,7 @@ fn message(key: &str) -> LocalText {
 /// The terms to propose for each risk, with the contact of our last recall, or the one that our shops share.
 pub(crate) fn templates(workspace: &Workspace) -> Result<Vec<RecallTemplate>> {
     let last = recall_cases::all(workspace)?.pop();
-    let shops = if_here(trade::consumers::shops(workspace))?.unwrap_or_default();
+    let shops = if_on_this_device(trade::consumers::shops(workspace))?.unwrap_or_default();
     let mut of_shops = BTreeSet::from_iter(shops.into_iter().filter_map(|(_, shop)| shop.contact));
     let shared = if of_shops.len() == 1 {
         of_shops.pop_first()

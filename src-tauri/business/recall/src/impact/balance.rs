@@ -24,7 +24,7 @@ use systems::shared::goods::{PartyRef, Unit};
 use workspace::query::names;
 use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The goods of one lot in one shipment, or in its owner's stock.
 #[derive(Default)]
@@ -135,7 +135,7 @@ fn firm_of(snapshot: &Snapshot<'_>, who: &PartyRef) -> Result<PartyRef> {
 /// The firms from which we have bought a lot of ours: its maker, and the sender of its delivery.
 fn suppliers_of(snapshot: &Snapshot<'_>, pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<PartyRef>> {
     let mut found = Vec::from_iter(LotRecords::read(pending, lot)?.and_then(|records| records.maker));
-    if let Some(delivery) = if_here(receipts::delivery_of(pending, &Stock::new(lot, None)))?.flatten() {
+    if let Some(delivery) = if_on_this_device(receipts::delivery_of(pending, &Stock::new(lot, None)))?.flatten() {
         found.extend(snapshot.shipment(&delivery)?.map(|state| state.consignor));
     }
     found.iter().map(|who| firm_of(snapshot, who)).collect()

@@ -38,7 +38,7 @@ use systems::view::Row;
 use systems::{State, SubjectType};
 use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 fn number_of(subject: &Subject) -> String {
     Row::from_subject(subject).number
@@ -198,7 +198,7 @@ impl<'a> Report<'a> {
         // A shortage is a doubt unless it is deducted already, by the buyer's goods receipt or by ours.
         if row.discrepancy.is_some_and(|found| found.shortage)
             && !self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()))
-            && if_here(receipts::read(&self.pending, subject))?.is_none_or(|ours| ours.is_empty())
+            && if_on_this_device(receipts::read(&self.pending, subject))?.is_none_or(|ours| ours.is_empty())
         {
             self.gaps.insert((GapCode::Shortage, subject.clone()));
         }
@@ -208,9 +208,9 @@ impl<'a> Report<'a> {
             .unwrap_or_default();
         let first = state.container.clone();
         let orders = state.tells.iter().skip(state.held.len());
-        let sheets = orders
-            .clone()
-            .filter_map(|order| if_here(trade::orders::query::order_sheet(self.snapshot.workspace, order)).transpose());
+        let sheets = orders.clone().filter_map(|order| {
+            if_on_this_device(trade::orders::query::order_sheet(self.snapshot.workspace, order)).transpose()
+        });
         let sheets = sheets.collect::<Result<Vec<_>>>()?.into_iter();
         // The letter goes to the consignee, who must not learn another buyer's reference.
         let references = sheets

@@ -31,7 +31,7 @@ use systems::shared::state_parts::StoredPlace;
 use systems::view::RowFilter;
 use systems::{HasSubjectType, State, SubjectType};
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The goods with which a recall starts.
 #[derive(Default)]
@@ -77,7 +77,7 @@ impl Arrival {
     fn of_shipment(snapshot: &Snapshot<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<Self> {
         let pending = snapshot.pending.clone();
         let mut days = Vec::from_iter(snapshot.delivered_on(subject, shipment)?);
-        for receipt in if_here(receipts::read(&pending, subject))?.unwrap_or_default() {
+        for receipt in if_on_this_device(receipts::read(&pending, subject))?.unwrap_or_default() {
             days.push(booking_day(&receipt.at));
         }
         Ok(Self {
@@ -89,7 +89,7 @@ impl Arrival {
     /// The arrival of a lot that we created from a goods receipt or a supplier's file. No packing names such a lot.
     fn of_bought_lot(snapshot: &Snapshot<'_>, lot: &Subject) -> Result<Option<Self>> {
         let pending = snapshot.pending.clone();
-        if let Some(subject) = if_here(receipts::delivery_of(&pending, &Stock::new(lot, None)))?.flatten()
+        if let Some(subject) = if_on_this_device(receipts::delivery_of(&pending, &Stock::new(lot, None)))?.flatten()
             && let Some(shipment) = snapshot.shipment(&subject)?
         {
             return Self::of_shipment(snapshot, &subject, &shipment).map(Some);

@@ -14,7 +14,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::query::days::day_of_event;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SigningEffect;
 
 /// Why a container cannot be delivered, the gravest reason first.
@@ -57,7 +57,7 @@ fn obstacles(freight: &Freight, shipment: &Subject) -> BTreeMap<Obstacle, Vec<St
 
 /// The containers that are rolled, at sea or held while others of their shipment have come.
 pub fn containers_behind(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<String>> {
-    let freight = if_here(Freight::read(pending, shipment))?.unwrap_or_default();
+    let freight = if_on_this_device(Freight::read(pending, shipment))?.unwrap_or_default();
     let mut found = obstacles(&freight, shipment);
     found.retain(|obstacle, _| matches!(obstacle, Obstacle::Rolled | Obstacle::UnderWay | Obstacle::Held));
     let behind = Vec::from_iter(found.into_values().flatten());
@@ -117,7 +117,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     let Payload::Delivered(delivered) = signing.payload else {
         return Ok(Vec::new());
     };
-    let freight = if_here(Freight::read(&signing.workspace.pending(), &delivered.shipment))?;
+    let freight = if_on_this_device(Freight::read(&signing.workspace.pending(), &delivered.shipment))?;
     let found = obstacles(&freight.unwrap_or_default(), &delivered.shipment);
     let warnings = found.into_iter().map(|(obstacle, containers)| {
         let code = match obstacle {

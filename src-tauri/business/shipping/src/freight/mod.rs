@@ -20,7 +20,7 @@ use trade::shipments::packing_list;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::timeline::DecodedRecord;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The private fields of a shipment's plan, with the dangerous goods of its packing. Other subjects have none.
 pub fn stated(
@@ -32,7 +32,7 @@ pub fn stated(
         return Ok(BTreeMap::new());
     }
     let fields = PlanFields::read(pending.workspace, records)?;
-    let list = if_here(packing_list(pending.workspace, subject))?.unwrap_or_default();
+    let list = if_on_this_device(packing_list(pending.workspace, subject))?.unwrap_or_default();
     let dangerous = dangerous_goods::on_board(pending, &list, &fields)?;
     let mut stated = fields.all().clone();
     stated.insert("dangerous_goods".to_owned(), dangerous.join(dangerous_goods::SEPARATOR));

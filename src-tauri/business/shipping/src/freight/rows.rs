@@ -8,7 +8,7 @@ use systems::shared::state_parts::StoredPlace;
 use systems::view::{Row, Stage};
 use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
-use workspace::reads::{if_here, or_mark_row};
+use workspace::reads::{if_on_this_device, or_mark_row_unreadable};
 
 impl Freight {
     /// Reads the freight of a board row, and completes the row with it. A row that cannot be read is marked.
@@ -16,7 +16,7 @@ impl Freight {
         if row.transport.is_none() {
             return Ok(None);
         }
-        let freight = or_mark_row(Self::read(pending, &row.subject).map(Some), row)?;
+        let freight = or_mark_row_unreadable(Self::read(pending, &row.subject).map(Some), row)?;
         if let Some(freight) = &freight {
             freight.show_in(row);
             freight.end_delay_of(row);
@@ -54,7 +54,7 @@ impl Freight {
 
 /// A row whose sealed details are still on their way keeps only its stage.
 fn show_if_here(pending: &PendingView<'_>, row: &mut Row) -> Result<Option<Freight>> {
-    let freight = or_mark_row(if_here(Freight::read(pending, &row.subject)), row)?;
+    let freight = or_mark_row_unreadable(if_on_this_device(Freight::read(pending, &row.subject)), row)?;
     Ok(freight.inspect(|freight| freight.show_in(row)))
 }
 

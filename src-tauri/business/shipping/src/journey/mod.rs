@@ -37,7 +37,7 @@ use workspace::local::import_history::is_undone;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::signed_history;
-use workspace::reads::{Lookups, if_here};
+use workspace::reads::{Lookups, if_on_this_device};
 use workspace::records::details::DetailsReader;
 
 /// Characters kept of a source's own words.
@@ -126,7 +126,7 @@ impl Journey {
         let (State::Shipment(state), Some(plan)) = (&*found.entry.state, plan) else {
             return Ok(None);
         };
-        let log = if_here(reader.read::<StatusLog>(subject))?;
+        let log = if_on_this_device(reader.read::<StatusLog>(subject))?;
         let mut others = Lookups::run(|lookups| {
             systems::access::participants(subject, &found.entry.state, &|other: &Subject| {
                 lookups.value(pending.state(other))

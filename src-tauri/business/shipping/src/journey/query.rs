@@ -14,7 +14,7 @@ use systems::logistics::records::ExceptionCode;
 use systems::shared::goods::PartyRef;
 use workspace::query::names;
 use workspace::query::timeline::DecodedRecord;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::DetailsReader;
 
 /// Our log of a shipment merged with those of `others`, oldest first.
@@ -33,7 +33,7 @@ pub(super) fn shared_reports(
     let mut reports = Vec::new();
     for party in others {
         // Theirs may still be on the way.
-        let theirs = if_here(reader.read_of::<StatusLog>(&party, shipment))?.flatten();
+        let theirs = if_on_this_device(reader.read_of::<StatusLog>(&party, shipment))?.flatten();
         let Some(log) = theirs else { continue };
         // The firm is shown as the source, since the name of its file or feed would tell us nothing.
         let firm = any_language(&names::party_name(reader.workspace, &party)?).to_owned();

@@ -20,7 +20,7 @@ use systems::shared::goods::{EventTime, Place};
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 
@@ -68,7 +68,7 @@ pub struct ReportedCounts(pub BTreeMap<String, CountedPackages>);
 impl Details for ReportedCounts {
     const NAME: &'static str = "reported_counts";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Map(&Shape::Atomic)));
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Map(&Shape::Atomic)));
 }
 
 impl ReportedCounts {
@@ -139,7 +139,7 @@ pub(crate) fn final_count(
     let consignee = names::id_of(&view.consignee);
     let signed = final_receipt(view, receipts(workspace, shipment)?);
     let signed = signed.map(|signed| CountedPackages::of(&signed.receipt, signed.party == consignee));
-    let reported = if_here(ReportedCounts::read(workspace, shipment))?.and_then(ReportedCounts::into_final);
+    let reported = if_on_this_device(ReportedCounts::read(workspace, shipment))?.and_then(ReportedCounts::into_final);
     let counts = reported.map(|(_, count)| count).into_iter().chain(signed);
     Ok(counts.max_by_key(CountedPackages::precedence))
 }

@@ -13,7 +13,7 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::shipments::shipment_view;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, DetailsReader, Merge, MergeRules};
 use workspace::records::merge::rows;
 use workspace::records::private::read_private_field;
@@ -95,7 +95,7 @@ pub(crate) fn pallets(workspace: &Workspace, shipment: &Subject) -> Result<Vec<R
     for party in details::other_parties(workspace, shipment)? {
         // What a firm shared before we became a party never reaches us.
         if found.is_none() {
-            found = if_here(reader.read_of(&party, shipment))?.flatten();
+            found = if_on_this_device(reader.read_of(&party, shipment))?.flatten();
         }
     }
     let mut pallets = found.unwrap_or_default().pallets;

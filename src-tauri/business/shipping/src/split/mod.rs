@@ -28,7 +28,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details, DetailsReader};
 use workspace::signing::plan::{self, Plan};
@@ -359,11 +359,11 @@ fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject),
 
 /// Takes out of a job sheet's row what was split off its shipment, if the row still lists it.
 pub fn without_split_off(pending: &PendingView<'_>, shipment: &Subject, plan: &mut ShipmentPlanned) -> Result<()> {
-    let log = if_here(DetailsReader::sharing(pending)?.read::<StatusLog>(shipment))?.flatten();
+    let log = if_on_this_device(DetailsReader::sharing(pending)?.read::<StatusLog>(shipment))?.flatten();
     if log.is_none_or(|log| log.split_into.is_empty()) {
         return Ok(());
     }
-    let Some(journey) = if_here(Journey::load_for_change(pending.workspace, shipment))? else {
+    let Some(journey) = if_on_this_device(Journey::load_for_change(pending.workspace, shipment))? else {
         return Ok(());
     };
     let splits = &journey.log.split_into;

@@ -14,7 +14,7 @@ use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::{Row, Stage};
 use workspace::query::pending::PendingView;
-use workspace::reads::{Lookups, if_here, or_mark_row};
+use workspace::reads::{Lookups, if_on_this_device, or_mark_row_unreadable};
 use workspace::records::details::DetailsReader;
 
 /// Where a shipment was last reported, if that is not where it last moved.
@@ -54,7 +54,7 @@ impl<'a> Positions<'a> {
             lookups.value(pending.state(other))
         });
         others.remove(&pending.workspace.party());
-        let reports = lookups.value(if_here(read_logs(
+        let reports = lookups.value(if_on_this_device(read_logs(
             &self.details,
             shipment,
             others.into_iter().collect(),
@@ -95,7 +95,7 @@ impl<'a> Positions<'a> {
         if !is_travelling(row) {
             return Ok(None);
         }
-        let position = or_mark_row(self.of(&row.subject), row)?;
+        let position = or_mark_row_unreadable(self.of(&row.subject), row)?;
         if let Some(position) = &position {
             row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
         }

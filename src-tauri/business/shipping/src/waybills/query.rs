@@ -21,7 +21,7 @@ use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::plan_fields::{JOB_NUMBER, Measures, PackedContainer, PlanFields};
 use workspace::query::view_types::View;
 use workspace::query::{names, views};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// What the orders and packing list say of a shipment. A job that we only forward is described by its cargo alone,
 /// unless it has been packed.
@@ -74,7 +74,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
     });
     let count = outcome::final_count(workspace, shipment, &view)?;
     // A log that is still on its way from another device must not stop a document.
-    let freight = if_here(Freight::of(pending, shipment, &found, &fields))?.unwrap_or_default();
+    let freight = if_on_this_device(Freight::of(pending, shipment, &found, &fields))?.unwrap_or_default();
     Ok(Waybill {
         freight,
         consignor: trade::orders::letterhead::letterhead(workspace, &view.consignor, None)?,

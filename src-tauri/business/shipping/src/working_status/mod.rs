@@ -19,7 +19,7 @@ use systems::shared::working_status::{Lateness, WorkingStatus};
 use systems::view::Stage;
 use trade::consumers;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 pub(crate) const BACK_IN_TERMINAL: &str = "back-in-terminal";
 pub(crate) const AT_PLACE: &str = "at-place";
@@ -153,7 +153,7 @@ pub(crate) fn of_parcel(
     if !consumers::is_shop_subject(pending, shipment)? {
         return Ok(None);
     }
-    let order = if_here(consumers::read(pending, order))?.flatten();
+    let order = if_on_this_device(consumers::read(pending, order))?.flatten();
     let own = order.filter(|order| order.shipment.as_ref() == Some(shipment));
     Ok(own.map(|order| named("states", order.stage.name())))
 }

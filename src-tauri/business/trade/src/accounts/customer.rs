@@ -28,7 +28,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::{days, names, twins};
 use workspace::read_model::roles::{BOUGHT_FROM, SOLD_TO};
 use workspace::read_model::{self, Role};
-use workspace::reads::{if_here, is_unreadable, or_mark_row};
+use workspace::reads::{if_on_this_device, is_unreadable, or_mark_row_unreadable};
 
 /// Rows of one page.
 const MAX_PAGE_ROWS: u32 = 500;
@@ -186,7 +186,7 @@ fn read_orders(pending: &PendingView<'_>, page: &[Related]) -> Result<Vec<Custom
         .node
         .with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
     let orders = page.iter().zip(rows).map(|(order, mut row)| {
-        let balance = or_mark_row(balance_of(pending, &order.subject), &mut row)?;
+        let balance = or_mark_row_unreadable(balance_of(pending, &order.subject), &mut row)?;
         Ok(CustomerOrder { row, balance })
     });
     orders.collect()
@@ -205,7 +205,7 @@ fn read_payment(pending: &PendingView<'_>, related: &Related) -> Result<Option<C
         SubjectType::Order => {
             balance_of(pending, subject)?.and_then(|balance| Some((balance.currency, pick(balance.deposits)?)))
         }
-        SubjectType::Invoice => if_here(read_invoice(pending, subject))?
+        SubjectType::Invoice => if_on_this_device(read_invoice(pending, subject))?
             .and_then(|sheet| Some((sheet.balance?.currency, pick(sheet.payments)?))),
         _ => account_payments(pending, subject)?.0.into_iter().nth(position),
     };
@@ -256,7 +256,7 @@ pub fn customer_account(workspace: &Workspace, customer: &Subject, pages: Accoun
         .total
         .max(saturating_u32(damaged as u64));
     let invoices = read_each(&invoiced.rows, &mut incomplete, |invoice| {
-        if_here(read_invoice(&pending, &invoice.subject).map(without_lines))
+        if_on_this_device(read_invoice(&pending, &invoice.subject).map(without_lines))
     })?;
     let payments = read_each(&received.rows, &mut incomplete, |payment| {
         read_payment(&pending, payment)

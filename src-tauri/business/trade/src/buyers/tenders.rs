@@ -22,7 +22,7 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::review::review_changes;
@@ -67,7 +67,7 @@ pub(crate) fn orders(workspace: &Workspace, tender: &Subject) -> Result<Vec<Tend
     let mut found = Vec::new();
     for subject in subjects {
         // The parts of a large order may not have arrived yet.
-        let (Some(sheet), Some(firm)) = (if_here(order_sheet(workspace, &subject))?, subject.owner()) else {
+        let (Some(sheet), Some(firm)) = (if_on_this_device(order_sheet(workspace, &subject))?, subject.owner()) else {
             continue;
         };
         found.push(TenderOrder {

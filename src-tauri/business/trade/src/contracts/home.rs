@@ -71,7 +71,7 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
     };
     // An order that cannot be read hides no claim.
     let book = derivation
-        .or_mark(OrderBook::find(derivation.pending, &view.order))?
+        .or_mark_unreadable(OrderBook::find(derivation.pending, &view.order))?
         .flatten();
     let mut value = None;
     let mut claimed = Vec::new();

@@ -19,7 +19,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
@@ -222,7 +222,7 @@ fn explain(workspace: &Workspace, void: &Replaced, replacement: Option<Replaced>
         }));
     }
     if is_invoice {
-        effects.extend(if_here(goods_issue::staying(workspace, &void.invoice))?.unwrap_or_default());
+        effects.extend(if_on_this_device(goods_issue::staying(workspace, &void.invoice))?.unwrap_or_default());
     }
     if is_invoice && sheet.payments.iter().any(|payment| !payment.confirmed) {
         effects.push(about("consequence.invoice-reported"));

@@ -292,10 +292,10 @@ impl Sale<'_> {
             return Ok(false);
         };
         let book = OrderBook::derived(derivation, view, &found.records)?;
-        derivation.or_mark(unpacked::derive_order(derivation, &book))?;
+        derivation.or_mark_unreadable(unpacked::derive_order(derivation, &book))?;
         let balance = order_balance(derivation.pending, &book)?;
         let left = Outstanding::of_sale(derivation.workspace, derivation.row, view, balance.as_ref());
-        if let Some(left) = derivation.or_mark(left)? {
+        if let Some(left) = derivation.or_mark_unreadable(left)? {
             left.derive(derivation, view);
         }
         repacked::remind(derivation, &book)?;
@@ -375,7 +375,7 @@ fn remind_of_credit(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()>
 
 /// An invoice whose balance cannot be read is late by its signed due date.
 fn list_invoice(derivation: &Derivation<'_>) -> Result<()> {
-    let is_in_time = derivation.or_mark(derive_invoice(derivation))? == Some(true);
+    let is_in_time = derivation.or_mark_unreadable(derive_invoice(derivation))? == Some(true);
     if derivation.is_late_by_row() && !is_in_time {
         derivation.relate_ranked(INVOICE_CHIP, "late", 0, None);
     }
@@ -400,7 +400,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<bool> {
         match &sheet {
             Ok(sheet) => {
                 sale.add_invoice(view, sheet);
-                derivation.or_mark(sale.warn_of_forwarded(sheet))?;
+                derivation.or_mark_unreadable(sale.warn_of_forwarded(sheet))?;
             }
             Err(_) => {
                 sale.post(RECEIVABLE, "", None, &[EntryKind::Invoice.summary(None)]);
@@ -409,7 +409,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<bool> {
         }
     }
     let sheet = sheet?;
-    derivation.or_mark(unpacked::derive_invoice(derivation, &sheet))?;
+    derivation.or_mark_unreadable(unpacked::derive_invoice(derivation, &sheet))?;
     if derivation.is_ours() && !sheet.entries.is_empty() {
         super::net_sales::derive(derivation, &sheet)?;
     }
@@ -432,7 +432,7 @@ fn derive_money_on_account(derivation: &Derivation<'_>) -> Result<()> {
         derivation,
         buyer: derivation.subject.clone(),
     };
-    let found = derivation.or_mark(account_payments(derivation.pending, derivation.subject))?;
+    let found = derivation.or_mark_unreadable(account_payments(derivation.pending, derivation.subject))?;
     let (lines, is_incomplete) = found.unwrap_or((Vec::new(), true));
     for (currency, line) in &lines {
         sale.post(
@@ -460,7 +460,7 @@ fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     let sale = Sale { derivation, buyer };
-    if derivation.or_mark(sale.add_order())? != Some(true) {
+    if derivation.or_mark_unreadable(sale.add_order())? != Some(true) {
         derivation.relate(INCOMPLETE_SALE, sale.buyer.as_str());
     }
     Ok(())

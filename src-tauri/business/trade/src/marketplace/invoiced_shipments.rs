@@ -6,7 +6,7 @@ use base::error::Result;
 use ledger::Subject;
 use systems::view::OrderView;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The shipments that the invoice does not name. Empty unless we can read its lines and the named shipments hold all
 /// the billed goods, because otherwise any shipment may bring the rest.
@@ -14,13 +14,13 @@ pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -
     if order.shipments.len() < 2 {
         return Ok(Vec::new());
     }
-    let sheet = if_here(read_invoice(pending, invoice))?;
+    let sheet = if_on_this_device(read_invoice(pending, invoice))?;
     let part = sheet.and_then(|sheet| sheet.billed?.part_of(&order.subject));
     let Some(part) = part.filter(|part| !part.shipments.is_empty()) else {
         return Ok(Vec::new());
     };
     let mut order = order.clone();
-    if if_here(fill_packed_quantities(pending.workspace, &mut order))?.is_none() {
+    if if_on_this_device(fill_packed_quantities(pending.workspace, &mut order))?.is_none() {
         return Ok(Vec::new());
     }
     let (named, others): (Vec<_>, Vec<_>) = order

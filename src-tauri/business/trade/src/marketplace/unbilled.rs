@@ -20,7 +20,7 @@ use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::reads::{if_here, is_unreadable};
+use workspace::reads::{if_on_this_device, is_unreadable};
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
@@ -100,7 +100,7 @@ pub(super) fn awaits_invoice(
     if !has_unbilled_goods(pending, &*book()?, is_dormant)? {
         return Ok(false);
     }
-    let dismissal = if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&view.subject))?;
+    let dismissal = if_on_this_device(DetailsReader::sharing(pending)?.read::<Dismissal>(&view.subject))?;
     Ok(dismissal.flatten() != Some(Dismissal::of(view)))
 }
 

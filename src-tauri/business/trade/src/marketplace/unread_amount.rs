@@ -15,7 +15,7 @@ use systems::shared::money::{Money, Prices};
 use workspace::hooks::effects::{effect_message, load_order};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::private::{self, read_private_field};
 use workspace::signing::types::SigningEffect;
 
@@ -51,7 +51,7 @@ pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payloa
     let of_invoice = |invoice: &Subject| -> Result<Option<bool>> {
         // A lender is never sent the invoice's balance.
         let us = Some(workspace.party().to_string());
-        let sheet = if_here(read_invoice(&pending, invoice))?.filter(|sheet| sheet.lender != us);
+        let sheet = if_on_this_device(read_invoice(&pending, invoice))?.filter(|sheet| sheet.lender != us);
         Ok(sheet.and_then(|sheet| sheet.is_incomplete))
     };
     let is_incomplete = match payload {

@@ -10,7 +10,7 @@ use systems::view::PartyView;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{amendment, names};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// A firm's letterhead as of the time a document was issued, or as it is now. An address or VAT number
 /// that was added since is shown.
@@ -40,7 +40,7 @@ pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -
         address: then.address.or(current.address),
         country: then.country,
         identifiers: then.identifiers,
-        tax_number: if_here(customer_terms(workspace, who))?
+        tax_number: if_on_this_device(customer_terms(workspace, who))?
             .flatten()
             .and_then(|terms| terms.tax_number),
     })

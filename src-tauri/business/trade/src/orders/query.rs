@@ -24,7 +24,7 @@ use workspace::query::days::signed_at;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{names, parties, views};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::{printed_note, readable_fields};
 use workspace::records::shape::{Rows, Shape};
@@ -237,7 +237,7 @@ fn sheet_lines(
             stated.or_else(|| UnitPrice::from_amount(amount, &line.ordered, &prices.currency))
         });
         lines.push(OrderSheetLine {
-            our_number: if_here(our_number(&pending, &product))?.flatten(),
+            our_number: if_on_this_device(our_number(&pending, &product))?.flatten(),
             product,
             number: row.number,
             name: row.name,

@@ -27,7 +27,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::names::{self, number_of};
 use workspace::query::shipments::shipment_view;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::read as read_details;
 
 /// Shipments that are searched for one to continue from.
@@ -154,7 +154,7 @@ fn order_names(workspace: &Workspace, orders: &[Subject]) -> Result<OrderNames> 
     let mut references = Vec::new();
     let mut numbers = Vec::new();
     for order in orders {
-        let sheet = if_here(order_sheet(workspace, order))?;
+        let sheet = if_on_this_device(order_sheet(workspace, order))?;
         references.push(
             sheet
                 .and_then(|sheet| sheet.terms.reference)
@@ -235,13 +235,13 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
     let Some((shipment, view)) = to_customer else {
         return Ok(());
     };
-    let details = if_here(read_packing(workspace, shipment, view))?.unwrap_or_default();
+    let details = if_on_this_device(read_packing(workspace, shipment, view))?.unwrap_or_default();
     draft.input.pallets = details.pallets.map(|pallets| Pallets { count: 0, ..pallets });
     let Some(mut marks) = details.marks_text() else {
         return Ok(());
     };
     let earlier = orders_of(workspace, shipment)?;
-    let inherited: Option<InheritedMarks> = if_here(read_details(workspace, shipment))?.flatten();
+    let inherited: Option<InheritedMarks> = if_on_this_device(read_details(workspace, shipment))?.flatten();
     // Such marks may name another customer or order, and nothing says in which words, so the standard marks stay.
     let has_no_order_to_name = order.is_none() && !earlier.is_empty();
     let is_inherited = inherited.is_some_and(|inherited| inherited.0 == details.marks);

@@ -36,7 +36,7 @@ use systems::shared::stock::uses;
 use target::Target;
 use types::{PackingDraft, PackingInput, PackingPreview, PackingReview, StockDraw};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{Change, Declaration};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Correcting;
@@ -146,7 +146,7 @@ pub(crate) fn review(
 ) -> Result<PackingReview> {
     let (mut target, packing) = read_valid(workspace, input)?;
     if corrects.is_some() && target.existing.is_some() {
-        target.corrected = if_here(shipments::packing_list(workspace, &target.subject))?;
+        target.corrected = if_on_this_device(shipments::packing_list(workspace, &target.subject))?;
     }
     let (planned, mut review) = match corrects {
         Some(corrects) if repack::is_needed(workspace, &target, input, &packing)? => {

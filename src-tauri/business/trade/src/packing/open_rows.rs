@@ -12,7 +12,7 @@ use base::sort::IndirectSort;
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::DetailsReader;
 
 /// Open goods that go into cartons of one size. Both are in millionths.
@@ -72,13 +72,13 @@ pub(super) fn open_rows(workspace: &Workspace, target: &Target, goods: &[GoodsTo
     let reader = DetailsReader::new(workspace)?;
     let mut rows = Vec::new();
     for order in &target.orders {
-        let sheet = if_here(order_sheet(workspace, &order.subject))?;
+        let sheet = if_on_this_device(order_sheet(workspace, &order.subject))?;
         let agreed = sheet.map(|sheet| sheet.agreed.lines).unwrap_or_default();
         for line in target.open_lines(workspace, order)? {
             let Some(known) = goods.iter().find(|known| known.product == line.product) else {
                 continue;
             };
-            let usual = match if_here(reader.read::<UsualPacking>(&line.product))?.flatten() {
+            let usual = match if_on_this_device(reader.read::<UsualPacking>(&line.product))?.flatten() {
                 None => stated::carton(&pending, &line.product)?,
                 usual => usual,
             };

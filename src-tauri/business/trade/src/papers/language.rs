@@ -11,7 +11,7 @@ use systems::shared::goods::PartyRef;
 use workspace::firm_data::namespaces::DOCUMENT_LANGUAGE;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::{if_here, preference};
+use workspace::reads::{if_on_this_device, preference};
 
 #[derive(Serialize, Deserialize)]
 struct Choice {
@@ -59,7 +59,7 @@ pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment) -> Resu
 /// The one language for a document that belongs to no order, such as a statement of account.
 pub fn for_partner(workspace: &Workspace, partner: &PartyRef) -> Result<String> {
     let stored: Option<Choice> = preference(&workspace.local_store, DOCUMENT_LANGUAGE, &names::id_of(partner))?;
-    let agreed = if_here(customer_terms(workspace, partner))?.flatten();
+    let agreed = if_on_this_device(customer_terms(workspace, partner))?.flatten();
     let languages = stored
         .map(|choice| choice.language)
         .or(agreed.and_then(|terms| terms.language));

@@ -17,7 +17,7 @@ use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::private::printed_note;
 
 /// What a subject has by its type.
@@ -167,7 +167,7 @@ fn of_invoice(pending: &PendingView<'_>, subject: &Subject, sheet: &InvoiceSheet
     let notes = sheet.credit_notes.iter();
     let notes = notes.map(|note| choice(PdfKind::CreditNote, Some(&note.number)));
     let mut trade = consignment::terms_of_invoice(pending, sheet)?;
-    if let Some(printed) = if_here(consignment::of_invoice(pending, sheet))? {
+    if let Some(printed) = if_on_this_device(consignment::of_invoice(pending, sheet))? {
         trade.lines = printed.lines;
     }
     // A pledged invoice is paid to the lender, and a cancelled one not at all.

@@ -7,7 +7,7 @@ use base::convert::check_limit;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SignResult;
 
 const MAX_PAGE_ROWS: u32 = 500;
@@ -57,7 +57,7 @@ calls!(
     ) -> Result<Option<PayableBook>> {
         let mut book = super::book(workspace, &subject)?;
         if let Some(book) = &mut book {
-            book.settlement = if_here(settlement(workspace, &subject, &book.invoices))?.flatten();
+            book.settlement = if_on_this_device(settlement(workspace, &subject, &book.invoices))?.flatten();
         }
         Ok(book)
     }

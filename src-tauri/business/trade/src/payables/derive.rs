@@ -88,7 +88,7 @@ impl DerivationHooks for Payables {
             supplier: names::subject_of(&reader.supplier),
             reader,
         };
-        if derivation.or_mark(account.add_holder())? != Some(true) {
+        if derivation.or_mark_unreadable(account.add_holder())? != Some(true) {
             derivation.relate(INCOMPLETE_PURCHASE, account.supplier.as_str());
         }
         Ok(())

@@ -204,7 +204,7 @@ pub fn owed_on(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<i6
     if invoice.owner() == Some(pending.workspace.party()) {
         return Ok(None);
     }
-    let book = workspace::reads::if_here(book_in(pending, invoice))?
+    let book = workspace::reads::if_on_this_device(book_in(pending, invoice))?
         .flatten()
         .unwrap_or_default();
     let mut invoices = book.invoices.iter();

@@ -12,7 +12,7 @@ use super::purchase::Purchase;
 use base::error::Result;
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The shipment that a receipt ahead has made, if the member's shipment `sent` may be the same delivery.
 pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Subject) -> Result<Option<Subject>> {
@@ -22,7 +22,7 @@ pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Sub
     }
     let pending = workspace.pending();
     for shipment in purchase.shipments.iter().filter(|shipment| is_ours(shipment)) {
-        let entries = if_here(Entry::versions(&pending, &purchase.subject, shipment))?.unwrap_or_default();
+        let entries = if_on_this_device(Entry::versions(&pending, &purchase.subject, shipment))?.unwrap_or_default();
         if entries.last().is_some_and(|entry| entry.has_made_shipment) {
             return Ok(Some(shipment.clone()));
         }
@@ -33,8 +33,8 @@ pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Sub
 /// Whether a member's shipment may be the delivery of a receipt ahead, and has no receipt that settles the question.
 pub fn is_undecided(workspace: &Workspace, sent: &Subject) -> Result<bool> {
     let mut may_repeat = false;
-    for purchase in if_here(purchases_of(workspace, sent))?.unwrap_or_default() {
-        if if_here(has_receipt(workspace, &purchase, sent))? == Some(true) {
+    for purchase in if_on_this_device(purchases_of(workspace, sent))?.unwrap_or_default() {
+        if if_on_this_device(has_receipt(workspace, &purchase, sent))? == Some(true) {
             return Ok(false);
         }
         may_repeat |= repeated_by(workspace, &purchase, sent)?.is_some();

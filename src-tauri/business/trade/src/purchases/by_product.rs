@@ -15,7 +15,7 @@ use systems::marketplace::records::Received;
 use systems::shared::goods::EventTime;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::Details as _;
 use workspace::signing::plan::{Plan, Step};
 
@@ -104,7 +104,7 @@ pub(super) fn changes_stock(workspace: &Workspace, count: &Received) -> Result<b
     if !purchase.shipments.contains(&count.shipment) {
         return Ok(false);
     }
-    let Some(delivery) = if_here(Delivery::load(workspace, &purchase, &count.shipment))? else {
+    let Some(delivery) = if_on_this_device(Delivery::load(workspace, &purchase, &count.shipment))? else {
         return Ok(false);
     };
     if delivery.lots.is_empty() {
@@ -138,7 +138,7 @@ pub fn complete_counts(
     let purchases = purchases_of(workspace, shipment)?;
     for purchase in &purchases {
         let is_countable = delivers || arrival::is_countable(workspace, &purchase.subject, shipment)?;
-        let delivery = if_here(Delivery::load(workspace, purchase, shipment))?;
+        let delivery = if_on_this_device(Delivery::load(workspace, purchase, shipment))?;
         let Some(delivery) = delivery else { continue };
         if !is_countable || delivery.arrived().is_some() {
             continue;

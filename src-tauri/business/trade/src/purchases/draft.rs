@@ -23,7 +23,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 pub(super) fn has_receipt(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Result<bool> {
     if purchase.counts.contains_key(shipment) {
@@ -131,7 +131,7 @@ pub(crate) fn fill_advised_quantities(workspace: &Workspace, view: &mut OrderVie
     }
     let purchase = Purchase::load(workspace, &view.subject)?;
     for sent in view.shipments.iter_mut().filter(|sent| !sent.counted) {
-        if let Some(delivery) = if_here(Delivery::load(workspace, &purchase, &sent.subject))? {
+        if let Some(delivery) = if_on_this_device(Delivery::load(workspace, &purchase, &sent.subject))? {
             let lines = proposed_lines(workspace, &delivery)?;
             let held = |article: &Article| article.quantity(total(&lines, article).received);
             sent.holds = purchase.articles.iter().map(held).collect();
@@ -192,7 +192,7 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
     // If the supplier has stated nothing, we expect what we have declared to customs, or else the rest of the order.
     let mut declared = Vec::new();
     if is_unstated {
-        declared = if_here(declared_goods(workspace, &delivery.shipment))?.unwrap_or_default();
+        declared = if_on_this_device(declared_goods(workspace, &delivery.shipment))?.unwrap_or_default();
         declared.retain(|goods| goods.order.as_ref() == Some(&delivery.purchase.subject));
     }
     let expected = |article: &Article| -> i64 {
@@ -240,7 +240,7 @@ fn proposed_origin(workspace: &Workspace, purchase: &Purchase) -> Result<Option<
     let pending = workspace.pending();
     let mut origins = BTreeSet::new();
     for article in &purchase.articles {
-        origins.insert(if_here(origin::of_product(&pending, &article.our_product))?.flatten());
+        origins.insert(if_on_this_device(origin::of_product(&pending, &article.our_product))?.flatten());
     }
     if origins.len() > 1 {
         return Ok(None);

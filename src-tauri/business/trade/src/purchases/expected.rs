@@ -28,7 +28,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 
 /// What a shipment brings of one lot for one purchase.
@@ -155,7 +155,7 @@ pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Res
     if advised.is_empty() {
         return Ok(found);
     }
-    let received = if_here(all_lines(pending, shipment))?.unwrap_or_default();
+    let received = if_on_this_device(all_lines(pending, shipment))?.unwrap_or_default();
     for lot in advised {
         if let Some(State::Lot(state)) = pending.state(&lot)?.as_deref()
             && let Some(mut product) = product_of(workspace, &lot)?

@@ -12,7 +12,7 @@ use workspace::hooks;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// What was found of one product.
 #[derive(Clone, Debug)]
@@ -56,7 +56,7 @@ fn counted(pending: &PendingView<'_>, order: &Subject, shipment: &Subject) -> Re
 fn add_order(pending: &PendingView<'_>, view: &OrderView, shipment: &Subject, found: &mut FoundGoods) -> Result<()> {
     let order = &view.subject;
     let on_order = counted(pending, order, shipment)?;
-    let entry = if_here(Entry::versions(pending, order, shipment))?.and_then(|mut all| all.pop());
+    let entry = if_on_this_device(Entry::versions(pending, order, shipment))?.and_then(|mut all| all.pop());
     let entered = entry.as_ref().map_or(&[][..], |entry| &entry.lines);
     if on_order.is_empty() && entered.is_empty() {
         return Ok(());

@@ -21,7 +21,7 @@ use systems::shared::money::Money;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SigningEffect;
 
 /// The most products that are named to explain a difference.
@@ -240,13 +240,13 @@ pub fn compare(
 
 /// The differences on a purchase, for a review or a report.
 pub fn warnings(workspace: &Workspace, order: &Subject) -> Result<Vec<SigningEffect>> {
-    let found = if_here(compare(workspace, order, None, None))?.flatten();
+    let found = if_on_this_device(compare(workspace, order, None, None))?.flatten();
     Ok(found.map(|found| found.differences).unwrap_or_default())
 }
 
 /// The differences on the purchases of a member's invoice.
 pub(super) fn invoice_warnings(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
-    let mut invoices = if_here(invoices_of(workspace, invoice))?.unwrap_or_default();
+    let mut invoices = if_on_this_device(invoices_of(workspace, invoice))?.unwrap_or_default();
     invoices.retain(|payable| payable.subject == invoice.as_str());
     let mut found = Vec::new();
     for share in invoices.iter().flat_map(|payable| &payable.shares) {

@@ -14,7 +14,7 @@ use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// What was received and rejected of a product, in millionths of the ordered unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -147,7 +147,7 @@ impl Purchase {
         let counts = read_counts(&pending, order)?;
         let mut uncounted = BTreeMap::<Subject, Vec<Line>>::new();
         for shipment in shipments.iter().filter(|shipment| !counts.contains_key(*shipment)) {
-            let newest = if_here(Entry::versions(&pending, order, shipment))?
+            let newest = if_on_this_device(Entry::versions(&pending, order, shipment))?
                 .unwrap_or_default()
                 .pop();
             if let Some(entry) = newest.filter(|entry| entry.at.is_some()) {

@@ -31,7 +31,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Details, Merge};
 use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_changes;
@@ -252,7 +252,7 @@ pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Resul
     let taken = uses(payload);
     let items = taken.iter().filter(|one| one.goods.is_a(SubjectType::Item));
     for shipment in BTreeSet::from_iter(items.filter_map(|one| one.received_in)) {
-        if if_here(has_unaccepted_items(workspace, shipment))? == Some(true) {
+        if if_on_this_device(has_unaccepted_items(workspace, shipment))? == Some(true) {
             return Ok(vec![effect_message("consequence.stock-items-rejected", [])]);
         }
     }
@@ -312,7 +312,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         if derivation.pending.state(shipment)?.is_none() {
             continue;
         }
-        let Some(delivery) = if_here(Delivery::load(workspace, &purchase, shipment))? else {
+        let Some(delivery) = if_on_this_device(Delivery::load(workspace, &purchase, shipment))? else {
             continue;
         };
         let task = |code| home_entry(code, None, None, &[("shipment", number_of(shipment))]);
@@ -323,7 +323,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
             continue;
         };
         derive_unaccepted_items(derivation, &delivery);
-        if if_here(differences(workspace, &delivery))?.is_some_and(|found| !found.is_empty()) {
+        if if_on_this_device(differences(workspace, &delivery))?.is_some_and(|found| !found.is_empty()) {
             derivation.add_task(HomeColumn::Now, task("receipt-differs"));
         } else if !sent.to_count && draft::status(workspace, &delivery)? == GoodsReceiptStatus::ToComplete {
             derivation.add_task(HomeColumn::Now, task("receipt-to-complete"));

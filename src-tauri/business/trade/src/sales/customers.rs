@@ -25,7 +25,7 @@ use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names};
 use workspace::read_model::roles::SOLD_TO;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change};
 use workspace::signing::review::{review_changes, sign_changes};
 use workspace::signing::types::{Review, SignResult};
@@ -68,13 +68,13 @@ pub(crate) fn order_draft(
     party: Option<&PartyRef>,
 ) -> Result<OrderDraft> {
     // Terms that have not reached this device only leave the form empty.
-    let known = if_here(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
+    let known = if_on_this_device(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
     let is_new_customer = known.is_none() && matches!(purpose, OrderPurpose::Quotation);
     let mut usual = CustomerTerms::default();
     let mut lists = Vec::new();
     if is_sale(purpose) {
         usual = proposed_terms(workspace, party, known)?;
-        lists = if_here(price_lists(workspace))?.unwrap_or_default().lists;
+        lists = if_on_this_device(price_lists(workspace))?.unwrap_or_default().lists;
     }
     let price_list = lists
         .iter()
@@ -153,7 +153,7 @@ pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput, chosen:
     let mut effects = translation.effects;
     let mut remembered = None;
     if let Some(customer) = &customer {
-        effects.extend(if_here(warnings::of_sale(workspace, customer, &input))?.unwrap_or_default());
+        effects.extend(if_on_this_device(warnings::of_sale(workspace, customer, &input))?.unwrap_or_default());
         remembered = remembered_terms(workspace, customer, &input).ok().flatten();
     }
     let mut review = review_with_terms(workspace, changes, remembered)?;
@@ -221,7 +221,7 @@ pub(super) fn corrected_terms(workspace: &Workspace, was: &OrderSheet, input: &O
     let PartyRef::Partner(customer) = &was.view.buyer else {
         return Ok(None);
     };
-    let Some(known) = if_here(customer_terms(workspace, &was.view.buyer))?.flatten() else {
+    let Some(known) = if_on_this_device(customer_terms(workspace, &was.view.buyer))?.flatten() else {
         return Ok(None);
     };
     let mut terms = known.clone();

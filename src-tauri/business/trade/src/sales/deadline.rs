@@ -23,7 +23,7 @@ use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details;
 
 /// For each shipment that is neither counted nor lost, the millionths that it holds of each line.
@@ -115,14 +115,15 @@ fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<RowS
     let order = &row.subject;
     let state = pending.state(order)?;
     if matches!(state.as_deref(), Some(State::Order(state)) if !state.shipments.is_empty())
-        && let Some(opening) = if_here(details::read::<OpeningQuantities>(pending.workspace, order))?.flatten()
+        && let Some(opening) =
+            if_on_this_device(details::read::<OpeningQuantities>(pending.workspace, order))?.flatten()
         && let Some(View::Order(view)) = pending.view(order)?
     {
         if opening.completes(&view) {
             return Ok(Some(RowStatus::Received));
         }
         let has_arrived = !opening.lines.is_empty() && row.due.is_none() && !has_open_shipment(pending, order)?;
-        let is_whole = has_arrived && if_here(is_short(pending.workspace, &view))? == Some(false);
+        let is_whole = has_arrived && if_on_this_device(is_short(pending.workspace, &view))? == Some(false);
         return Ok(is_whole.then_some(RowStatus::Delivered));
     }
     Ok(None)
@@ -134,9 +135,10 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
     if is_agreed && status_after_rest(&workspace.pending(), row)?.is_some() {
         return Ok(None);
     }
-    let lacks_goods = is_agreed && (row.due.is_some() || if_here(is_short(workspace, view))? == Some(true));
+    let lacks_goods = is_agreed && (row.due.is_some() || if_on_this_device(is_short(workspace, view))? == Some(true));
     let may_await_container = is_agreed || row.has_status(RowStatus::Delivered);
-    let is_running = lacks_goods || (may_await_container && if_here(awaits_container(workspace, view))? == Some(true));
+    let is_running =
+        lacks_goods || (may_await_container && if_on_this_device(awaits_container(workspace, view))? == Some(true));
     Ok(is_running.then(|| days::day_of_text(&view.by)))
 }
 
@@ -144,14 +146,16 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
 /// read is judged by its row.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
-    if let Some(Some(status)) = derivation.or_mark(status_after_rest(derivation.pending, row))? {
+    if let Some(Some(status)) = derivation.or_mark_unreadable(status_after_rest(derivation.pending, row))? {
         derivation.relate_ranked(ORDER_KIND, &status.status_name(), 0, None);
         return Ok(None);
     }
     let mut due = None;
     let mut is_late = derivation.is_late_by_row();
     if let Ok(Some(View::Order(view))) = derivation.view() {
-        due = derivation.or_mark(due_day(derivation.workspace, row, view))?.flatten();
+        due = derivation
+            .or_mark_unreadable(due_day(derivation.workspace, row, view))?
+            .flatten();
         is_late |= due.is_some() && row.due.is_none() && view.by.parse().is_ok_and(|by| derivation.is_past(by));
     }
     if is_late {

@@ -50,7 +50,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     let facts = facts::of_view(workspace, view, &found.records, row)?;
     if sells {
         customer_articles::derive(derivation, view, &found.records)?;
-        derivation.or_mark(remind_of_cancelled_goods(derivation, view))?;
+        derivation.or_mark_unreadable(remind_of_cancelled_goods(derivation, view))?;
     }
     if sells && derivation.is_ours() {
         derivation.relate(OWN_SALE, "");

@@ -171,6 +171,6 @@ impl SigningHooks for Numbering {
 
 impl StorageHooks for Numbering {
     fn shared_namespaces(&self) -> Vec<Shared> {
-        vec![Shared::new(settings::NAMESPACE, EVERYONE).entered()]
+        vec![Shared::new(settings::NAMESPACE, EVERYONE).reporting_overwrites()]
     }
 }

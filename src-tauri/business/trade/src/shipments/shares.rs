@@ -15,7 +15,7 @@ use systems::view::{OrderView, ShipmentView};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// A shipment's quantities by product and by the number of the order that the packing names for them, if any.
 type Holdings = BTreeMap<(Subject, Option<String>), Vec<Quantity>>;
@@ -65,7 +65,7 @@ impl<'a> Shares<'a> {
         self.catalogue.add_shipment(&self.pending, shipment, &view.packages)?;
         let details = if is_shared {
             // An order's page must open before the details have arrived.
-            if_here(read_packing(self.pending.workspace, shipment, view))?.unwrap_or_default()
+            if_on_this_device(read_packing(self.pending.workspace, shipment, view))?.unwrap_or_default()
         } else {
             PackingDetails::default()
         };
@@ -99,7 +99,7 @@ impl<'a> Shares<'a> {
         let Some(View::Shipment(mut view)) = self.pending.view(shipment)? else {
             return Ok(());
         };
-        if let Some(dispatch) = if_here(dispatch::open(&self.pending, shipment))?.flatten() {
+        if let Some(dispatch) = if_on_this_device(dispatch::open(&self.pending, shipment))?.flatten() {
             view.packages.extend(dispatch.packages);
         }
         let subjects = orders_of(self.pending.workspace, shipment)?;

@@ -60,15 +60,15 @@ impl Shared {
     }
 
     /// People enter its values, so they are told when a colleague replaces one unseen.
-    pub const fn entered(mut self) -> Self {
+    pub const fn reporting_overwrites(mut self) -> Self {
         self.is_entered = true;
         self
     }
 
-    /// Like [`Self::entered`], where people decide one member of each value. The rest, such as a file name, may differ.
-    pub const fn entered_as(mut self, member: &'static str) -> Self {
+    /// Like [`Self::reporting_overwrites`], where people decide one member of each value. The rest, such as a file name, may differ.
+    pub const fn reporting_overwrites_of(mut self, member: &'static str) -> Self {
         self.decisive_member = Some(member);
-        self.entered()
+        self.reporting_overwrites()
     }
 
     pub fn topic(&self) -> String {

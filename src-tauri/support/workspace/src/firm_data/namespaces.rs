@@ -29,10 +29,10 @@ pub const BOOKING_TEMPLATES: &str = "booking-templates";
 pub const TIME_ZONE: &str = "time-zone";
 
 pub(super) const GENERAL: &[Shared] = &[
-    Shared::new(TIME_ZONE, EVERYONE).entered(),
-    Shared::new(imports::MAPPINGS_NAMESPACE, EVERYONE).entered(),
-    Shared::new(imports::ANSWERS_NAMESPACE, EVERYONE).entered_as("answer"),
-    Shared::new(imports::READINGS_NAMESPACE, EVERYONE).entered_as("meaning"),
+    Shared::new(TIME_ZONE, EVERYONE).reporting_overwrites(),
+    Shared::new(imports::MAPPINGS_NAMESPACE, EVERYONE).reporting_overwrites(),
+    Shared::new(imports::ANSWERS_NAMESPACE, EVERYONE).reporting_overwrites_of("answer"),
+    Shared::new(imports::READINGS_NAMESPACE, EVERYONE).reporting_overwrites_of("meaning"),
     Shared::new(imports::IMPORTED_NAMESPACE, EVERYONE),
     Shared::new(imports::UNDONE_NAMESPACE, EVERYONE),
     Shared::new(imports::STATUS_PROBLEMS_NAMESPACE, "logistics"),
@@ -42,9 +42,9 @@ pub(super) const GENERAL: &[Shared] = &[
     Shared::new(IMPORTED_SHIPMENT_CELLS, "logistics"),
     Shared::new(IMPORTED_PRODUCT_CELLS, "supply-chain"),
     Shared::new(EVENT_LOTS, "supply-chain"),
-    Shared::new(BOOKING_TEMPLATES, EVERYONE).entered(),
+    Shared::new(BOOKING_TEMPLATES, EVERYONE).reporting_overwrites(),
     Shared::new(DOCUMENT_LANGUAGE, EVERYONE),
-    Shared::new(PASSPORT_DEFAULTS, "supply-chain").entered(),
+    Shared::new(PASSPORT_DEFAULTS, "supply-chain").reporting_overwrites(),
     Shared::new(LETTERHEAD_COPIES, EVERYONE),
     Shared::new(restores::NAMESPACE, EVERYONE),
 ];

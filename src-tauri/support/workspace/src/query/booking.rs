@@ -3,7 +3,7 @@
 use super::amendment::planner_of;
 use super::pending::PendingView;
 use super::timeline::DecodedRecord;
-use crate::reads::if_here;
+use crate::reads::if_on_this_device;
 use crate::records::details::{Details, DetailsReader, Merge};
 use base::error::Result;
 use ledger::{Party, Subject};
@@ -54,7 +54,7 @@ impl Booking {
         let Ok(shipment) = SubjectType::Shipment.subject(&planner, &plan.number) else {
             return Ok(None);
         };
-        let stated = if_here(DetailsReader::sharing(pending)?.read_of(&planner, &shipment))?;
+        let stated = if_on_this_device(DetailsReader::sharing(pending)?.read_of(&planner, &shipment))?;
         Ok(Some(stated.flatten().unwrap_or_default()))
     }
 

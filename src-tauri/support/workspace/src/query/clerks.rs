@@ -21,7 +21,7 @@ pub(crate) struct ClerkNames(Vec<(PublicKey, String)>);
 impl Details for ClerkNames {
     const NAME: &'static str = "clerk_names";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Pairs(&Shape::Atomic)));
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Pairs(&Shape::Atomic)));
 }
 
 impl ClerkNames {

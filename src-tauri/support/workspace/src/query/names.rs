@@ -3,7 +3,7 @@
 use super::pending::PendingView;
 use crate::local::contacts::ContactCard;
 use crate::open_ledger::Workspace;
-use crate::reads::or_mark_row;
+use crate::reads::or_mark_row_unreadable;
 use base::error::Result;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
@@ -33,7 +33,7 @@ pub fn shown_number(pending: &PendingView<'_>, subject: &Subject) -> Result<Stri
 pub fn show_carton_numbers(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     for row in rows.iter_mut().filter(|row| row.is_a(SubjectType::Lot)) {
         let read = shown_number(pending, &row.subject);
-        if let Some(number) = or_mark_row(read.map(Some), row)? {
+        if let Some(number) = or_mark_row_unreadable(read.map(Some), row)? {
             row.number = number;
         }
     }
@@ -52,7 +52,7 @@ fn stored_row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
         (row.name, row.number, row.generated_number) = (name, number, is_generated.then_some(true));
     }
     if let SubjectParts::Code { .. } = subject.parts() {
-        row.r#type = SubjectType::Code.into();
+        row.r#type = SubjectType::Code;
     }
     // Another firm's credit file is not held unless requested, so it takes that firm's name.
     if let Some(owner) = subject.owner().filter(|_| systems::is_sink(subject)) {

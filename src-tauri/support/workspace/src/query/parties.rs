@@ -117,7 +117,7 @@ fn choice_queries(workspace: &Workspace, text: &str, with_key: bool) -> Result<V
     }
     if with_key {
         let linked = workspace.node.with_confirmed(|tables| tables.linked_partners(None))?;
-        queries.push(page(false, text, Some(linked.iter().cloned().collect())));
+        queries.push(page(false, text, Some(linked.to_vec())));
     }
     let named = workspace.node.with_outbox(|tables| tables.firms_named(text))?;
     let mut numbered = page(false, "", None);

@@ -59,7 +59,7 @@ pub(super) fn derive(
     derivation.batch = Rc::clone(batch);
     let mut result = Ok(());
     let mut inputs = node::record_inputs(|| {
-        match derivation.or_mark(twins::is_hidden(workspace, subject)) {
+        match derivation.or_mark_unreadable(twins::is_hidden(workspace, subject)) {
             Ok(Some(true)) => return derivation.relate(twins::HIDDEN, ""),
             Ok(_) => {}
             Err(error) => {
@@ -70,7 +70,7 @@ pub(super) fn derive(
         let systems = workspace.systems.derivation.iter();
         result = systems
             .filter(|system| system.derived_types().contains(&subject.subject_type()))
-            .try_for_each(|system| derivation.or_mark(system.derive(&derivation)).map(drop));
+            .try_for_each(|system| derivation.or_mark_unreadable(system.derive(&derivation)).map(drop));
     });
     inputs.extend(row.pending.map(|_| node::Input::ANY_NAME));
     let mut rows = derivation.rows.into_inner();
@@ -280,7 +280,7 @@ impl<'a> Derivation<'a> {
 
     /// Passes on what was read, or marks the subject. Only a failure of the whole node stays an error, so that one
     /// subject cannot stop the read model.
-    pub fn or_mark<T>(&self, read: Result<T>) -> Result<Option<T>> {
+    pub fn or_mark_unreadable<T>(&self, read: Result<T>) -> Result<Option<T>> {
         let error = match read {
             Err(error) if is_unreadable(&error) || !error.code.as_str().starts_with("node.") => error,
             read => return read.map(Some),

@@ -149,7 +149,7 @@ impl Merger {
             Shape::Rows(list) => self.list(name, list, sides),
             Shape::Register(list) => merge_members(sides, |member, inner| self.value(member, Shape::Rows(list), inner)),
             Shape::IfSame(member, inner) if sides[1][member] == sides[2][member] => self.parts(name, *inner, sides),
-            Shape::Silent(inner) => {
+            Shape::WithoutConflictReport(inner) => {
                 let reported = self.conflicts.len();
                 let merged = self.value(name, *inner, sides);
                 self.conflicts.truncate(reported);

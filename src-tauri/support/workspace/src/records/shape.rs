@@ -27,7 +27,7 @@ pub enum Shape {
     /// An object that is atomic unless both edits agree on this member, as prices must on their currency.
     IfSame(&'static str, &'static Shape),
     /// Its conflicts are not reported, since nobody could act on them.
-    Silent(&'static Shape),
+    WithoutConflictReport(&'static Shape),
     /// A function gives the result, so there is no conflict.
     Computed(fn(Sides<'_>) -> Value),
 }

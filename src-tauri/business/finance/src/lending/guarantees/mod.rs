@@ -19,13 +19,13 @@ use trade::billing::types::MAX_BILLED;
 use trade::checks::is_currency;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
 /// The private fields of a call: the contract's value, which the guarantor cannot read from the order.
 pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Result<PrivateValues> {
-    let guarantee = if_here(super::query::guarantee::read(&workspace.pending(), &call.guarantee))?;
+    let guarantee = if_on_this_device(super::query::guarantee::read(&workspace.pending(), &call.guarantee))?;
     let value = guarantee.and_then(|guarantee| guarantee.sheet.own_value);
     Ok(PrivateValues::from_iter(
         value.map(|value| (VALUE_FIELD.to_owned(), json!(value))),

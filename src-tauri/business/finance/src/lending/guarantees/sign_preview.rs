@@ -15,7 +15,7 @@ use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SigningEffect;
 
 pub(crate) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
@@ -80,13 +80,13 @@ fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> R
     let Some(State::Guarantee(state)) = state.as_deref() else {
         return Ok(Vec::new());
     };
-    let covered = if_here(set_off::covered(&workspace.pending(), &state.contract, clause))?.flatten();
+    let covered = if_on_this_device(set_off::covered(&workspace.pending(), &state.contract, clause))?.flatten();
     let warning = |amount: Money| effect_message("consequence.guarantee-set-off", [("amount", values::money(&amount))]);
     Ok(Vec::from_iter(covered.map(warning)))
 }
 
 fn is_closed(workspace: &Workspace, record: &GuaranteePayment) -> Result<bool> {
-    let guarantee = if_here(guarantee::read(&workspace.pending(), &record.guarantee))?;
+    let guarantee = if_on_this_device(guarantee::read(&workspace.pending(), &record.guarantee))?;
     let calls = guarantee.map(|guarantee| guarantee.sheet.calls).unwrap_or_default();
     Ok(calls.iter().any(|call| call.clause == record.clause && call.is_closed))
 }
@@ -102,7 +102,7 @@ fn called_warnings(workspace: &Workspace, contract: &Subject, clause: u8, code: 
     }
     let mut warnings = Vec::new();
     for subject in called {
-        if let Some(guarantee) = if_here(guarantee::read(&pending, &subject))?
+        if let Some(guarantee) = if_on_this_device(guarantee::read(&pending, &subject))?
             && guarantee
                 .sheet
                 .calls

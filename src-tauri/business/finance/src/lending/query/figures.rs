@@ -16,7 +16,7 @@ use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{days, views};
-use workspace::reads::or_mark_row;
+use workspace::reads::or_mark_row_unreadable;
 
 /// A financing, loan or guarantee in money, as far as this device can read it.
 pub struct Figures {
@@ -181,7 +181,7 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     if !row.is_a(SubjectType::Finance) {
         return Ok(());
     }
-    let state = or_mark_row(pending.state(&row.subject), row)?;
+    let state = or_mark_row_unreadable(pending.state(&row.subject), row)?;
     let Some(State::Finance(finance)) = state.as_deref() else {
         return Ok(());
     };
@@ -190,7 +190,7 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     let is_seller = row.subject.owner() == Some(us);
     let mut offers = finance.offers.iter();
     let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));
-    let invoice = or_mark_row(pending.state(&finance.invoice), row)?;
+    let invoice = or_mark_row_unreadable(pending.state(&finance.invoice), row)?;
     let obstacle = invoice
         .as_deref()
         .and_then(State::invoice)

@@ -58,7 +58,7 @@ impl Details for SupplierClaimSet {
     // A claim is one value, since a mixture would state what nobody declared.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         changes: Some(publish_merged),
-        ..MergeRules::of(Shape::Group(&[("salt", Shape::Silent(&Shape::Atomic))]))
+        ..MergeRules::of(Shape::Group(&[("salt", Shape::WithoutConflictReport(&Shape::Atomic))]))
     });
 }
 

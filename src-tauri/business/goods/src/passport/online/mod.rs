@@ -14,7 +14,7 @@ use workspace::firm_data::{EVERYONE, Shared};
 
 /// The local data that colleagues share, so that any computer can show the waiting pages and take over the uploads.
 pub const SHARED_NAMESPACES: &[Shared] = &[
-    Shared::new(super::website::NAMESPACE, EVERYONE).entered_as("base_url"),
+    Shared::new(super::website::NAMESPACE, EVERYONE).reporting_overwrites_of("base_url"),
     Shared::new(passports::CHOSEN, "supply-chain"),
     Shared::new(search::SEARCHED, "supply-chain"),
     Shared::new(super::lost_recalls::NAMESPACE, "supply-chain"),

@@ -18,7 +18,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model::without_collecting;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// What events have shipped or used of one lot since its last count.
 pub struct ShippedByEvents {
@@ -144,7 +144,7 @@ pub fn read(
     goods: Option<&Subject>,
     past_day: Option<NaiveDate>,
 ) -> Result<Vec<ShippedByEvents>> {
-    let events = if_here(EventLinks::load(workspace))?.unwrap_or_default();
+    let events = if_on_this_device(EventLinks::load(workspace))?.unwrap_or_default();
     of_events(workspace, &events, goods, past_day)
 }
 

@@ -21,7 +21,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// Rows of a page.
 const PAGE_SIZE: u32 = 20;
@@ -205,7 +205,7 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
     let mut surplus = stock.surplus_lots(pending.workspace)?;
     surplus.retain(|(_, left)| *left > 0);
     let held = balance.millionths + balance.in_transit;
-    let delivery = if_here(receipts::delivery_of(pending, &stock))?.flatten();
+    let delivery = if_on_this_device(receipts::delivery_of(pending, &stock))?.flatten();
     Ok(StockOnHandRow {
         lot: stock.lot.clone(),
         number: carton_number(pending, &stock.lot)?,

@@ -23,7 +23,7 @@ use systems::shared::goods::{Outcome, PartyRef, Unit};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::late_entry::{self, LaterCount};
 
 /// Why a stock is not picked.
@@ -151,7 +151,7 @@ fn read_candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: Nai
         booked
     } else {
         // Unlike the read model, the state already includes the goods that a planned correction frees.
-        let withheld = if_here(receipts::withheld(pending, &stock))?.unwrap_or_default();
+        let withheld = if_on_this_device(receipts::withheld(pending, &stock))?.unwrap_or_default();
         lot.left - withheld.total()
     };
     let is_in_transit = awaited_in(pending, &stock.lot)?.is_some();

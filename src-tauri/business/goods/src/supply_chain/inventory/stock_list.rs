@@ -25,7 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// Products of a page.
 const PAGE_SIZE: usize = 20;
@@ -190,7 +190,7 @@ fn by_supplier(
     let mut parts = BTreeMap::<_, Vec<StockBalance>>::new();
     for balance in &shelf.balances {
         let lot = shelves::labelled_lot(pending, &balance.lot)?;
-        let Some(identity) = if_here(Identity::read(pending, &lot))?.flatten() else {
+        let Some(identity) = if_on_this_device(Identity::read(pending, &lot))?.flatten() else {
             return Ok(Vec::new());
         };
         parts.entry(identity.supplier).or_default().push(balance.clone());

@@ -20,7 +20,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, today};
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::subjects::written_subjects;
 
 /// A move that is added, or with the opposite sign one that is taken back.
@@ -96,7 +96,7 @@ fn received_lots(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<
     let pending = workspace.pending();
     let mut lots = Vec::new();
     for shipment in subjects.iter().filter(|subject| subject.is_a(SubjectType::Shipment)) {
-        for receipt in if_here(receipts::read(&pending, shipment))?.unwrap_or_default() {
+        for receipt in if_on_this_device(receipts::read(&pending, shipment))?.unwrap_or_default() {
             let own_lines = receipt.lines.into_iter().filter(|line| line.received_in.is_none());
             lots.extend(own_lines.map(|line| line.lot));
         }

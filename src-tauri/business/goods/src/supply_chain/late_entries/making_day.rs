@@ -13,13 +13,16 @@ use systems::Payload;
 use systems::shared::goods::EventTime;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
 /// Whether a stock is a bought-in lot of ours. Such a lot enters the books on arrival, so backdating it moves no stock.
 pub(crate) fn can_correct(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
-    Ok(stock.received_in.is_none() && if_here(receipts::delivery_of(pending, stock))?.flatten().is_some())
+    Ok(stock.received_in.is_none()
+        && if_on_this_device(receipts::delivery_of(pending, stock))?
+            .flatten()
+            .is_some())
 }
 
 /// The record that backdates a delivery's making to `at`, or to the earliest making among the lot's deliveries if that

@@ -33,7 +33,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::Change;
 use workspace::signing::late_entry;
 use workspace::signing::plan::Plan;
@@ -197,7 +197,7 @@ fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<
         }
         let mut lacking = amount;
         for stored in short_counts(workspace, &stock, day)? {
-            if if_here(receipts::usable(&workspace.pending(), &stock))?.is_none_or(|left| left >= lacking) {
+            if if_on_this_device(receipts::usable(&workspace.pending(), &stock))?.is_none_or(|left| left >= lacking) {
                 break;
             }
             ask_about_next(workspace, &stock, day)?;

@@ -22,7 +22,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
 use workspace::signing::plan::Plan;
@@ -215,7 +215,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     );
     for stock in stocks {
         // A key that reads no goods receipts cannot count either.
-        let Some(finding) = if_here(Finding::of(workspace, model, &stock))?.flatten() else {
+        let Some(finding) = if_on_this_device(Finding::of(workspace, model, &stock))?.flatten() else {
             continue;
         };
         let Some((stored, balance)) = finding.balance() else {

@@ -67,10 +67,12 @@ pub fn may_have_come_back(
         match SubjectType::Lot.subject(&workspace.party(), &stored).ok() {
             // Only lots from before this supplier's first delivery can have come back.
             Some(lot) if lot == *bought || is_supplied_by(pending, &lot, supplier)? => break,
-            Some(lot) if pending.state(&lot)?.is_some()
-                && is_sold_to(pending, &lot, supplier)? => {
+            Some(lot) if pending.state(&lot)?.is_some() => {
+                let has_come_back = is_sold_to(pending, &lot, supplier)?;
+                if has_come_back {
                     return Ok(true);
                 }
+            }
             // Suffixes are given in order, so the first unused one ends the search.
             _ if !unsuffixed.contains(&stored) => break,
             _ => {}

@@ -13,7 +13,7 @@ use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::shape::{Shape, Sides};
 
@@ -50,7 +50,7 @@ pub fn may_hold(workspace: &Workspace, lot: &Subject, numbers: BTreeSet<String>)
 
 /// The numbers stated with [`may_hold`]. Until their sealed value reaches this computer, the lot may hold any lot.
 pub(super) fn stated(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<BTreeSet<String>>> {
-    let Some(statement) = if_here(DetailsReader::sharing(pending)?.read::<SupplierLots>(lot))? else {
+    let Some(statement) = if_on_this_device(DetailsReader::sharing(pending)?.read::<SupplierLots>(lot))? else {
         return Ok(Some(BTreeSet::new()));
     };
     Ok(statement.and_then(|statement| statement.numbers))
@@ -85,7 +85,7 @@ impl Details for FileLinks {
 
 /// The partners whose files brought a lot of ours, each with the number under which it stores the lot.
 pub(super) fn filed(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<(Subject, String)>> {
-    let links = if_here(DetailsReader::sharing(pending)?.read::<FileLinks>(lot))?.flatten();
+    let links = if_on_this_device(DetailsReader::sharing(pending)?.read::<FileLinks>(lot))?.flatten();
     let mut found = Vec::new();
     for (partner, link) in links.into_iter().flat_map(|links| links.by) {
         if let Some(theirs) = link.theirs {
@@ -97,7 +97,7 @@ pub(super) fn filed(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<(Sub
 
 /// The runs of serial numbers that suppliers' files state for a lot of ours.
 pub fn filed_serials(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<(String, u32)>> {
-    let links = if_here(DetailsReader::sharing(pending)?.read::<FileLinks>(lot))?.flatten();
+    let links = if_on_this_device(DetailsReader::sharing(pending)?.read::<FileLinks>(lot))?.flatten();
     let all = links.into_iter().flat_map(|links| links.by.into_values());
     Ok(all.flat_map(|link| link.serials).collect())
 }

@@ -16,7 +16,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::signing::types::SigningEffect;
 
@@ -41,7 +41,7 @@ impl Origin {
             return Ok(of_product(pending, product)?.map_or(Self::Unknown, Self::OfProduct));
         };
         // A stated origin stands, also where the product's has not reached this computer.
-        Ok(match if_here(of_product(pending, product))?.flatten() {
+        Ok(match if_on_this_device(of_product(pending, product))?.flatten() {
             Some(of_product) if of_product != stated && !other_origins(workspace, product)?.contains(&stated) => {
                 Self::Contradicted { stated, of_product }
             }
@@ -95,7 +95,7 @@ impl Details for OtherOrigins {
 }
 
 pub(crate) fn other_origins(workspace: &Workspace, product: &Subject) -> Result<BTreeSet<String>> {
-    let stored = if_here(details::read::<OtherOrigins>(workspace, product))?;
+    let stored = if_on_this_device(details::read::<OtherOrigins>(workspace, product))?;
     Ok(stored.flatten().unwrap_or_default().0)
 }
 

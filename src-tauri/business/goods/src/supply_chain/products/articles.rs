@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::{parties, twins};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;
 
@@ -51,7 +51,7 @@ pub struct PackedAs(pub Vec<(Subject, Subject)>);
 impl Details for PackedAs {
     const NAME: &'static str = "packed_as";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
-    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Pairs(&Shape::Atomic)));
+    const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Pairs(&Shape::Atomic)));
     const IS_SHARED: bool = true;
 }
 
@@ -97,7 +97,7 @@ pub fn our_number(pending: &PendingView<'_>, theirs: &Subject) -> Result<Option<
 
 /// Our product for a member's, or else the product itself.
 pub fn our_product(pending: &PendingView<'_>, product: &Subject) -> Result<Subject> {
-    match if_here(our_number(pending, product))?.flatten() {
+    match if_on_this_device(our_number(pending, product))?.flatten() {
         Some(number) => own_subject(pending.workspace, SubjectType::Product, &number),
         None => Ok(product.clone()),
     }
@@ -150,7 +150,7 @@ fn packed_as(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> 
     if goods.owner() == Some(*consignor) {
         return Ok(None);
     }
-    let stated = if_here(DetailsReader::sharing(pending)?.read_of::<PackedAs>(consignor, shipment))?;
+    let stated = if_on_this_device(DetailsReader::sharing(pending)?.read_of::<PackedAs>(consignor, shipment))?;
     let mut stated = stated.flatten().unwrap_or_default().0.into_iter();
     let found = stated.find(|(of, product)| of == goods && product.is_a(SubjectType::Product));
     Ok(found.map(|(_, product)| product))

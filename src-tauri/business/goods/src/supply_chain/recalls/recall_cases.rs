@@ -93,7 +93,10 @@ impl Details for ProgressDetails {
     const NAME: &'static str = "recall_progress";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
     const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
-        row: Shape::Group(&[("progress", Shape::FLAT), ("deliveries", Shape::Silent(&Shape::Atomic))]),
+        row: Shape::Group(&[
+            ("progress", Shape::FLAT),
+            ("deliveries", Shape::WithoutConflictReport(&Shape::Atomic)),
+        ]),
         ..Rows::by(&["holder", "recall"])
     }));
 }

@@ -11,12 +11,12 @@ use systems::view::Row;
 use systems::{HasSubjectType, RowStatus, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 const CHIP: &str = "recalled";
 
 fn named_off_ledger(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
-    let recalled = if_here(recalled_off_ledger(workspace))?.unwrap_or_default();
+    let recalled = if_on_this_device(recalled_off_ledger(workspace))?.unwrap_or_default();
     Ok(recalled.into_keys().collect())
 }
 

@@ -17,7 +17,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::signing::types::SigningEffect;
 
@@ -33,14 +33,16 @@ impl Details for ArrivesIn {
 
 /// The shipment that brings a lot, until it is delivered or the lot is received.
 pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Subject>> {
-    let Some(ArrivesIn(shipment)) = if_here(DetailsReader::sharing(pending)?.read::<ArrivesIn>(lot))?.flatten() else {
+    let Some(ArrivesIn(shipment)) =
+        if_on_this_device(DetailsReader::sharing(pending)?.read::<ArrivesIn>(lot))?.flatten()
+    else {
         return Ok(None);
     };
     match pending.state(&shipment)?.as_deref() {
         Some(State::Shipment(state)) if !state.is_with_consignee() && state.stage != Stage::Cancelled => {}
         _ => return Ok(None),
     }
-    let receipts = if_here(Receipts::read(pending, &shipment))?;
+    let receipts = if_on_this_device(Receipts::read(pending, &shipment))?;
     let is_received = receipts.is_some_and(|receipts| receipts.names(&Stock::new(lot, None)));
     Ok((!is_received).then_some(shipment))
 }

@@ -19,7 +19,7 @@ use systems::supply_chain::records::AdjustmentReason;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::parts;
 use workspace::records::subjects::parse_payload;
@@ -206,7 +206,8 @@ pub(crate) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &
     let pending = workspace.pending();
     for (stock, amount) in wanted {
         // A colleague whose key covers only logistics cannot read the receipts, and must still be able to pack.
-        let Some(withheld) = if_here(receipts::withheld(&pending, &stock))?.filter(|found| found.total() > 0) else {
+        let Some(withheld) = if_on_this_device(receipts::withheld(&pending, &stock))?.filter(|found| found.total() > 0)
+        else {
             continue;
         };
         let allowed = allowance(&pending, &stock, disposal.as_ref())?.min(withheld.rejected);

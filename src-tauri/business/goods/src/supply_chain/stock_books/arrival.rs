@@ -78,7 +78,7 @@ impl<'a> Delivery<'a> {
         // A member's shipment may repeat a goods receipt that we have already booked, and must not add the goods twice.
         if delivery.handed_over.is_some() && shipment.owner() != Some(workspace.party()) {
             let may_repeat = (workspace.systems.questions.may_repeat_receipt)(workspace, shipment);
-            if derivation.or_mark(may_repeat)? == Some(true) {
+            if derivation.or_mark_unreadable(may_repeat)? == Some(true) {
                 delivery.handed_over = None;
             }
         }
@@ -181,7 +181,7 @@ impl<'a> Delivery<'a> {
         }
         let is_reduced = finding.is_some_and(|finding| finding.missing > 0 || finding.rejected > 0);
         if is_reduced && matches!(place, StockPlace::OnHand) {
-            derivation.or_mark(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
+            derivation.or_mark_unreadable(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
         }
         Ok(Some(Entered { day, place }))
     }
@@ -231,7 +231,7 @@ impl<'a> Delivery<'a> {
         }
         let gone = rejected::departures(derivation.pending, self.shipment, stock, finding.rejected);
         // A return or scrapping takes goods from those on hand, so rejected goods are unblocked for it first.
-        for departure in derivation.or_mark(gone)?.unwrap_or_default() {
+        for departure in derivation.or_mark_unreadable(gone)?.unwrap_or_default() {
             derivation.add_stock(StockMove {
                 day: booking_day(&departure.at),
                 signed: departure.signed,

@@ -18,7 +18,7 @@ use workspace::query::days::{self, day_of_event};
 use workspace::query::names::number_of;
 use workspace::query::parties::is_shop;
 use workspace::query::pending::PendingView;
-use workspace::reads::{Lookups, if_here};
+use workspace::reads::{Lookups, if_on_this_device};
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
@@ -75,7 +75,7 @@ fn newest_statement(pending: &PendingView<'_>, shipment: &Subject, state: &State
     let mut statements = Vec::new();
     for author in &parties_of(pending, shipment, state)? {
         // What a firm shared before we became a party never reaches us.
-        statements.extend(if_here(reader.read_of::<CargoLoss>(author, shipment))?.flatten());
+        statements.extend(if_on_this_device(reader.read_of::<CargoLoss>(author, shipment))?.flatten());
     }
     Ok(statements.into_iter().max_by_key(|statement| statement.stated))
 }

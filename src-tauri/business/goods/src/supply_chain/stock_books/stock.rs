@@ -135,7 +135,7 @@ pub(super) fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &Stock
 
 /// Passes on what was read, or notes that the subject's moves may be incomplete.
 pub(crate) fn or_incomplete<T>(derivation: &Derivation<'_>, read: Result<T>) -> Result<Option<T>> {
-    let read = derivation.or_mark(read)?;
+    let read = derivation.or_mark_unreadable(read)?;
     if read.is_none() {
         mark_incomplete(derivation);
     }
@@ -304,7 +304,7 @@ fn add_inputs(derivation: &Derivation<'_>, records: &LotRecords, made_on: NaiveD
     {
         let claimed = records.founding.stored.record.claimed();
         let booked = first_booked(derivation.pending, derivation.subject, claimed, step.at.time);
-        let booked = derivation.or_mark(booked)?.unwrap_or(claimed);
+        let booked = derivation.or_mark_unreadable(booked)?.unwrap_or(claimed);
         let taking = StockMove::new("processed", OnHand, Processed, made_on, booked, 0);
         add_uses(derivation, &records.founding, &taking);
         if step.reservations.is_some() {

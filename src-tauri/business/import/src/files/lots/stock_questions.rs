@@ -22,7 +22,7 @@ use trade::packing::{self, Doubt, Unreviewed};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::read_model;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The answer to a question of yes or no. While it is open, the row waits.
 fn ask(row: &mut RowParser<'_>, topic: &'static str, value: &str) -> Option<bool> {
@@ -115,7 +115,7 @@ fn warn_of_stock(
     let gone = without_lot::totals(workspace, |product| {
         input.rows.iter().any(|packed| packed.product == *product)
     });
-    for product in if_here(gone)?.unwrap_or_default().keys() {
+    for product in if_on_this_device(gone)?.unwrap_or_default().keys() {
         warnings
             .entry("import.unknown-packed")
             .or_default()

@@ -20,7 +20,7 @@ use systems::shared::goods::{LocalText, Unit};
 use systems::supply_chain::records::ProductDefined;
 use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details;
 
 /// Maximum characters of a description (the protocol's limit).
@@ -221,7 +221,7 @@ pub(in crate::files) fn keep_stored(
     }
     if CARTON_FIELDS.iter().any(|field| row.private.contains_key(*field))
         && let Ok(product) = SubjectType::Product.subject(&workspace.party(), &old.number)
-        && let Some(usual) = if_here(details::read(workspace, &product))?.flatten()
+        && let Some(usual) = if_on_this_device(details::read(workspace, &product))?.flatten()
     {
         for (field, saved) in field_values::carton_entries(&usual) {
             let text = row.private.remove(field).unwrap_or_default();

@@ -15,7 +15,7 @@ use workspace::query::days::{day_of, day_of_event};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments;
 use workspace::query::view_types::View;
-use workspace::reads::{Lookups, if_here};
+use workspace::reads::{Lookups, if_on_this_device};
 
 /// The longest period that an order allows after the shipping documents; `None` if no instalment waits for them.
 pub(crate) fn days_after_departure(schedule: Option<&[Instalment]>) -> Option<u16> {
@@ -73,13 +73,17 @@ fn due_of_order(pending: &PendingView<'_>, invoice: &InvoiceSheet, order: &Subje
             return None;
         };
         let priced = order.prices.as_ref()?.parse().ok()?;
-        let (_, terms) = lookups.value(if_here(prices_and_terms(pending.workspace, &priced, order.lines.len())))?;
+        let (_, terms) = lookups.value(if_on_this_device(prices_and_terms(
+            pending.workspace,
+            &priced,
+            order.lines.len(),
+        )))?;
         let days = days_after_departure(terms.schedule.as_deref())?;
         let shipment = match part.shipments.last() {
             Some(named) => named.shipment.parse().ok()?,
             None => order.shipments.first()?.subject.clone(),
         };
-        let (day, _) = departure(&lookups.value(if_here(shipments::shipment_view(pending, &shipment)))?)?;
+        let (day, _) = departure(&lookups.value(if_on_this_device(shipments::shipment_view(pending, &shipment)))?)?;
         day.checked_add_days(Days::new(days.into()))
     })
 }

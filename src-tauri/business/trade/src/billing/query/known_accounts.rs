@@ -56,7 +56,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, seller: &Party, buyer: &Subjec
             derivation.relate_ranked(PAID, &target, -time.millis(), Some(paid.millis().to_string()));
         }
     };
-    let visited = derivation.or_mark(for_each_account(derivation, seller, relate))?;
+    let visited = derivation.or_mark_unreadable(for_each_account(derivation, seller, relate))?;
     if visited.is_none() {
         relate(Given::Unreadable, Time::MIN, None);
     }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::{Payload, SubjectType};
 use workspace::query::pending::PendingView;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
 
@@ -44,7 +44,7 @@ pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<
         let billed = sheet.billed.as_ref();
         billed.is_none_or(|billed| billed.shipment.as_deref() == Some(shipment.as_str()))
     });
-    if let Some(IssuedFor(invoice)) = if_here(DetailsReader::sharing(pending)?.read(shipment))?.flatten() {
+    if let Some(IssuedFor(invoice)) = if_on_this_device(DetailsReader::sharing(pending)?.read(shipment))?.flatten() {
         found.insert(0, read_invoice(pending, &invoice)?);
     }
     found.retain(|sheet| !sheet.cancelled);

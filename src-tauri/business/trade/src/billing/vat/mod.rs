@@ -23,7 +23,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::query::days::{day_of, day_of_event};
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 use workspace::signing::types::SigningEffect;
 
 impl VatTreatment {
@@ -87,7 +87,7 @@ pub(crate) fn supply_days(pending: &PendingView<'_>, billed: &Billed, orders: &[
         carrying.extend(named.into_iter().filter_map(|shipment| shipment.parse().ok()));
     }
     for shipment in carrying {
-        let Some(view) = if_here(shipments::shipment_view(pending, &shipment))? else {
+        let Some(view) = if_on_this_device(shipments::shipment_view(pending, &shipment))? else {
             continue;
         };
         let movements = view.movements.iter();

@@ -16,7 +16,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::Bps;
 use systems::view::ShipmentView;
 use workspace::query::{days, shipments};
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// What a treatment does to the rates that the orders give.
 #[derive(Clone, Copy)]
@@ -57,7 +57,7 @@ fn read_facts(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Resu
     for basis in orders {
         let mut carriages = Vec::new();
         for shipment in &basis.shipments {
-            let view = if_here(shipments::shipment_view(&request.pending, shipment))?;
+            let view = if_on_this_device(shipments::shipment_view(&request.pending, shipment))?;
             carriages.push(view.map(|view| carriage(&view)).unwrap_or_default());
         }
         if carriages.is_empty() {

@@ -9,7 +9,7 @@ use ledger::Subject;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
-use workspace::reads::if_here;
+use workspace::reads::if_on_this_device;
 
 /// The goods of one order, seen from one of its shipments.
 #[derive(Default)]
@@ -39,7 +39,7 @@ impl Carried {
             let packed = carried.rest.iter().map(|(product, _)| product).zip(&part.quantities);
             let mut goods = sum_by_product(packed.filter(|(_, quantity)| quantity.value > 0));
             if goods.is_empty() && order.buyer == PartyRef::Party(workspace.party()) {
-                let mut sent = if_here(goods_of(workspace, &part.shipment))?.unwrap_or_default();
+                let mut sent = if_on_this_device(goods_of(workspace, &part.shipment))?.unwrap_or_default();
                 sent.retain(|line| line.order == subject);
                 goods = sum_by_product(sent.iter().map(|line| (&line.product, &line.sent)));
             }
@@ -70,7 +70,7 @@ impl Carried {
     ) -> Result<Vec<Self>> {
         let all = orders.iter().map(|order| Self::read(workspace, order, shipment));
         let mut all = all.collect::<Result<Vec<_>>>()?;
-        let arrived = if_here(arrived_goods(workspace, shipment))?.unwrap_or_default();
+        let arrived = if_on_this_device(arrived_goods(workspace, shipment))?.unwrap_or_default();
         let found = sum_by_product(arrived.iter().map(|line| (&line.product, &line.sent)));
         if !found.is_empty() && are_same_goods(&found, goods) {
             for (carried, order) in all.iter_mut().zip(orders) {
