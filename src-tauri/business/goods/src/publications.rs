@@ -1,4 +1,6 @@
 //! Publications: typed values that the owner of a product or lot makes part of all its evidence (protocol section 34).
+//!
+//! For example, the topic `passport` holds a product's public texts. The newest record of a topic gives its value.
 
 use crate::history;
 use base::error::Result;
@@ -82,6 +84,7 @@ pub fn attested<T: Publication>(publication: &AttestedPublication) -> Option<(St
 pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BTreeMap<String, T>> {
     if let Some(goods) = workspace.node.disclosed_goods(about)? {
         let all = goods.facts.iter().flat_map(|facts| &facts.publications);
+        // Reversed, so that the first value of a key in the disclosure is the one that stays in the map.
         return Ok(all
             .filter(|one| one.material.is_none())
             .filter_map(attested)

@@ -1,4 +1,7 @@
 //! The badges that a listing's claims cite, and the search for listings that have a trusted one.
+//!
+//! A *claim* is a seller's statement, such as "organic", and may cite a certificate or lot as evidence. A *badge* shows
+//! a certificate or inspection, and is *trusted* if it is in force and an operator vouches for its issuer.
 
 use super::standing::issuer;
 use super::types::{Badge, BadgeKind, BadgeReport, IssuerStanding};
@@ -13,6 +16,7 @@ use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::Lookups;
 
+/// The badges of each claim, in the claims' order, and the trusted ones among them for the listing as a whole.
 pub(super) fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeReport> {
     let mut report = BadgeReport {
         badges: Vec::new(),

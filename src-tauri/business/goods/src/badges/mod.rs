@@ -1,4 +1,7 @@
 //! Says what a certificate or inspection states, and whether its issuer can be relied on.
+//!
+//! A *badge* shows one certificate, inspection or paper copy. It is *trusted* while it is in force and an operator of
+//! the alliance vouches for its issuer.
 
 pub mod calls;
 pub mod listings;
@@ -78,9 +81,11 @@ pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Badge>> {
         SubjectType::Certificate => Vec::from_iter(of_certificate(workspace, subject)?),
         SubjectType::Product | SubjectType::Lot | SubjectType::Item => {
             let mut goods = Goods::read(workspace, subject)?;
+            // Validators withhold these goods and attest nothing of them, so our copy may lack a revocation.
             if goods.disclosed.is_none() && workspace.node.is_withheld(&goods.subject)? {
                 goods.is_current = false;
             }
+            // For an item, `goods` describes its lot.
             let item = (*subject != goods.subject).then_some(subject);
             recorded::read(workspace, &goods, item, Day::local(workspace.clock.now()))?
         }
@@ -117,6 +122,7 @@ fn of_certificate(workspace: &Workspace, subject: &Subject) -> Result<Option<Bad
         ..Badge::new(BadgeKind::Certificate, issuer(workspace, &signer, &owners)?, goods)
     };
     badge.set_status(match certificate.validity(workspace.clock.now()) {
+        // Validators withhold it from us, so we would not learn of its revocation.
         Validity::Valid if workspace.node.is_withheld(subject)? => BadgeStatus::Unknown,
         Validity::Valid => BadgeStatus::Valid,
         Validity::Early => BadgeStatus::Early,

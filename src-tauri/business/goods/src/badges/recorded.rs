@@ -1,4 +1,6 @@
 //! Reads the certificates, inspections and paper copies of goods, from their records or else from their disclosure.
+//!
+//! Each becomes a *badge*. A *disclosure* is what validators attest of goods whose records we may not read.
 
 use super::standing::{issuer, unknown_issuer};
 use super::stated_day;
@@ -83,6 +85,7 @@ fn revoke_copies(badges: &mut [Badge]) {
     let revoked = badges.iter().filter(|one| one.status == BadgeStatus::Revoked);
     let numbers: Vec<Option<String>> = revoked.map(|one| one.number.clone()).collect();
     for badge in badges {
+        // A passed inspection vouches through the certificate that it cites. A failed one stays a failure.
         let is_copy = badge.kind == BadgeKind::Copy || badge.outcome == Some(Outcome::Passed);
         if is_copy && numbers.contains(&badge.number) {
             badge.status = BadgeStatus::Revoked;
@@ -95,6 +98,7 @@ fn revoke_copies(badges: &mut [Badge]) {
 fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
     inspections.order_by_key(|(time, _)| *time);
     let mut badges: Vec<Badge> = inspections.into_iter().map(|(_, badge)| badge).collect();
+    // The issuer, standard and outcome of each newer inspection. One whose issuer is unknown cannot be compared.
     let mut later: Vec<(Option<String>, Option<String>, Option<Outcome>)> = Vec::new();
     for badge in badges.iter_mut().rev().filter(|one| one.issuer.party.is_some()) {
         let is_superseded = later.iter().any(|(party, standard, outcome)| {
@@ -203,6 +207,7 @@ impl Reader<'_> {
         };
         let mut badge = self.inspection(&record.about, &stated)?;
         badge.note.clone_from(&record.note);
+        // A result that cites no certificate is attributed to the inspector that the record names.
         if badge.attributed_to.is_none()
             && let Some(inspector) = &record.inspector
         {

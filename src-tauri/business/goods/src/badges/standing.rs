@@ -38,6 +38,7 @@ pub fn issuer(workspace: &Workspace, party: &Party, owners: &[Party]) -> Result<
                 .vouched_by
                 .push(display_name(workspace, &PartyRef::Party(*operator))?);
         }
+        // `vouched_by` leaves out the owners, so it is empty if only they vouch.
         issuer.standing = if operators.is_empty() {
             IssuerStanding::NotVouched
         } else if issuer.vouched_by.is_empty() {

@@ -1,4 +1,7 @@
 //! Finds the certificates of goods that are revoked or expired, or that their destination requires and they lack.
+//!
+//! The firm's conformity rules say which standards a market requires for an HS code. Other certificates are
+//! *voluntary*.
 
 use super::findings::{Findings, concern};
 use super::scope::current_state;
@@ -41,6 +44,8 @@ pub(super) fn check(
     if country.is_some() {
         findings.checked.insert(MissingCertificate);
     }
+    // A disclosure is what validators attest of goods whose records we may not read. A stale copy may lack a
+    // revocation.
     let is_current = match workspace.node.disclosed_goods(subject)? {
         Some(disclosure) => disclosure.current,
         None => current_state(pending, subject)?.is_some(),
@@ -101,6 +106,7 @@ fn check_lost(
             .certificates
             .iter()
             .filter(|held| rule.accepts(&held.terms.standard));
+        // The warning names the certificate that runs longest; one without an end outlasts all others.
         if let Some(newest) = matching.max_by_key(|held| (held.terms.valid_until.is_none(), held.terms.valid_until)) {
             findings.add(lost(pending, kind, newest)?);
         }
@@ -110,6 +116,7 @@ fn check_lost(
         let mut valid = voluntary.iter().filter(|held| held.validity == Validity::Valid);
         let is_replaced = valid.any(|held| spelling_key(&held.terms.standard) == standard);
         let has_expired = revoked.terms.valid_until.is_some_and(|until| until < day);
+        // A copy that was entered from paper is skipped, so that only the revoked original is reported.
         if revoked.signed_by_issuer && !is_replaced && !has_expired {
             findings.add(lost(pending, RevokedCertificate, revoked)?);
         }
@@ -130,11 +137,13 @@ fn lost(pending: &PendingView<'_>, kind: ConcernKind, certificate: &GoodsCertifi
     })
 }
 
+/// Reports, as one concern, the required standards that have no certificate, or only one that is not valid yet.
 fn check_missing(pending: &PendingView<'_>, goods: &GoodsConformity, findings: &mut Findings) -> Result<()> {
     let workspace = pending.workspace;
     let requirements = goods.markets.iter().flat_map(|market| &market.requirements);
     let missing = requirements.filter(|one| matches!(one.state, RequirementState::Missing | RequirementState::Early));
     let standards: Vec<&str> = missing.map(|one| one.standard.as_str()).collect();
+    // Rules apply by HS code, so without one nobody can say what is required.
     if goods.hs.is_none() {
         findings.unknown.insert(MissingCertificate);
     }

@@ -1,4 +1,7 @@
 //! Checks the goods of a scope, reading each product and lot once.
+//!
+//! A *scope* holds the products, lots and items that a subject, such as an order, is about. Goods share the concerns of
+//! their parents: an item those of its lot, and a lot those of its product.
 
 use super::certificates::{self, Use};
 use super::findings::Findings;
@@ -63,11 +66,13 @@ impl<'a> Finder<'a> {
     /// Checks each lot and item with its parents, then the products of which the scope holds no lot.
     pub(super) fn check(&self, scope: Scope<'_>) -> Result<Concerns> {
         let mut findings = scope.findings;
+        // Before any goods are checked, this kind is unknown only if the scope has met goods that we cannot see.
         let has_unseen_lots = findings.unknown.contains(&ConcernKind::MissingCertificate);
         let mut lot_products: BTreeSet<Subject> = BTreeSet::new();
         for (goods, usage) in &scope.lots {
             let mut assessed = goods.clone();
             let mut next = Some(goods.clone());
+            // Goods must not expire before they arrive.
             let needed_on = scope.arrivals.get(goods).map_or(usage.day, |day| usage.day.max(*day));
             // Climbs from an item to its lot and product. Certificates are assessed for the lot, if there is one.
             while let Some(subject) = next {
@@ -113,6 +118,7 @@ impl<'a> Finder<'a> {
         }
         findings.merge(&facts.findings);
         facts.check_expiry(pending, goods, day, findings)?;
+        // Recalls known only from a notice or our own recall case. A derivation cannot look for them: see `deriving`.
         if self.derivation.is_none() {
             let read = || if_on_this_device(blocking::recalled_off_ledger(pending.workspace));
             let recalled = self.reads.get("recalled off the ledger", read)?;

@@ -43,7 +43,7 @@ impl Findings {
         self.last_days.extend(&other.last_days);
     }
 
-    /// Notes that there are goods which the reader cannot see.
+    /// Notes that there are goods which the reader cannot see. Holds stay known, since they are read from the shipment.
     pub(super) fn add_unseen_goods(&mut self) {
         let kinds = ConcernKind::ALL.into_iter();
         self.unknown.extend(kinds.filter(|kind| !kind.stops_shipment()));
@@ -74,6 +74,7 @@ pub(super) fn concern(
         subject: subject.clone(),
         number: names::shown_number(pending, subject)?,
         what: LocalText::default(),
+        // A firm whose profile we lack has an empty name.
         by: name.transpose()?.filter(|name| name.texts().next().is_some()),
         since: None,
         hazard: None,

@@ -1,4 +1,7 @@
 //! Finds what stops a shipment: the decisions of customs, and reported holds.
+//!
+//! A hold has three sources: a decision that customs have signed, an *exception* (an incident reported on the
+//! shipment), and the receipt with which customs have answered a *filing* (a declaration).
 
 use super::findings::{Findings, concern};
 use super::types::{Concern, ConcernKind};
@@ -40,6 +43,7 @@ pub(super) fn check_shipment(
     Ok(())
 }
 
+/// Adds the holds among the shipment's unresolved exceptions.
 pub(super) fn check_exceptions(
     pending: &PendingView<'_>,
     shipment: &ShipmentState,
@@ -56,6 +60,7 @@ fn add_records<'a>(
     for id in ids {
         match find_record(pending.workspace, id)? {
             Some(record) => add_record(pending, &record, findings)?,
+            // We do not hold the record, so it could be any of the three.
             None => findings.unknown.extend(KINDS),
         }
     }
@@ -86,6 +91,7 @@ pub(super) fn check_history(pending: &PendingView<'_>, subject: &Subject, findin
     Ok(())
 }
 
+/// Adds the concern that a record raises. A release raises none, nor does an exception other than a hold.
 fn add_record(pending: &PendingView<'_>, record: &Record, findings: &mut Findings) -> Result<()> {
     let author = Some(*record.party());
     match &texts::opened_payload(pending.workspace, record)? {

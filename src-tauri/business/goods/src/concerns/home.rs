@@ -1,4 +1,7 @@
 //! Puts concerns on the Home of the seller, buyer and carrier that have yet to decide about the goods.
+//!
+//! The entry stands on an open shipment, order or invoice, and goes once that is finished or has *lapsed*: nobody has
+//! recorded its end for `OPEN_MILLIS`.
 
 use super::Finder;
 use super::scope::{Scope, current_state};
@@ -28,6 +31,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         Some(State::Shipment(shipment))
             if is_under_way(derivation, shipment) && handles(derivation, subject, shipment) =>
         {
+            // Once the consignee has confirmed that it has the goods, only a hold is still the shipment's matter.
             if shipment.received {
                 scope.add_holds(subject)?;
             } else {
@@ -38,15 +42,18 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         Some(State::Invoice(invoice)) if awaits_us(derivation, invoice) => scope.add(subject, None)?,
         _ => return Ok(()),
     }
+    // Depending on the lots' revisions keeps each further packing of a lot from making this entry stale.
     let mut found = node::with_revisions(|| (finder.check(scope), finder.revisions.take()))?.found;
     // Home already has an entry for a hold that an exception or the receipt of our filing reports.
     let us = Some(derivation.workspace.party());
     found.retain(|concern| {
         let is_from_exception = concern.subject == *subject && concern.kind.stops_shipment();
+        // A hold from a receipt has no author, unlike a signed decision of customs.
         let is_from_receipt =
             concern.kind == ConcernKind::Hold && concern.by.is_none() && concern.subject.owner() == us;
         !is_from_exception && !is_from_receipt
     });
+    // The concerns are sorted by kind, so each kind gets one entry.
     for same_kind in found.chunk_by(|one, next| one.kind == next.kind) {
         add_entry(derivation, same_kind);
     }
@@ -79,7 +86,8 @@ fn is_us(derivation: &Derivation<'_>, who: &PartyRef) -> bool {
     *who == PartyRef::Party(derivation.workspace.party())
 }
 
-/// Parcels have their own entries, and thousands of them would repeat one concern.
+/// Whether a partner stands for a web shop's consumers. Their parcels have entries of their own, and thousands of them
+/// would repeat one concern.
 fn is_shop(who: &PartyRef) -> bool {
     matches!(who, PartyRef::Partner(partner) if parties::is_shop(partner))
 }
@@ -88,7 +96,7 @@ fn has_lapsed(derivation: &Derivation<'_>, since: Time) -> bool {
     derivation.is_past(since.plus_millis(OPEN_MILLIS))
 }
 
-/// Whether a shipment is still open. One that customs hold stays open however old its last event is.
+/// Whether a shipment is still open. One without events cannot lapse, nor can one that customs hold.
 fn is_under_way(derivation: &Derivation<'_>, shipment: &ShipmentState) -> bool {
     if matches!(shipment.stage, Stage::Delivered | Stage::Cancelled) || is_shop(&shipment.consignee) {
         return false;
@@ -99,6 +107,7 @@ fn is_under_way(derivation: &Derivation<'_>, shipment: &ShipmentState) -> bool {
 /// Whether we take part in a shipment. A full node also holds the shipments of other firms.
 fn handles(derivation: &Derivation<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
     let named = [&shipment.consignor, &shipment.consignee, &shipment.holder];
+    // The holder has custody of the goods, and `offer.to` is asked to take them over.
     let mut firms = named
         .into_iter()
         .chain(&shipment.forwarder)
@@ -108,7 +117,8 @@ fn handles(derivation: &Derivation<'_>, subject: &Subject, shipment: &ShipmentSt
 
 /// Whether we are the payer and have yet to accept or dispute the invoice.
 fn awaits_us(derivation: &Derivation<'_>, invoice: &InvoiceState) -> bool {
-    let is_open = invoice.owed.is_none() && !invoice.settled && !invoice.void;
+    let is_unanswered = invoice.owed.is_none();
+    let is_open = is_unanswered && !invoice.settled && !invoice.void;
     is_open && is_us(derivation, &invoice.payer) && !has_lapsed(derivation, invoice.due)
 }
 
@@ -124,6 +134,8 @@ fn add_order(derivation: &Derivation<'_>, order: &OrderState, scope: &mut Scope<
         Some(View::Order(view)) if !view.complete => view,
         _ => return Ok(()),
     };
+    // `counted` means that the buyer has counted a shipment's goods. With none outstanding, the rest of the order has
+    // yet to be shipped, so only its products are known.
     if view.shipments.iter().all(|tracked| tracked.counted) {
         return scope.add_ordered_products(view);
     }

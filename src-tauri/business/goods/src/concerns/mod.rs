@@ -44,6 +44,7 @@ fn for_page(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
     let mut followed = Vec::new();
     if workspace.node.is_light()? {
         for shipment in &scope.under_way {
+            // Only a shipment that this node already follows is requested.
             if workspace.node.synced_height(shipment)?.is_some() {
                 followed.push(shipment.clone());
             }
@@ -67,6 +68,7 @@ impl DerivationHooks for GoodsConcerns {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        // A lot gets no entry here. It only keeps the revision on which the entries of the other types depend.
         if derivation.subject.is_a(SubjectType::Lot) {
             return revision::derive(derivation);
         }

@@ -1,4 +1,6 @@
 //! Reads the concerns that do not depend on where goods go: recalls, failed inspections, counterfeits and expiry.
+//!
+//! Goods whose records we may not read are judged by their *disclosure*: the facts that validators attest of them.
 
 use super::findings::{Findings, concern};
 use super::recalls::{Origins, status_of};
@@ -29,6 +31,7 @@ pub(super) struct GoodsFacts {
     pub(super) origins: Origins,
     /// The lot of an item, or else the product.
     pub(super) parent: Option<Subject>,
+    /// Counts the records that can change the concerns of our lot; see `revision::of`.
     pub(super) revision: Option<usize>,
     expires: Option<NaiveDate>,
 }
@@ -53,6 +56,7 @@ impl GoodsFacts {
     pub(super) fn read(pending: &PendingView<'_>, goods: &Subject) -> Result<Self> {
         // The revision is read first, so that the facts are at least as new as it.
         let revision = revision::of(pending, goods)?;
+        // Materials, serial numbers and expiry dates belong to lots, so they do not apply to a product.
         let kinds: &[ConcernKind] = if goods.is_a(SubjectType::Product) {
             &[Recall, FailedInspection]
         } else {
@@ -67,16 +71,19 @@ impl GoodsFacts {
         if let Some(disclosure) = pending.workspace.node.disclosed_goods(goods)? {
             if let Some(facts) = disclosure.facts {
                 is_current = disclosure.current;
+                // A disclosure lists the newest first.
                 inspections.extend(facts.inspections.iter().rev().map(attested_inspection));
                 parent = parent_among(goods, facts.lot.into_iter().chain(facts.product).collect());
             }
         } else if let Some(state) = current_state(pending, goods)? {
             is_current = true;
+            // The history is read only if the state counts a failure.
             if status_of(&state).is_some_and(|status| status.inspections.failed > 0) {
                 inspections = recorded_inspections(pending, goods)?;
             }
             parent = parent_among(goods, state.links());
         }
+        // A missing or stale copy rules nothing out, though what it shows is still reported.
         if !is_current {
             findings.unknown.extend(kinds);
         }
@@ -95,6 +102,7 @@ impl GoodsFacts {
         })
     }
 
+    /// Reports goods whose last good day is before `day`, on which they are needed.
     pub(super) fn check_expiry(
         &self,
         pending: &PendingView<'_>,
@@ -197,6 +205,7 @@ fn is_by_outsider(pending: &PendingView<'_>, goods: &Subject, inspection: &Inspe
     Ok(matches!(state.as_deref(), Some(State::Party(firm)) if !firm.roles.iter().any(inspects)))
 }
 
+/// Reports the serial numbers that the lot's owner has published as copied or as never made.
 fn check_serials(pending: &PendingView<'_>, lot: &Subject, findings: &mut Findings) -> Result<()> {
     let warnings = serials::warnings::read(pending.workspace, lot)?;
     let mut numbers: Vec<&str> = warnings

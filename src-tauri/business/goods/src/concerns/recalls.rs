@@ -1,4 +1,8 @@
 //! Finds the recalls of goods and of all that they are made from.
+//!
+//! If a cell is recalled, its lot has a `Recall` and a battery made from it a `MaterialRecall`. Where we may not read
+//! an origin's records, its *disclosure* (the facts that validators attest of it) lists the recalls, those of its
+//! materials included.
 
 use super::findings::{Findings, concern};
 use super::scope::current_state;
@@ -15,6 +19,7 @@ use workspace::query::disclosed;
 use workspace::query::pending::PendingView;
 use workspace::records::private::find_record;
 
+/// The recalls and inspections in a state; `None` for a subject that is not goods.
 pub(crate) fn status_of(state: &State) -> Option<&GoodsStatus> {
     match state {
         State::Product(product) => Some(&product.standing),
@@ -50,18 +55,21 @@ impl Origins {
                 findings.unknown.insert(kind);
                 continue;
             };
+            // A recall links to what was recalled, and a material recall to the goods that contain the material.
             let shown = if kind == Recall { &source } else { goods };
             for open in status_of(&state).into_iter().flat_map(|status| &status.recalls) {
                 let recall = concern(pending, kind, shown, source.owner())?;
                 findings.add(with_record(pending, recall, open)?);
             }
             let State::Lot(lot) = &*state else { continue };
+            // A lot with many inputs lists them in separate subjects, which we may lack.
             let expanded = expand(&state, |part| pending.state(part))?;
             if expanded.is_incomplete {
                 findings.unknown.insert(MaterialRecall);
             }
             for link in expanded.links {
                 // A lot's product, and the lot with which a surplus was found, are the same goods and not materials.
+                // They go first, since an origin keeps the kind under which it is first reached.
                 if link.is_a(SubjectType::Product) || lot.found_with.as_ref() == Some(&link) {
                     queue.push_front((link, kind));
                 } else if link.is_a(SubjectType::Lot) {
@@ -130,6 +138,7 @@ fn check_disclosure(
         // Whether the disclosed goods are recalled themselves, as opposed to one of their materials.
         let is_own = match named {
             Some(subject) => *subject == disclosure.subject || named == lot || named == product,
+            // The notice names no subject. Its tier counts the processing steps up to the recalled goods.
             None => notice.material.as_ref().is_some_and(|material| material.tier == 0),
         };
         let affected = lot.unwrap_or(goods);

@@ -1,4 +1,7 @@
 //! Warns of concerns before a decision about goods is signed. A warning never prevents signing.
+//!
+//! A *review* shows the user the records that are about to be signed together. Each record that decides about goods,
+//! such as an order or a packing, adds them to one scope, which is then checked once.
 
 use super::scope::{Scope, country_of, stated_arrival};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
@@ -65,6 +68,7 @@ fn decision_of(payload: &Payload) -> Option<(Decision, Target<'_>)> {
         Payload::ShipmentConfirmed(body) => (Receiving, Whole(&body.shipment)),
         Payload::FilingMade(body) => (Declaring, Whole(&body.shipment)),
         Payload::FilingAmended(body) => (Declaring, Whole(&body.filing)),
+        // Holding goods or disputing an invoice commits nobody to them, so only a release and an acceptance warn.
         Payload::CustomsDecided(body) if !body.decision.holds_goods() => (Releasing, Whole(&body.filing)),
         Payload::InvoiceAnswered(body) if body.owed => (AcceptingInvoice, Whole(&body.invoice)),
         Payload::InvoicePaid(body) => (AcceptingInvoice, Whole(&body.invoice)),
@@ -161,12 +165,14 @@ impl<'a> Reviewed<'a> {
                 let order = self.pending.state(&body.order)?;
                 order.as_deref().and_then(State::order).map(|order| order.buyer.clone())
             }
+            // What remains is `Ordered`, which we sign as the buyer.
             _ => Some(PartyRef::Party(self.pending.workspace.party())),
         })
     }
 
     fn add(&mut self, payload: &Payload, target: &Target<'_>) -> Result<()> {
-        // In a correction the delivery has ended reported holds already.
+        // A delivery warns of the reported holds that it ends. They are added here because in a correction the shipment
+        // already counts as delivered, and the scope skips those of a delivered shipment.
         if let Payload::Delivered(delivery) = payload
             && let Some(State::Shipment(shipment)) = self.pending.state(&delivery.shipment)?.as_deref()
         {
@@ -212,6 +218,7 @@ impl<'a> Reviewed<'a> {
     }
 }
 
+/// The concerns of a review. `received_lots` are those that its goods receipts name in their private fields.
 fn find(workspace: &Workspace, payloads: &[&Payload], received_lots: &[Subject]) -> Result<Concerns> {
     let finder = Finder::new(workspace);
     let mut reviewed = Reviewed::new(workspace, &finder);
@@ -231,6 +238,7 @@ fn find(workspace: &Workspace, payloads: &[&Payload], received_lots: &[Subject])
             _ => {}
         }
     }
+    // A receipt may name lots that the shipment does not list. They are judged on the day of the receipt.
     for lot in received_lots {
         if reviewed.scope.lots.iter().all(|(known, _)| known != lot) {
             reviewed.add_goods(lot, None, receipt_day)?;

@@ -57,6 +57,7 @@ pub fn read_lot_details<T>(pending: &PendingView<'_>, lot: &Subject, read: impl 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let lot = derivation.subject;
     if is_our_lot(derivation.pending, lot) {
+        // The outbox counts here, so that the rows become stale as soon as such a record is signed.
         let confirmed = history::of_kinds(derivation.workspace, lot, &KINDS)?.len();
         derivation.set_revision(confirmed + count_unconfirmed(derivation.pending, lot)?);
     }

@@ -36,6 +36,7 @@ pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Res
     Ok(state)
 }
 
+/// The country of a place. A UN/LOCODE begins with it, as in `DEHAM`.
 pub(super) fn country_of(place: &Place) -> Option<String> {
     let by_code = place.locode.as_deref().and_then(|code| code.get(..2));
     by_code.or(place.country.as_deref()).map(str::to_owned)
@@ -68,6 +69,7 @@ pub(super) struct Scope<'a> {
     pub(super) findings: Findings,
 }
 
+/// Whether we only arrange the transport of another firm's shipment, and so do not see its lots.
 fn is_only_forwarder(subject: &Subject, shipment: &ShipmentState, us: Party) -> bool {
     let is_side = [&shipment.consignor, &shipment.consignee].contains(&&PartyRef::Party(us));
     shipment.is_forwarded_by(&us) && !is_side && subject.owner() != Some(us)
@@ -114,6 +116,7 @@ impl<'a> Scope<'a> {
         }
     }
 
+    /// Follows a document one step towards its goods, once however many others lead to it.
     fn add_document(&mut self, subject: &Subject, day: Option<NaiveDate>) -> Result<()> {
         if !self.visited.insert(subject.clone()) {
             return Ok(());
@@ -142,6 +145,7 @@ impl<'a> Scope<'a> {
         Ok(())
     }
 
+    /// The view of a subject. That of the subject being derived is already built, and is reused.
     fn view(&self, subject: &Subject) -> Result<Option<View>> {
         match self.derivation.filter(|derivation| derivation.subject == subject) {
             Some(derivation) => Ok(derivation.view()?.cloned()),
@@ -200,6 +204,7 @@ impl<'a> Scope<'a> {
             lacks_shipment |= current_state(&self.pending, &tracked.subject)?.is_none();
             self.add(&tracked.subject, None)?;
         }
+        // Customs' decisions also appear in the order's history, which stands in for a shipment that we cannot see.
         if lacks_shipment {
             holds::check_history(&self.pending, subject, &mut self.findings)?;
         }
@@ -214,6 +219,7 @@ impl<'a> Scope<'a> {
         Ok(())
     }
 
+    /// Adds a customs filing's shipment and declared products. Without the shipment, its own history shows the holds.
     fn add_filing(&mut self, subject: &Subject, shipment: &Subject) -> Result<()> {
         self.add(shipment, None)?;
         if let Some(View::Filing(filing)) = self.view(subject)? {
@@ -236,6 +242,7 @@ impl<'a> Scope<'a> {
         Ok(())
     }
 
+    /// Adds a shipment's holds and its lots or, if no lots are known, the products of its orders.
     fn add_shipment(
         &mut self,
         subject: &Subject,
@@ -257,13 +264,17 @@ impl<'a> Scope<'a> {
             self.findings.add_unseen_goods();
             return self.add_stated_recall(subject);
         }
+        // A large shipment lists its contents in separate subjects, which we may lack.
         let expanded = expand(state, |part| self.pending.state(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.subject_type(), SubjectType::Lot | SubjectType::Item));
         if contents.is_empty() && subject.owner() == Some(self.pending.workspace.party()) {
             contents = self.inbound_lots(subject)?;
         }
-        let lacks_lots = shipment.cargo.is_some() || (contents.is_empty() && shipment.stage != Stage::Planned);
+        let has_packages_without_lots = shipment.cargo.is_some();
+        // A planned shipment may simply not be packed yet.
+        let has_unlisted_contents = contents.is_empty() && shipment.stage != Stage::Planned;
+        let lacks_lots = has_packages_without_lots || has_unlisted_contents;
         if expanded.is_incomplete || lacks_lots {
             self.findings.add_unseen_goods();
         }
@@ -275,6 +286,7 @@ impl<'a> Scope<'a> {
         let delivered = shipment.last.filter(|_| shipment.stage == Stage::Delivered);
         let day = day.or(delivered.map(days::day_of));
         let country = self.destination(subject)?;
+        // Only goods that are still on their way, and are not judged for a given day, must keep until they arrive.
         let arrival = if day.is_none() && !shipment.received {
             self.arrival(subject)?
         } else {
@@ -317,7 +329,7 @@ impl<'a> Scope<'a> {
         Ok(())
     }
 
-    /// The day of arrival that was last announced for a shipment.
+    /// The day of arrival that was last announced for a shipment, or its last container's if that is later.
     pub(super) fn arrival(&self, shipment: &Subject) -> Result<Option<NaiveDate>> {
         let records = self.pending.find(shipment)?.map(|found| found.records);
         let mut planned = None;
@@ -356,6 +368,7 @@ impl<'a> Scope<'a> {
         let us = workspace.party();
         let linked = shipment.links.iter().filter(|link| link.is_a(SubjectType::Party));
         let parties: BTreeSet<Party> = linked.chain([subject]).filter_map(Subject::owner).collect();
+        // A *grant* lets an outsider read for a time. A party to the shipment needs none.
         if parties.contains(&us) {
             return Ok(false);
         }

@@ -1,5 +1,8 @@
 //! Signs suppliers' claims about our goods (plots of land, emissions and packaging), and mails their sealed parts to
 //! direct customers.
+//!
+//! A claim's figures, such as the number of plots, are public. Its details, such as their coordinates, are *sealed*. A
+//! *gap* is a claim that a rule requires and that is missing.
 
 use super::claim_types::{
     ClaimRecipient, ClaimedGoods, EmissionsClaim, PackagingClaim, PlotsClaim, SupplierClaimInput, SupplierClaimKind,

@@ -1,4 +1,7 @@
 //! Writes the claims of a lot for its buyer: a workbook of figures and gaps, or the plots as GeoJSON.
+//!
+//! A claim has public *figures* and sealed details, which are written only if we hold them. A *gap* is a required claim
+//! that is missing, or whose details the supplier has not sent.
 
 use super::claim_types::{ClaimedGoods, SupplierClaimLine, SupplierClaims, SupplierClaimsFormat, SupplierFigures};
 use super::plots;

@@ -42,6 +42,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     let rules = match query::rules::load(workspace) {
+        // The firm's rules have not reached this computer, so nothing can be judged yet.
         Err(error) if error.code == ErrorCode::DetailsNotHere => return Ok(()),
         rules => rules?,
     };

@@ -85,7 +85,8 @@ fn own_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     }
 }
 
-/// Signs a change to certificates or rules.
+/// Signs a change to certificates or rules. An exemption without a reason is removed, and a pack without a file
+/// restores the built-in rules.
 pub(crate) fn change(workspace: &Workspace, change: ConformityChange) -> Result<SignResult> {
     let us = Subject::party(&workspace.party());
     let signed = match change {
@@ -216,6 +217,7 @@ fn certificate(
         changes.push(publications::change(about, &key, Some(&terms)));
         changes.extend(scans.publish(workspace, about, &key, replaces.unwrap_or(&key))?);
     }
+    // The attachments are filed with one note, on the first of the goods.
     if !scans.attached.is_empty() {
         let title = format!("{} {}", terms.standard, terms.number);
         changes.push(notes::note_change(workspace, first, &title, false)?);

@@ -1,4 +1,7 @@
 //! Reads plots of land from GeoJSON (RFC 7946) or typed coordinates, and writes them as GeoJSON.
+//!
+//! A *plot* is where a commodity grew, as the EU's deforestation regulation asks: a point, or an outline. Properties
+//! such as `ProducerCountry` are those of the EU's information system.
 
 use super::claim_types::LandPlot;
 use super::one_line;
@@ -60,6 +63,7 @@ pub fn parse(text: &str, country: &str) -> Result<Vec<LandPlot>> {
         add_geojson(&root, &Value::Null, country, &mut plots)?;
     } else {
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
+        // Enough for a header and one plot too many, which is refused below.
         for (number, line) in lines.take(MAX_PLOTS + 2) {
             // A pasted block may begin with its headers.
             if number > 1 || line.contains(|c: char| c.is_ascii_digit()) {

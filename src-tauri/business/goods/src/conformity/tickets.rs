@@ -43,6 +43,8 @@ const OPEN_TICKETS: Role = Role::new("open-tickets", &[SubjectType::Party]);
 impl Details for ServiceTicket {
     const NAME: &'static str = "service_ticket";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Each ticket is merged apart, by its id. Two computers' edits of it are joined field by field, and the higher
+    // revision counts.
     const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
         row: Shape::Group(&[("revision", Shape::Computed(higher_revision))]),
         label: Some(serial_or_goods),
@@ -50,7 +52,7 @@ impl Details for ServiceTicket {
     }));
 }
 
-fn higher_revision([_, ours, theirs]: Sides<'_>) -> Value {
+fn higher_revision([_base, ours, theirs]: Sides<'_>) -> Value {
     json!(ours.as_u64().max(theirs.as_u64()))
 }
 
@@ -99,6 +101,7 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
         if !known.contains_key(&unit) {
             known.insert(unit.clone(), deliveries(workspace, &unit)?);
         }
+        // A day that the user has entered overrides what the shipments say.
         let delivered = match ticket.delivered {
             Some(day) => vec![Some(day)],
             None => possible_days(&known[&unit], ticket.serial.as_deref()),
@@ -125,7 +128,7 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
 struct Delivery {
     /// `None` if no delivery is recorded.
     day: Option<Day>,
-    /// The serial numbers that we have entered for it.
+    /// The serial numbers that we have entered for it, each run as its first number and its length.
     runs: Vec<(String, u32)>,
     /// Whether `runs` covers every unit of the lot in the shipment.
     is_complete: bool,
@@ -249,9 +252,11 @@ pub(crate) fn save(workspace: &Workspace, typed: &ServiceTicket) -> Result<SignR
         let error = ErrorCode::TicketMonths.at("warranty_months");
         return Err(error.with("value", months).with("most", MAX_MONTHS));
     }
+    // A fault is reported neither in the future nor before the delivery.
     if ticket.reported > day_of(workspace.clock.now()) || ticket.delivered > Some(ticket.reported) {
         return Err(ErrorCode::TicketDays.at("reported"));
     }
+    // An edit must start from the newest revision, or it would undo a colleague's.
     if ticket.id.is_empty() {
         ticket.id = hex::encode(node::random::<8>()?);
     } else if all(workspace)?.get(&ticket.id).map(|known| known.revision) != Some(typed.revision) {

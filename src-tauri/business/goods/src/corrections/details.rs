@@ -1,6 +1,8 @@
 //! Corrects the details of a lot, such as its quantity, origin and day, and takes such corrections back.
 //!
-//! A lot's *making* is the record that created it: `LotMade` or `Processed`.
+//! A lot's *making* is the record that created it: `LotMade` or `Processed`. A lot is *dated* if somebody knows
+//! when it was made; otherwise it has only the time at which it was *counted* into stock. `booked` is whichever of the
+//! two it has.
 
 use super::{add, later_counts};
 use crate::history;
@@ -113,6 +115,7 @@ fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -
                 made.counted = None;
             }
             let maker = details.maker.clone().or(made.maker.take());
+            // A lot that we made ourselves names no maker.
             made.maker = maker.filter(|maker| *maker != PartyRef::Party(workspace.party()));
             (
                 &mut made.number,
@@ -125,6 +128,7 @@ fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -
             set(&mut step.place, details.place.as_ref());
             set(&mut step.at, details.at.as_ref());
             let output = step.outputs.iter_mut().find(|output| output.number == number_of(lot));
+            // The lot is not among the outputs that still have a quantity, so there is nothing to enter again.
             let output = output.ok_or(ErrorCode::SharedVoidAgain)?;
             (
                 &mut output.number,
@@ -166,13 +170,15 @@ fn difference(
     };
     if let Some(booked) = details.at.as_ref().or(details.counted_at.as_ref()) {
         let is_dated = details.at.is_some();
+        // The same time is news too if it turns a time of counting into a time of making.
         let is_new = *booked != records.recorded.booked || (is_dated && !records.recorded.is_dated);
         if is_new {
             corrected = dated(workspace, corrected, booked.clone(), is_dated);
         }
     }
-    // A supplier that has confirmed another origin is asked again.
-    if corrected.origin.is_some() && state.standing.awaiting.iter().all(|open| open.record != state.founded) {
+    // A supplier that has confirmed another origin is asked again, by naming it as the maker once more.
+    let awaits_confirmation = state.standing.awaiting.iter().any(|open| open.record == state.founded);
+    if corrected.origin.is_some() && !awaits_confirmation {
         corrected.maker = corrected.maker.or(records.maker);
     }
     Ok(corrected.has_values().then_some(corrected))
@@ -391,6 +397,7 @@ pub(super) fn take_back(correction: &mut Plan, original: &Step, wrong: &Correcte
     let mut values = stated_values(correction.after(), empty, corrected.payload);
     let is_dated = values.at.is_some();
     let booked = values.at.take().or(values.counted.take());
+    // The loop takes the record's own values through its corrections, oldest first; see `restore`.
     let mut time = booked.map(|booked| (booked, is_dated));
     let mut is_later = false;
     for decoded in history::standing(&correction.after().pending(), &wrong.about, &[KindId::GoodsCorrected])? {

@@ -1,4 +1,7 @@
 //! Says what a correction, count or scrap does to lots and their stock.
+//!
+//! The sentences appear in the review before signing. A *stock* is what we hold of one lot from one delivery, and a
+//! *surplus lot* holds what a count found beyond the books.
 
 use super::goods_of;
 use crate::supply_chain::lot_identity::carton_number;
@@ -105,6 +108,7 @@ fn stock_change(workspace: &Workspace, lot: &Subject, stocks: &BTreeSet<Stock>) 
     let after = Quantity::from_millionths(total(workspace, stocks)?, state.unit);
     let code = match state.found_with {
         _ if state.void => "consequence.stock-void",
+        // A surplus lot that this count makes.
         Some(_) if before.value == 0 && state.is_untouched() => "consequence.stock-surplus",
         _ if before == after => "consequence.stock-same",
         _ => "consequence.stock-changes",
@@ -198,6 +202,7 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
 /// that count included the goods. A count that the correction enters again needs no warning.
 fn count_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let is_use = |payload: &Payload| matches!(payload, Payload::Packed(_) | Payload::Processed(_));
+    // Per stock: what the voided records took less what the new ones take, and when it was first taken.
     let voided = correction.voided.iter().map(|step| (step, 1));
     let mut changes = BTreeMap::new();
     let mut warnings = Vec::new();

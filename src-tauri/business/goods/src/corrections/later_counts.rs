@@ -2,6 +2,9 @@
 //!
 //! A count says what was on the shelf. If 100 were booked and 95 counted, and the 100 are corrected to 98, the stock
 //! stays 95 and the difference becomes 3. So the count is voided first (*set aside*) and entered again last (*upheld*).
+//!
+//! A *stock* is what we hold of one lot from one delivery. Deliveries that bear the same lot number are counted
+//! together.
 
 use super::goods_of;
 use super::replacement::Successors;
@@ -25,7 +28,7 @@ pub(super) fn is_share(entry: &StockAdjusted) -> bool {
     entry.reason == AdjustmentReason::Count && entry.counted.is_none() && entry.taken() > 0
 }
 
-/// Voids the counts of a stock that follow a time, newest first.
+/// Voids the counts of a stock that follow a time (all of them for `None`), newest first.
 pub(super) fn set_aside(correction: &mut Plan, stock: &Stock, after: Option<Time>) -> Result<()> {
     let mut later = stock.entries(&correction.after().pending())?;
     later.retain(|(_, entry)| entry.counted.is_some() && Some(entry.at.time) > after);
@@ -75,6 +78,7 @@ fn set_aside_for_inputs(correction: &mut Plan) -> Result<()> {
     let claimed = target.record.claimed();
     let booked = first_booked(&correction.after().pending(), &output, claimed, wrong.at.time)?;
     let mut changes = BTreeMap::<Stock, i64>::new();
+    // Per stock: what the voided processings took, less what the new ones take.
     for (steps, sign) in [(&correction.voided, 1_i64), (&correction.added, -1)] {
         let processings = steps
             .iter()
@@ -120,6 +124,7 @@ pub(super) fn uphold(correction: &mut Plan, successors: &Successors) -> Result<(
         let stock = Stock::new(lot, former.received_in.as_ref());
         let before = lot_state(correction.before(), &former.lot)?;
         let state = lot_state(correction.after(), &stock.lot)?;
+        // A count means nothing for a void lot, or in another unit.
         if state.void || state.unit != before.unit {
             continue;
         }

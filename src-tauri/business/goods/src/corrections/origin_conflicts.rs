@@ -1,4 +1,7 @@
 //! Lists on Home our lots whose origin contradicts their product, and corrects or keeps them together.
+//!
+//! A product has a *usual* country of origin, and perhaps others that the user has *confirmed*. A lot from any further
+//! country is a conflict.
 
 use super::restate_lot;
 use crate::supply_chain::lots::lot_records::product_of;
@@ -125,7 +128,7 @@ fn review_confirmations(workspace: &Workspace, conflicts: Vec<Conflict>) -> Resu
     review_changes(workspace, changes)
 }
 
-/// Reviews giving the lots the origins of their products, or else confirming their own.
+/// Reviews giving the lots the origins of their products if `product_holds`, or else confirming their own.
 pub(crate) fn review(workspace: &Workspace, product_holds: bool) -> Result<Review> {
     let conflicts = conflicts(workspace)?;
     if conflicts.is_empty() {

@@ -57,6 +57,7 @@ pub(super) fn clear_the_way(correction: &mut Plan, goods: &Subject) -> Result<()
     let number = carton_number(&correction.after().pending(), goods)?;
     let state = correction.after().pending().state(goods)?;
     let is_surplus = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some());
+    // A surplus lot holds what a count found beyond the books, so that count is what must be corrected.
     if is_surplus && replaced.as_ref().is_some_and(|step| goods_of(step).contains(goods)) {
         return Err(ErrorCode::StockSurplusLot.with("value", number));
     }
@@ -109,6 +110,7 @@ fn swapped<T: Serialize + DeserializeOwned>(original: &T, successors: &Successor
 }
 
 fn enter_again(correction: &mut Plan, step: &Step, successors: &Successors) -> Result<()> {
+    // A processing is entered with its corrections applied, since they name the void record.
     let payload = match (&step.payload, goods_of(step).first()) {
         (Payload::Processed(_), Some(output)) => current_making(correction.before(), output)?,
         (payload, _) => payload.clone(),
@@ -165,6 +167,7 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
     let old = goods_of(&target);
     let mut made_newest_first = correction.added.iter().rev().map(goods_of);
     let new = made_newest_first.find(|goods| !goods.is_empty()).unwrap_or_default();
+    // Goods that keep their subject need no successor. The others are paired in the order of the record.
     let gone = old.iter().filter(|goods| !new.contains(goods));
     let come = new.iter().filter(|goods| !old.contains(goods));
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
@@ -173,6 +176,7 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
     }
     let voided = correction.voided.clone();
     let mut entered = 0_u32;
+    // The uses were voided newest first, so this enters them oldest first. Counts are left to `later_counts`.
     for step in voided.iter().rev() {
         let is_use = match &step.payload {
             Payload::StockAdjusted(entry) => entry.reason == AdjustmentReason::Scrap,
@@ -258,6 +262,7 @@ fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Succe
         KindId::Published,
         KindId::GoodsCorrected,
     ];
+    // Topics that the successor already has from this correction, which the old values must not overwrite.
     let mut restated = BTreeSet::from([LotNumber::TOPIC.to_owned()]);
     restated.extend(correction.added.iter().filter_map(|step| match &step.payload {
         Payload::Published(new) if successors.get(former) == Some(&new.about) => Some(new.topic.clone()),
@@ -270,9 +275,11 @@ fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Succe
             ..Step::read(correction.after(), &decoded.stored.record.id())?
         };
         match &step.payload {
+            // We cannot sign another firm's record again.
             _ if *step.record.party() != correction.after().party() => {}
             // A contract would count the same failure twice.
             Payload::Inspected(inspection) if inspection.contract.is_some() => {}
+            // Corrections are already applied to the records above.
             Payload::GoodsCorrected(_) => {}
             Payload::Published(published) if restated.contains(&published.topic) => {}
             // These are bound to the lot's number, and are published again for the new one.

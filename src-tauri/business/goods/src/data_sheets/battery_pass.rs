@@ -33,6 +33,7 @@ impl Scope<'_> {
     /// The text of an attribute. If it has none, its label is added to `missing`.
     fn text(&self, key: &str, missing: &mut Vec<LocalText>) -> Option<(&Attribute, &str)> {
         let attribute = self.attributes.iter().find(|attribute| attribute.key == key)?;
+        // "Not applicable" counts as missing, except for a list, which is then empty.
         let is_stated = |text: &&String| *text != NOT_APPLICABLE || attribute.r#type == AttributeType::List;
         let text = self.values.get(key).filter(is_stated);
         if text.is_none() && !missing.contains(&attribute.label) {
@@ -143,7 +144,7 @@ fn derived(
     ])
 }
 
-/// Writes only the aspects that are complete, so that each file is valid and none holds a guess.
+/// Writes one file for each *aspect* (a part of the data model) that is complete, so that none holds a guess.
 pub(super) fn export(workspace: &Workspace, subject: &str, serial: Option<&str>) -> Result<BatteryPassExport> {
     let (lot, serial) = resolve(workspace, subject, serial)?;
     let sheet = Sheet::read(workspace, &lot)?;

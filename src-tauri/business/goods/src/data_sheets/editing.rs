@@ -1,4 +1,7 @@
 //! Checks and signs what we state in data sheets.
+//!
+//! Values are set for a product, a lot or a *unit* (one piece of a lot, known by its serial number). The template and
+//! the rows that a firm adds to it always belong to the product.
 
 use super::numbers::Surroundings;
 use super::sheet::{Sheet, StoredSheet, Values};
@@ -63,10 +66,12 @@ pub(super) fn clean_rows(rows: &[Attribute]) -> Result<Vec<Attribute>> {
             .with("most", MAX_ROWS)
             .with("expected", MAX_LABEL)
     };
+    // A text must fit, and be one that a record can encode. An empty one counts as none.
     let clean = |text: &Option<String>| match text.as_deref().map(single_line) {
         Some(line) if line.chars().count() > MAX_LABEL || ledger::canonical::to_bytes(&line).is_err() => Err(invalid()),
         line => Ok(line.filter(|line| !line.is_empty())),
     };
+    // Other types need choices or columns, which only a template may set.
     let simple = [
         AttributeType::Number,
         AttributeType::Text,
@@ -86,12 +91,8 @@ pub(super) fn clean_rows(rows: &[Attribute]) -> Result<Vec<Attribute>> {
         };
         let is_key = key.starts_with(OWN_PREFIX) && key.len() <= MAX_LABEL;
         let is_new = cleaned.iter().all(|other| other.key != key && other.label != label);
-        if rows.len() > MAX_ROWS
-            || !is_key
-            || !is_new
-            || label.texts().next().is_none()
-            || !simple.contains(&row.r#type)
-        {
+        let has_label = label.texts().next().is_some();
+        if rows.len() > MAX_ROWS || !is_key || !is_new || !has_label || !simple.contains(&row.r#type) {
             return Err(invalid());
         }
         cleaned.push(Attribute {
@@ -212,6 +213,7 @@ impl Edit {
         {
             changes.push(details::change(workspace, &self.goods, &of_lot)?);
         }
+        // Any save *adopts* the product's sheet, which lets the supplier's values into our passports.
         of_product.is_adopted = true;
         if product.owner() == Some(workspace.party()) && of_product != StoredSheet::read(workspace, &product)? {
             changes.push(details::change(workspace, &product, &of_product)?);
@@ -263,6 +265,7 @@ pub fn save(
         if !id.is_empty() && Template::find(&id)?.is_none() {
             return Err(ErrorCode::BadCall.at("template").with("what", id));
         }
+        // An empty id removes our choice of template.
         own.template = Some(id).filter(|id| !id.is_empty());
     }
     if let Some(rows) = change.rows {

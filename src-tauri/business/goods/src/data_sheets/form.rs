@@ -1,4 +1,7 @@
 //! Reads a data sheet for its page and its form.
+//!
+//! Each line shows the goods' *own* value, and the *inherited* one that counts without it: the lot's, the product's or
+//! the supplier's.
 
 use super::editing::resolve;
 use super::publication::PublicRows;
@@ -80,6 +83,7 @@ pub(super) fn read(
     })
 }
 
+/// All templates. Those for the goods' HS code are proposed.
 fn templates(workspace: &Workspace, goods: &Subject) -> Result<Vec<DataSheetTemplate>> {
     let hs = Goods::read(workspace, goods)?.hs.unwrap_or_default();
     let offer = |template: &Template| DataSheetTemplate {

@@ -75,6 +75,7 @@ pub(super) fn read(
     let comma = convert(parse_decimal(digits, DecimalMark::Comma));
     let fits = |number| is_in_scale(attribute, number, around.inherited);
     let number = match (dot, comma, mark) {
+        // A spreadsheet stores 15 % as 0.15.
         _ if cell.symbol == Some(Symbol::Percent) => stored_decimal(&format!("{digits}e2")),
         _ if cell.is_numeric => convert(stored_decimal(digits)),
         // Both readings are possible, so exactly one must be in scale.
@@ -83,10 +84,12 @@ pub(super) fn read(
             let is_clear = fits(dot) != fits(comma);
             Some(fitting.filter(|_| is_clear).ok_or(ErrorCode::DataSheetAmbiguous)?)
         }
+        // The expected mark is tried first, and the other one only if that gives no number.
         (.., Some(DecimalMark::Comma)) => comma.or(dot),
         _ => dot.or(comma),
     };
     let number = number.ok_or(ErrorCode::DataSheetNumber)?;
+    // The limits are whole numbers, and `digits` is the number without its decimal mark.
     let scaled = |whole: u32| i64::from(whole) * 10_i64.pow(number.scale.into());
     if is_negative && !attribute.is_signed {
         return Err(ErrorCode::DataSheetNegative);

@@ -1,4 +1,8 @@
 //! Publishes the public values of data sheets (protocol section 34). Nothing else of a sheet reaches a passport.
+//!
+//! Each level publishes only what differs from the one above: product, lot, *unit* (one piece, known by its serial
+//! number). Units are too many for the ledger, so their values go into numbered files, and only the files' hashes are
+//! published.
 
 use super::sheet::{Sheet, Stated, StoredSheet, Values};
 use super::types::{Attribute, AttributeType};
@@ -73,6 +77,7 @@ fn public_value(attribute: &Attribute, value: &str) -> String {
     Vec::from_iter(entries(value).map(entry)).join(ENTRY_SEPARATOR)
 }
 
+/// A row with the label of its chosen value, or with those of all choices if each unit has its own value.
 fn public_row(position: usize, attribute: &Attribute, value: Option<&str>) -> PublicRow {
     let choices = attribute
         .choices
@@ -118,6 +123,7 @@ impl PublicSheet {
     ) -> impl Iterator<Item = (usize, &'a Attribute, &'a str)> {
         self.attributes.iter().filter_map(|(position, attribute)| {
             let value = values.get(&attribute.key)?;
+            // "Not applicable" is published only where it overrides an inherited value.
             let is_news = value != known.get(&attribute.key).map_or(NOT_APPLICABLE, String::as_str);
             is_news.then_some((*position, attribute, value.as_str()))
         })
@@ -184,7 +190,7 @@ fn short_id(lot: &Subject, serial: &str) -> String {
     serial_id(lot, serial).to_string().chars().take(16).collect()
 }
 
-/// The files with the public values of a lot's units, by number. None while the sheet has not reached this computer.
+/// The files with the public values of a lot's units, by number. Empty while the sheet has not reached this computer.
 pub(crate) fn unit_files(workspace: &Workspace, lot: &Subject) -> Result<BTreeMap<u8, String>> {
     let read = || {
         let public = PublicSheet::read(workspace, lot)?;

@@ -3,6 +3,9 @@
 //! - Our own value overrides the supplier's.
 //! - Among one firm's values, a unit's overrides its lot's, and a lot's overrides its product's.
 //! - A lot keeps the supplier's values as they were delivered, since the next delivery may come from another factory.
+//!
+//! A *data sheet* holds values, such as a battery's capacity. Its *attributes* (rows) come from a built-in *template*
+//! or are added by a firm. A *unit* is one piece of a lot, known by its serial number.
 
 use super::template::Template;
 use super::types::Attribute;
@@ -51,12 +54,15 @@ pub(super) struct StoredSheet {
     pub units: u32,
     /// The attributes for which every one of those units has a value.
     pub unit_keys: BTreeSet<String>,
+    /// How many units' values did not fit into the supplier's file.
     pub omitted_units: u32,
 }
 
 impl Details for StoredSheet {
     const NAME: &'static str = "data_sheet";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Two computers' edits of our rows and values are joined key by key. The supplier's part and the summary of the
+    // units are each taken whole, and a conflict there is not reported, since nobody typed them.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[
         (
             "own",
@@ -105,6 +111,7 @@ impl Sheet {
         self.of_lot.as_mut().unwrap_or(&mut self.of_product)
     }
 
+    /// The template that we chose, or else the supplier's for this lot, or else that of its last delivery.
     pub fn template(&self) -> Result<Option<&'static Template>> {
         let stated = [
             &self.of_product.own,
@@ -115,7 +122,7 @@ impl Sheet {
         id.map_or(Ok(None), Template::find)
     }
 
-    /// The rows that we or the supplier have added.
+    /// The rows that we or the supplier have added. Ours replaces the supplier's row of the same key.
     pub fn added_rows(&self) -> impl Iterator<Item = &Attribute> {
         let own = &self.of_product.own.rows;
         let supplied = self.nearest().supplied.rows.iter();

@@ -117,6 +117,7 @@ impl FiledValue {
         let parts = name
             .strip_suffix([')', ']'])
             .and_then(|rest| rest.rsplit_once(['(', '[']));
+        // The brackets may instead be part of the attribute's name, which is tried second.
         let with_unit =
             parts.and_then(|(label, unit)| Some((by_name.get(&spelling_key(label))?, Some(unit.trim().to_owned()))));
         with_unit.or_else(|| Some((by_name.get(&spelling_key(&name))?, self.unit.clone())))
@@ -157,12 +158,14 @@ fn goods_of(workspace: &Workspace, value: &FiledValue, open: &Subject) -> Result
     });
     let product = product.transpose()?;
     let of_open = Sheet::read(workspace, open)?.product;
+    // A row that names only the article of the open lot means that lot.
     let Some(number) = &value.lot else {
         return Ok(product
             .filter(|product| *product != of_open)
             .unwrap_or_else(|| open.clone()));
     };
     let mut lots = LotIndex::open(workspace)?.own_lots(number, Some(&product.unwrap_or(of_open)))?;
+    // Several deliveries may bear one lot number. The open one is meant; among others the number must be unique.
     if lots.contains(open) {
         return Ok(open.clone());
     }
@@ -185,7 +188,7 @@ pub(super) fn import(
         mark: mark_of(&values),
         language,
     };
-    let mut named = BTreeMap::new();
+    let mut goods_by_numbers = BTreeMap::new();
     let mut edits = BTreeMap::new();
     let mut stated = BTreeMap::new();
     for value in &values {
@@ -194,7 +197,7 @@ pub(super) fn import(
                 .with("row", value.row)
                 .with("what", error.message(language))
         };
-        let goods = match named.entry((&value.article, &value.lot)) {
+        let goods = match goods_by_numbers.entry((&value.article, &value.lot)) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(goods_of(workspace, value, &open).map_err(in_row)?),
         };
@@ -218,10 +221,9 @@ pub(super) fn import(
         };
         let text = reader.read_among(attribute, &value.cell, around).map_err(in_row)?;
         let of_goods: &mut Values = stated.entry((goods.clone(), serial)).or_default();
-        if of_goods
-            .insert(attribute.key.clone(), text.clone())
-            .is_some_and(|earlier| earlier != text)
-        {
+        // A file may repeat a value, but not contradict itself.
+        let earlier = of_goods.insert(attribute.key.clone(), text.clone());
+        if earlier.is_some_and(|earlier| earlier != text) {
             return Err(in_row(ErrorCode::DataSheetTwice.with("name", &value.name)));
         }
         edit.set(serial, &attribute.key, Some(text));
@@ -315,6 +317,7 @@ pub(super) fn export(workspace: &Workspace, subject: &str, language: Language) -
         page: book.add_worksheet(),
         language,
     };
+    // Goods without serial numbers have a single row, which reads better as a tall file.
     let written = match rows.as_slice() {
         [_] => writer.tall(&attributes, &of_goods),
         _ => writer.wide(&attributes, &rows),

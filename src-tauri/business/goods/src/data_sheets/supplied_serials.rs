@@ -1,4 +1,6 @@
 //! Turns the serial numbers that a supplier has named into a series of our lot, so that each unit has a passport page.
+//!
+//! A *series* is one record that lists many serial numbers of a lot. An *item* is a unit that has a subject of its own.
 
 use super::sheet::StoredSheet;
 use super::units;
@@ -22,6 +24,7 @@ use workspace::signing::review::sign_changes;
 pub(super) struct ListedSerials {
     /// The hash of the supplier's numbers when the series was made, which shows later corrections.
     digest: Hash,
+    /// The id of the series' record; `None` if no number was left to list.
     series: Option<String>,
 }
 

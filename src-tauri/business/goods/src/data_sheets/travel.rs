@@ -1,4 +1,7 @@
 //! Takes a data sheet along with its goods: to a customer, to a lot's new number, or to another ledger of ours.
+//!
+//! A *unit* is one piece of a lot, known by its serial number. *Restricted* values are those that passports do not
+//! show.
 
 use super::editing::clean_rows;
 use super::publication;
@@ -132,6 +135,7 @@ fn checked(attributes: &[&Attribute], values: &Values) -> Values {
 /// Plans the records by which our lot takes the sheet that came with it.
 pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Result<()> {
     let template = delivered.stated.template.as_deref().map_or(Ok(None), Template::find)?;
+    // If any added row is invalid, all are dropped. One without a key would get a random one, which no value names.
     let has_keys = delivered.stated.rows.iter().all(|row| !row.key.is_empty());
     let rows = clean_rows(&delivered.stated.rows)
         .ok()
@@ -147,6 +151,7 @@ pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Resul
     let known = StoredSheet::read(workspace, lot)?;
     let before = units::read_all(workspace, lot, &known)?;
     let mut after = before.clone();
+    // The delivery replaces all that the supplier has said of the units. Our own values stay.
     for unit in after.values_mut() {
         unit.supplied.clear();
     }
@@ -163,6 +168,7 @@ pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Resul
         return Ok(());
     }
     changes.push(details::change(workspace, lot, &stored)?);
+    // The product keeps the sheet of its last delivery.
     if let Some(product) = product_of(workspace, lot)? {
         let of_product = StoredSheet::read(workspace, &product)?;
         if of_product.supplied != supplied {

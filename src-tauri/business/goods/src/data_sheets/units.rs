@@ -1,4 +1,8 @@
 //! Stores the values of a lot's single units, in groups that each fit into one record.
+//!
+//! A unit is one piece with a serial number, such as a battery with its measured capacity. Its `own` values are those
+//! that we have entered, and `supplied` are the supplier's. A hash of the serial number picks the group, so that
+//! changing one unit signs only one record.
 
 use super::sheet::{StoredSheet, Values};
 use crate::supply_chain::foreign_keys::foreign_key;
@@ -41,6 +45,7 @@ pub(super) struct UnitGroup(Units);
 impl Details for UnitGroup {
     const NAME: &'static str = "data_sheet_units";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Two colleagues' edits merge unit by unit: `own` value by value, and `supplied` as a whole.
     const MERGE: Merge = Merge::Fields(&Shape::Map(&Shape::Group(&[("own", Shape::Map(&Shape::Atomic))])));
 }
 

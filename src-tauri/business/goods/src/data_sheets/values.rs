@@ -1,6 +1,9 @@
 //! Turns what people type into the stored text of a value, and back.
 //!
 //! A stored number has a decimal point, a day is `YYYY-MM-DD`, and a list has ` | ` between its entries.
+//!
+//! The values are those of a data sheet's attributes. An entry of a list has a cell for each column, as in `Cobalt;
+//! 12.5 | Nickel; 3`.
 
 use super::numbers::{self, Surroundings};
 use super::types::{Attribute, AttributeType};
@@ -59,6 +62,7 @@ impl Reader {
         if text == NOT_APPLICABLE {
             return Ok(text);
         }
+        // The value must be readable, short enough, and free of characters that the ledger refuses.
         if cell.broken || text.chars().count() > MAX_LENGTH || ledger::canonical::to_bytes(&text).is_err() {
             return Err(refuse(ErrorCode::DataSheetText).with("most", MAX_LENGTH));
         }

@@ -1,4 +1,7 @@
 //! The available actions on products, lots and items.
+//!
+//! Only the owner may recall or correct goods, or give them serial numbers. Other firms may inspect, process and ship
+//! them. *Disclosed* goods are another firm's, which we know only from their disclosure.
 
 use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::hooks::system::{AvailableAction, Viewer};

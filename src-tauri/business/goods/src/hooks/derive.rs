@@ -1,4 +1,6 @@
 //! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
+//!
+//! It only dispatches by the type of the subject. `or_mark_unreadable` lets the other steps run if one fails.
 
 use crate::corrections::origin_conflicts;
 use crate::passport::online::{passports, search};
@@ -38,6 +40,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         }
         SubjectType::Shipment => packings::derive_shipment(derivation),
         SubjectType::Reservation => stock::derive_reservation(derivation),
+        // The remaining type is a party.
         _ => conformity::tickets::derive(derivation),
     }?;
     overturned::derive(derivation)?;
@@ -54,6 +57,7 @@ pub(super) fn lot_facts(records: Option<&LotRecords>) -> TradeFacts {
 fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { pending, subject, .. } = *derivation;
     let read = derivation.or_mark_unreadable(LotRecords::read(pending, subject))?;
+    // The outer `None` means unreadable, and then no facts are set. The inner one means that the records are withheld.
     let records = read.as_ref().and_then(Option::as_ref);
     if read.is_some() {
         derivation.set_facts(lot_facts(records), None);
@@ -75,6 +79,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     derive_passport(derivation)
 }
 
+/// Only the owner of goods publishes their passport.
 fn derive_passport(derivation: &Derivation<'_>) -> Result<()> {
     if !derivation.is_ours() {
         return Ok(());

@@ -65,6 +65,8 @@ impl SigningHooks for SupplyChain {
         Ok(None)
     }
 
+    /// The first refusal that the ledger's rules would not make: a used serial number, a taken barcode, or goods that
+    /// are withheld after a rejection or blocked.
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         // The rules refuse a second item with a serial number, but do not look into series.
         if let Payload::SerialMade(item) = payload
@@ -84,6 +86,7 @@ impl SigningHooks for SupplyChain {
 }
 
 impl ReviewHooks for SupplyChain {
+    /// The message key that tells the signer how the record can be changed later, if at all.
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::LotMade(_) | Payload::SerialMade(_) | Payload::Processed(_) | Payload::Inspected(_) => {

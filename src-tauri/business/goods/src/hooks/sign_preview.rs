@@ -38,6 +38,7 @@ fn recall_effects(workspace: &Workspace, about: &[Subject]) -> Result<Vec<Signin
 fn passport_warnings(workspace: &Workspace, about: &[Subject]) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
     let mut left = Vec::new();
+    // A base URL means that labels may lead to published pages.
     if workspace.is_alliance() && labels::address::base_url(workspace)?.is_some() {
         warnings.push(effect_message("consequence.recall-passports", []));
     }

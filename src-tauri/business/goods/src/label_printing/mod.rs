@@ -1,4 +1,8 @@
 //! Makes the labels of our products, lots and units: a preview, a PDF or ZPL file, or a table for a print shop.
+//!
+//! A `Template` holds what all labels of one subject share, and a `Run` adds their serial numbers. One lot number may
+//! cover several deliveries, each its own subject, so a file may have several runs. A *hidden code* is printed for the
+//! buyer to enter on the passport, and derives from the lot's secret and the serial number.
 
 pub mod calls;
 mod render;
@@ -158,6 +162,8 @@ impl Template {
         choices
     }
 
+    /// The barcodes that a label may have, the preferred one first. Goods that GS1 element strings cannot name get the
+    /// plain form of the chosen symbol.
     fn codes(&self, serial: Option<&str>) -> Result<Vec<Code>> {
         let mut elements = self.elements(serial);
         Ok(match self.symbol {
@@ -199,6 +205,7 @@ impl Template {
     /// labels have no serial numbers.
     fn select(&self, workspace: &Workspace, request: &LabelRequest, most: usize) -> Result<Option<Vec<String>>> {
         let lot = &self.address.goods;
+        // An item has its own serial number, and a product has none. Only a lot has several to choose from.
         if self.item.is_some() || self.lot().is_none() || request.without_serials == Some(true) {
             return Ok(self.item.clone().map(|serial| vec![serial]));
         }
@@ -218,6 +225,7 @@ impl Template {
         let from = request.from.as_deref().map(str::trim).filter(|from| !from.is_empty());
         let mut found: Vec<String> = Vec::new();
         for group in groups.chain(items) {
+            // `from` applies only until it is found; later groups are taken from their beginning.
             let start = from.filter(|_| found.is_empty());
             let rest = group?
                 .into_iter()
@@ -321,6 +329,7 @@ impl Run {
         let mut secret = None;
         let mut is_secret_new = false;
         if request.hidden_code == Some(true) {
+            // The lot's secret is used again, so that a reprint has the same codes.
             let known = serial_numbers::code_secrets(workspace, &template.address.goods)?
                 .into_iter()
                 .next();
@@ -375,6 +384,7 @@ fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -
             }
             selected => selected?.unwrap_or_default(),
         };
+        // This delivery had the first number, so the following ones start at their beginning.
         request.from = None;
         let next = serials.get(most).cloned();
         let units = Vec::from_iter(serials.into_iter().take(most).map(Some));
@@ -392,7 +402,8 @@ fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -
     }
 }
 
-/// Notes the labels whose page is not online, and returns whether there are any.
+/// Notes the labels whose page is not online, and returns whether there are any. Only labels with a web address count,
+/// and a CSV row always has one.
 fn note_missing_pages(workspace: &Workspace, runs: &[Run], format: LabelFormat) -> Result<bool> {
     let linked = runs
         .iter()
@@ -422,9 +433,11 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
     }
     let most = request.count.unwrap_or(limit) as usize;
     let (mut runs, next) = serial_runs(workspace, request, most)?;
+    // Without a count the user wants all labels, and must not silently get only some.
     if next.is_some() && request.count.is_none() {
         return Err(too_many());
     }
+    // There are no serial numbers, so all labels are copies of one.
     if runs.is_empty() {
         if request.hidden_code == Some(true) {
             return Err(ErrorCode::LabelsNeedSerials.at("hidden_code"));
@@ -456,6 +469,7 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
         }
     };
     for run in &runs {
+        // Signed only once the file is complete, so that a refused request leaves no record.
         let new_secret = run.secret.as_ref().filter(|_| run.is_secret_new);
         remember(workspace, &run.template, new_secret)?;
     }

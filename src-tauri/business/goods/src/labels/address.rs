@@ -2,6 +2,10 @@
 //!
 //! Goods whose GTIN and lot number allow it have a GS1 Digital Link, `01/GTIN/10/LOT/21/SERIAL`. All others have a path
 //! of our own form: `p/MARK-ARTICLE` or `l/MARK-LOT`. Each directory is a safe file name for a static site.
+//!
+//! `MARK` is a short hash of the subject. A printed label cannot be changed, so every address that goods have ever had
+//! must keep leading to them. A lot's *stored* number is the one in its subject, and may differ from that on its
+//! cartons.
 
 use super::deliveries::LotLabel;
 use crate::supply_chain::lot_identity::{
@@ -37,6 +41,7 @@ pub(super) struct BaseUrl {
 impl Details for BaseUrl {
     const NAME: &'static str = "base_url";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // The URL is the only field, so two colleagues who save different ones are in conflict.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
@@ -65,6 +70,7 @@ pub fn parse_base_url(typed: &str) -> Result<String> {
     let is_name =
         |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     let url = format!("{}://{}{path}", scheme.to_lowercase(), authority.to_lowercase());
+    // A web address with a domain name, whose path needs no escapes and has no empty or relative segment.
     let is_valid = ["http", "https"].contains(&scheme.to_lowercase().as_str())
         && host.split('.').all(is_name)
         && (host.contains('.') || host == "localhost")
@@ -140,6 +146,7 @@ impl Address {
         let printed = carton_number(&workspace.pending(), goods)?;
         let gtin = product.map(|product| gtin(workspace, &product)).transpose()?.flatten();
         let has_lot_link = match gtin.as_ref().filter(|_| goods.is_a(SubjectType::Lot)) {
+            // A shortcut: a lot that is stored under its printed number, with an unshared GTIN, has no rival.
             Some(gtin) if printed == stored_plain(workspace, goods)? && !barcodes::is_shared(workspace, gtin)? => {
                 is_plain_segment(&printed)
             }
@@ -175,6 +182,7 @@ impl Address {
 
     /// The directory of our own form. Labels that were printed before the product had a GTIN keep naming it.
     fn own_directory(&self) -> String {
+        // Percent-encoding with `_` in place of `%`, so that no host decodes the name: `2026/11` is `2026_2F11`.
         let number = escape(&self.number).replace('_', "%5F").replace('.', "%2E");
         let number = number.replace('~', "%7E").replace('%', "_");
         let kind = if self.is_lot() { "l" } else { "p" };
@@ -393,6 +401,7 @@ impl LabelData {
     fn find_stored(&self, workspace: &Workspace) -> Result<Option<Subject>> {
         let candidates = match (&self.lot, &self.product, &self.gtin) {
             (Some(number), _, Some(gtin)) => {
+                // Two products may use one lot number, so a lot may be stored with its article number added.
                 let mut lots = numbered(workspace, SubjectType::Lot, number)?;
                 for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
                     let qualified = qualified_number(number, &number_of(&product));
@@ -408,6 +417,7 @@ impl LabelData {
         let claimants = self.gtin.as_ref().map(|gtin| products_with(workspace, gtin));
         let claimants = claimants.transpose()?.unwrap_or_default();
         for goods in &candidates {
+            // A number alone is ambiguous. Our form confirms it by the mark, and GS1's by the product's GTIN.
             let is_it = match &self.mark {
                 Some(wanted) => mark(goods) == *wanted,
                 None => match links::product_of(workspace, goods)? {

@@ -1,4 +1,8 @@
 //! Recognises scanned or typed codes, and resolves them to the subjects they identify, most specific first.
+//!
+//! `parse_query` tells what kind of code a text is. For a label, `resolve_label` looks up its public codes, and
+//! `resolve_unit` adds what only lots and their series can tell. A unit was *made* if its maker has recorded its serial
+//! number; one that was not may be a counterfeit.
 
 use super::address::LabelData;
 use super::deliveries::LotLabel;
@@ -112,6 +116,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
         let at = resolved.known.len() - usize::from(product.is_some());
         resolved.known.insert(at, goods.clone());
     }
+    // A product's label names no lot or unit that could be judged.
     if data.lot.is_none() && data.serial.is_none() {
         return Ok(());
     }
@@ -199,6 +204,7 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
         unless_void(workspace, found)
     };
     let lot = label.lot().map(find).transpose()?.flatten();
+    // The most specific thing that the label names and no public code has found. `resolve_unit` may still find it.
     let missing = match (label.serial(), label.lot()) {
         (Some(serial), _) if piece.is_none() => Some((SubjectType::Item, serial)),
         (_, Some(number)) if lot.is_none() => Some((SubjectType::Lot, number)),
@@ -332,6 +338,7 @@ pub fn parse_query(scanned: &str) -> ParsedQuery {
     }
     let compact: String = text.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
     let compact = compact.to_ascii_uppercase();
+    // Bare digits are read as a label with the GS1 application identifier of an SSCC (00) or a GTIN (01).
     let key = Sscc::parse(&compact)
         .map(|_| "00")
         .or_else(|_| Gtin::parse(&compact).map(|_| "01"));
@@ -362,6 +369,7 @@ impl ParsedQuery {
         if let Some(subject) = &self.subject
             && let Some(state) = workspace.confirmed_state(subject)?
         {
+            // A public code, such as a tracking number, stands for the subject that claimed it first.
             let claim = match &*state {
                 State::Code(code) => code.claims.first(),
                 _ => None,

@@ -1,4 +1,7 @@
 //! Chooses among the lots of the ledger that one label can mean: deliveries, renumbered lots and successors.
+//!
+//! A label holds a GTIN and a lot number, but each delivery is its own lot on the ledger. So two deliveries of lot `A7`
+//! carry the same label; both are *bearers* of that number.
 
 use super::address::all_gtins;
 use super::codes::is_made;
@@ -33,6 +36,7 @@ impl LotLabel<'_> {
     pub(super) fn find(&self, workspace: &Workspace, serial: Option<&str>) -> Result<Option<Subject>> {
         let pending = workspace.pending();
         let is_meant = |lot: &Subject| -> Result<bool> {
+            // `None` if no serial number is given or nothing is known of it. Only a definite no excludes a lot.
             let has_serial = serial.map_or(Ok(None), |serial| is_made(workspace, lot, serial))?;
             Ok(has_serial != Some(false) && !is_void(&pending, lot)?)
         };

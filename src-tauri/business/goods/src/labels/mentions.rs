@@ -27,6 +27,7 @@ pub fn mentioned_rows(workspace: &Workspace, values: &[serde_json::Value]) -> Re
     Ok(names)
 }
 
+/// Collects the strings that could be a subject, a did:key or a URL: all of those have a colon and no space.
 fn collect_identifiers(value: &serde_json::Value, texts: &mut BTreeSet<String>) {
     match value {
         serde_json::Value::String(text) if text.contains(':') && !text.contains(' ') => {

@@ -34,11 +34,13 @@ pub struct IssuedSsccs {
 impl Details for IssuedSsccs {
     const NAME: &'static str = "ssccs";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    // Each of the two lists merges as a whole, as the field `package_ssccs` or `pallet_ssccs`.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         to_fields: |value| json!({ "package_ssccs": value["packages"], "pallet_ssccs": value["pallets"] }),
         to_value: |all| json!({ "packages": rows(&all["package_ssccs"]), "pallets": rows(&all["pallet_ssccs"]) }),
         ..MergeRules::of(Shape::FLAT)
     });
+    // The other parties of the shipment read them, so that a package has one SSCC for all.
     const IS_SHARED: bool = true;
 }
 

@@ -1,4 +1,7 @@
 //! Reads and signs what the owner adds to a product's passport: texts, contacts and a picture.
+//!
+//! Texts and contacts are a publication, which is part of the product's public evidence. The picture is a sealed
+//! detail, and the publication holds its hash.
 
 use super::types::{PassportContact, PassportContent, PassportText};
 use crate::publications::{self, Publication, single_line};
@@ -38,6 +41,8 @@ pub struct PublishedContent {
 
 impl Publication for PublishedContent {
     const TOPIC: &'static str = "passport";
+    // Two colleagues' edits merge field by field, with `about` and `warnings` as translated texts. A conflict shows the
+    // picture as "…", since its hash would tell the user nothing.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         changes: Some(publish_merged),
         readable: |field, value| {
@@ -78,6 +83,7 @@ fn restore_picture(workspace: &Workspace, product: &Subject, hash: &Value) -> Re
             return details::change(workspace, product, &picture).map(Some);
         }
     }
+    // No version has the picture: either it has not reached this computer, or the passport names none.
     if !hash.is_null() {
         return Err(ErrorCode::DetailsNotHere.into());
     }

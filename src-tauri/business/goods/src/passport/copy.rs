@@ -43,6 +43,7 @@ impl CopyVersion {
     /// Waits for the records that a copy must show. Call it before [`PassportCopy::of`].
     pub fn settle(workspace: &Workspace, lot: &Subject) -> Result<Self> {
         await_records(workspace, &[Some(lot.clone()), product_of(workspace, lot)?])?;
+        // A copy has no address of its own, hence the empty base URL.
         Entry::new(workspace, &Address::of(workspace, lot)?, "").map(Self)
     }
 

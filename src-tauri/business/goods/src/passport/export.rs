@@ -1,4 +1,7 @@
 //! Writes the requested passports into a folder or an archive, and remembers that they are published.
+//!
+//! The user uploads the result by hand. Recalls take precedence throughout: what would stop an ordinary page must not
+//! keep a warning from consumers.
 
 use super::folder_pages::{self, PageGuard};
 use super::online::passports;
@@ -55,6 +58,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         settle(workspace, &goods)?;
         let address = Address::of(workspace, &goods)?;
         check_case(workspace, &address, &base_url)?;
+        // The existing page shows a recall that a restore has lost, so it stays and is reported.
         if !guard.allows_passport(&files, &address)? {
             kept.push(address.printed);
             continue;
@@ -104,6 +108,7 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
     let with_outdated = request.outdated == Some(true);
     let mut wanted = Vec::new();
     let mut elsewhere = Vec::new();
+    // Only an update of outdated pages may leave out the subject. Otherwise the empty text is refused.
     if request.subject.is_some() || !with_outdated {
         let goods = our_goods(workspace, request.subject.as_deref().unwrap_or_default())?;
         wanted.push(page_goods(workspace, goods)?);
@@ -117,6 +122,7 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
         if super::lacks_suppliers_recall(workspace, &goods)? {
             continue;
         }
+        // A page is due if its lot was replaced, or if it lacks something. Migrated goods get theirs from the alliance.
         if !wanted.contains(&goods) && (goods != written || entry.change(workspace, &goods)?.is_some()) {
             match moved::answering_alliance(workspace, &goods)? {
                 Some(_) => elsewhere.push(goods),

@@ -1,5 +1,8 @@
 //! Reads the pages that a site's folder holds already. After a restore this computer may not remember them, or they may
 //! be newer than its ledger.
+//!
+//! To *adopt* a page is to remember it as published, so that it is renewed when its goods are recalled. A *lost recall*
+//! is one that a page shows and the restored ledger lacks; such a page is not overwritten.
 
 use super::lost_recalls::{self, PublishedEvidence};
 use super::published::{self, Entry};
@@ -64,7 +67,8 @@ fn adopt_page(workspace: &Workspace, directory: &Path, base_url: &str) -> Result
     let remembered = |_: &Subject| Ok(known.as_ref().map(|entry| json!(entry)));
     let is_other = lost_recalls::goods_of_other_version(workspace, &content, remembered)?.is_some();
     let data = embedded_data(&content, "passport-data");
-    // An entry for another site must not be hidden.
+    // Adopt a version that we do not remember, if it was written for this site. Goods have only one entry, so one for
+    // another site must not be overwritten.
     if is_other
         && known.is_none_or(|known| known.base_url == base_url)
         && data["base_url"] == base_url
@@ -89,6 +93,7 @@ pub(super) fn adopt(workspace: &Workspace, folder: &Path, base_url: &str) -> Res
         remembered.extend(entries.into_iter().flat_map(|(_, entry)| entry.directories));
     }
     let mut directories = Vec::new();
+    // The roots of label addresses: `01` for goods with a GTIN, and `l` and `p` for lots and products without one.
     for top in ["01", "l", "p"].into_iter().filter(|top| folder.join(top).is_dir()) {
         add_page_directories(folder, top, &mut directories)?;
     }
@@ -123,6 +128,7 @@ pub(super) fn unread_website(workspace: &Workspace) -> Result<Option<String>> {
         return Ok(None);
     };
     let store = &workspace.local_store;
+    // Due once after each restore, and only if any page is remembered, since a website cannot be listed.
     let is_due = store.get_as::<Time>(READ, &base_url)? != store.restored_at()? && store.count(published::ENTRIES)? > 0;
     Ok(is_due.then_some(base_url))
 }

@@ -1,4 +1,7 @@
 //! Stores the pages of lots that stayed in an old ledger, as sealed details that all computers of the firm read.
+//!
+//! The labels of such lots are still in use after the firm has migrated to an alliance. `left_behind` uses what is
+//! stored here to put a recall notice at their addresses.
 
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -73,6 +76,7 @@ pub fn load(workspace: &Workspace) -> Result<Arc<Pages>> {
     for record in &versions {
         match read_private_field::<Batch>(workspace, record, Batch::NAME)? {
             Some(batch) => pages.extend(batch.0),
+            // An erased batch will never arrive. Any other missing batch may hold a recall, so it is an error.
             None if workspace.private.is_erased(record, Batch::NAME)? => {}
             None => return Err(ErrorCode::DetailsNotHere.into()),
         }
@@ -97,6 +101,7 @@ pub fn save(workspace: &Workspace, old_ledger: &Workspace, mut pages: Pages) -> 
         }
     }
     let local: BTreeSet<String> = store.list(LOCAL_PAGES)?.into_iter().map(|(lot, ..)| lot).collect();
+    // A page that only this computer holds is signed even if unchanged, so that colleagues get it.
     pages.retain(|lot, page| known.get(lot) != Some(&*page) || local.contains(lot));
     let mut count = 0;
     while !pages.is_empty() {

@@ -37,6 +37,7 @@ pub(super) struct Journey {
 
 impl Publication for Journey {
     const TOPIC: &'static str = "passport-journey";
+    // The routes follow from `Chosen`, and `refresh` derives them again, so the later version can win.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -58,6 +59,7 @@ pub(super) struct Chosen {
 impl Details for Chosen {
     const NAME: &'static str = "passport_shipments";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // The set merges as a whole, so two colleagues who choose differently are in conflict.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
@@ -102,7 +104,8 @@ pub(super) fn locodes(facts: &AttestedFacts) -> Vec<String> {
     stops.map(|stop| stop.locode).collect()
 }
 
-/// The shipments of a lot that can be shown.
+/// The shipments of a lot that can be shown. A chosen one is listed even if it was cancelled or no longer holds the
+/// lot, so that the user can deselect it.
 pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<PassportShipment>> {
     if !goods.is_a(SubjectType::Lot) {
         return Ok(Vec::new());
@@ -155,6 +158,7 @@ fn route(shipment: &AttestedShipment) -> Vec<Stop> {
     if let Some(origin) = planned_stop(shipment.origin.locode.as_deref(), &stops) {
         stops.insert(0, origin);
     }
+    // A delivered shipment has ended where it was delivered, whatever was planned.
     if shipment.stage != Stage::Delivered {
         stops.extend(planned_stop(shipment.destination.locode.as_deref(), &stops));
     }

@@ -1,4 +1,7 @@
 //! Replaces the page of a lot that stayed in an old ledger with a notice once a recall affects it (decision 0084).
+//!
+//! A firm that migrates to an alliance may leave labelled lots behind. Their labels still lead to the old pages, which
+//! this ledger cannot prove. The notice is a plain page with the lot's name and its open recalls.
 
 use super::former_pages::{self, Page, Pages, Recalls};
 use super::published::{self, Entry};
@@ -36,7 +39,8 @@ fn open_recalls(ledger: &Workspace, goods: &[Subject], origins: &[Subject]) -> R
     Ok(all)
 }
 
-/// The page of a lot of `old_ledger`. `here` gives the subject that its goods have after a migration.
+/// The page of a lot of `old_ledger`; `None` if the firm had no web address. `here` gives the subject that its goods
+/// have after a migration.
 pub fn page_of(
     old_ledger: &Workspace,
     lot: &Subject,
@@ -53,7 +57,9 @@ pub fn page_of(
     let mut origins = nearest_origins(old_ledger, lot, usize::MAX)?;
     origins.retain(|origin| !goods.contains(origin));
     let old_recalls = open_recalls(old_ledger, &goods, &origins)?;
+    // Only the firm's own goods migrate, so only they can be recalled under a new subject.
     origins.retain(|origin| origin.owner() == lot.owner());
+    // Without an entry nothing says that the page lacks a recall, so it counts as showing them all.
     let is_shown = |recall: &&String| entry.as_ref().is_none_or(|entry| entry.recalls.contains(*recall));
     let shown = old_recalls.keys().filter(is_shown).cloned().collect();
     let address = Address::of(old_ledger, lot)?;
@@ -89,6 +95,7 @@ struct SitePage<'a> {
     open: Recalls,
     /// Whether it lacks a recall or its end, as far as this computer knows.
     is_outdated: bool,
+    /// Whether a notice is written in its place. A page that has become a notice stays one.
     needs_notice: bool,
 }
 
@@ -115,6 +122,7 @@ fn site_pages<'a>(workspace: &Workspace, pages: &'a Pages, new: &[(Subject, Entr
         let written = workspace.local_store.get_as::<BTreeSet<String>>(NOTICES, lot)?;
         let is_outdated = match &written {
             Some(shown) => open.keys().ne(shown),
+            // Still the old passport, unless one of this ledger has overwritten it and so hidden its recall.
             None => open.keys().ne(&page.shown) || directories.iter().copied().any(is_taken),
         };
         found.push(SitePage {

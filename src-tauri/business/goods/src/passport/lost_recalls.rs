@@ -1,5 +1,9 @@
 //! Keeps a published page whose recall the ledger lacks, as after a restore, and offers that recall for entering again
 //! (decision 0099).
+//!
+//! For example, a lot is recalled and its page published on Tuesday, and then Monday's backup is restored. Publishing
+//! again would take the warning from consumers. A *notice* is a recall as the page's evidence states it, and a
+//! parameter `page` is the product or lot whose page it is.
 
 use super::types::LostRecall;
 use crate::history;
@@ -66,6 +70,7 @@ pub(super) fn is_lost(workspace: &Workspace, head: &Header) -> Result<bool> {
     if workspace.node.validators_of(u64::MAX)?.validators().len() > 1 {
         return Ok(false);
     }
+    // A light node holds no blocks to compare, so it goes by the time.
     if workspace.node.is_light()? {
         let periods = restores::lost_periods(workspace)?;
         return Ok(periods.iter().any(|period| period.contains(head.time)));
@@ -99,7 +104,8 @@ pub fn is_page(content: &[u8]) -> bool {
     evidence_text(content).is_some()
 }
 
-/// The recalls of goods and their origins that a notice may mean: open ones, and ended ones no older than the notice.
+/// The recalls of goods and their origins that a notice may mean: open ones, and ended ones no older than the notice. A
+/// recall that is older and has ended is another incident.
 fn candidates(workspace: &Workspace, goods: &Subject, notice: &AttestedNotice) -> Result<Vec<StoredRecord>> {
     let mut found = Vec::new();
     for subject in nearest_origins(workspace, goods, usize::MAX)?.iter().chain([goods]) {
@@ -193,6 +199,7 @@ pub fn note(workspace: &Workspace, page: &Subject, content: &[u8]) -> Result<()>
     if notices.is_empty() || !is_lost(workspace, &shown.file.head)? {
         return Ok(());
     }
+    // Only verified evidence may freeze a page, since whoever can write to the site could invent a recall.
     if unknown(workspace, page, notices.clone())?.is_empty() || !shown.is_verified() {
         return Ok(());
     }
@@ -246,6 +253,7 @@ fn describe(notice: &AttestedNotice) -> LostRecall {
     }
 }
 
+/// What prefills the recall's form; `None` if the page withholds it.
 fn terms_of(notice: &AttestedNotice) -> Option<RecallTerms> {
     Some(RecallTerms {
         hazard: notice.hazard?,

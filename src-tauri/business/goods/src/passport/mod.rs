@@ -1,5 +1,8 @@
 //! Product passports: web pages that hold the public evidence of goods and verify it in the reader's browser
 //! (protocol section 37).
+//!
+//! This file prepares goods for publishing (`settle`) and reports a passport's status. A *notice* is a signed recall
+//! that a page carries beside its evidence until the validators confirm it.
 
 pub mod calls;
 pub mod certificate_files;
@@ -108,7 +111,7 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
         return Err(ErrorCode::PassportSuppliersRecall.with("value", number));
     }
     journey::refresh(workspace, goods)?;
-    // Earlier releases published no numbers.
+    // A lot from an earlier release has not published its carton numbers. A locked workspace cannot sign them.
     if goods.is_a(SubjectType::Lot) && !workspace.is_locked() {
         let numbers = lot_identity::all_numbers(&workspace.pending(), goods)?;
         if let Some(change) = lot_identity::publish(workspace, goods, &numbers)? {
@@ -121,6 +124,7 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
         return Ok(());
     }
     match await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?]) {
+        // Warning consumers matters more than complete evidence, so the page goes out with the notice.
         Err(_) if !notices::unconfirmed(workspace, goods)?.is_empty() => Ok(()),
         confirmed => confirmed,
     }

@@ -1,4 +1,7 @@
 //! Keeps an old ledger from vouching for goods whose recalls are now made in an alliance (decision 0084).
+//!
+//! After a migration the old ledger can still be opened, but learns of no new recall. Its passports would call recalled
+//! goods safe, so it refuses to write or serve them.
 
 use super::did_web::SUCCESSORS;
 use super::left_behind::notice_html;

@@ -32,6 +32,7 @@ impl Publication for NoticeKeys {
 
 /// Publishes who may sign notices. A firm whose founding key publishes its passports needs no list.
 pub(super) fn publish_keys(workspace: &Workspace, goods: &Subject) -> Result<()> {
+    // A solo ledger confirms a recall at once, a locked one cannot sign, and an item has no publications.
     if !workspace.is_alliance() || workspace.is_locked() || goods.is_a(SubjectType::Item) {
         return Ok(());
     }
@@ -47,7 +48,7 @@ pub(super) fn publish_keys(workspace: &Workspace, goods: &Subject) -> Result<()>
     Ok(())
 }
 
-/// Our keys whose mandates now allow them to sign records of this kind.
+/// Our keys whose active mandates allow them to sign records of this kind.
 pub(super) fn keys_for(workspace: &Workspace, kind: KindId) -> Result<Vec<PublicKey>> {
     let now = workspace.clock.now();
     let kind = kind.text().parse::<Kind>().ok();
@@ -101,7 +102,8 @@ struct Grounds {
 }
 
 impl Grounds {
-    /// The record of a valid notice, with the goods that it recalls.
+    /// The record of a valid notice, with the goods that it recalls. No validator has seen it, so this checks that it
+    /// is a recall on this network, by the goods' owner, under a key that the evidence allows.
     fn check(&self, notice: &str) -> Option<(Record, Vec<Subject>)> {
         let record = Record::parse(notice.as_bytes()).ok()?;
         let is_named = |goods: &&Subject| goods.owner() == Some(*record.party()) && record.subjects().contains(goods);
@@ -140,6 +142,7 @@ fn view_of(record: &Record) -> RecallView {
 pub(crate) fn recalls(file: &Disclosure, notices: &[String]) -> Vec<(RecallView, Vec<Subject>)> {
     let facts = AttestedFacts::of(&file.statement).unwrap_or_default();
     let published = facts.goods.iter().flat_map(|goods| &goods.publications);
+    // A list inherited from a material names the supplier's keys, which may not recall these goods.
     let lists = published
         .filter(|one| one.material.is_none())
         .filter_map(publications::attested::<NoticeKeys>);

@@ -1,4 +1,6 @@
 //! Keeps the data of passports' pages until the next block.
+//!
+//! Building evidence is costly, and every scan of a label or parcel page of a lot needs the same.
 
 use super::page::PageData;
 use base::error::Result;

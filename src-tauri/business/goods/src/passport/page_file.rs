@@ -152,6 +152,7 @@ pub(crate) fn compare(html: &str, evidence: &str) -> PageMatch {
     if expected.is_some_and(|expected| expected.trim() == html.trim()) {
         return PageMatch::Same;
     }
+    // A file with another verifier may be from another release, so its differences do not prove an edit.
     match script(&html, PROGRAM_START) {
         Some(program) if Some(program) != script(&template, PROGRAM_START) => PageMatch::OtherProgram,
         _ => PageMatch::Edited,

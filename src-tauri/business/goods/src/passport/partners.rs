@@ -22,6 +22,7 @@ pub struct Permissions(BTreeMap<String, PassportPermissions>);
 impl Details for Permissions {
     const NAME: &'static str = "passport_partners";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Two colleagues' edits merge for each firm and each permission separately.
     const MERGE: Merge = Merge::Fields(&Shape::Map(&Shape::FLAT));
 }
 

@@ -1,6 +1,8 @@
 //! Remembers the codes that this computer has printed while their pages were not online, until they are.
 //!
 //! With connected storage nothing is noted: the pages are uploaded anyway, and every computer knows what waits.
+//!
+//! A code whose page is missing leads a consumer nowhere, so the notes are kept to remind the user of the upload.
 
 use super::online::types::PageState;
 use super::website;

@@ -1,4 +1,7 @@
 //! Remembers which passports this computer has written to a static site, and tells when they are out of date.
+//!
+//! Each page has an `Entry` with the block height of its evidence and the recalls that it shows. It is out of date if
+//! the open recalls differ, or if a record that it would show lies above that height.
 
 use super::types::{PassportChange, PublishedPassport};
 use super::website;
@@ -119,6 +122,7 @@ impl Entry {
         let is_of_this_chain =
             file.head.network == workspace.node.network() && !lost_recalls::is_lost(workspace, &file.head)?;
         entry.height = if is_of_this_chain { file.head.height } else { 0 };
+        // `new` has assumed that the page shows every open recall. The rest corrects that by what it really holds.
         entry.recalls.retain(|recall| !recall.starts_with(AS_NOTICE));
         for notice in data["notices"].as_array().into_iter().flatten() {
             if let Some(text) = notice.as_str()
@@ -129,6 +133,8 @@ impl Entry {
         }
         // The recalls of withheld inputs have no records here, and can only be counted.
         let stated = facts.notices.iter().filter(|notice| notice.kind == NoticeKind::Recall);
+        // The recalls of withheld inputs have no records here, and can only be counted. If the page has too few, the
+        // empty set makes `change` report a missing recall.
         if stated.count() < recalls::collect_recalls(workspace, std::slice::from_ref(goods))?.len() {
             entry.recalls.clear();
             return Ok(Some(entry));
@@ -145,7 +151,8 @@ impl Entry {
         Ok(Some(entry))
     }
 
-    /// What the page lacks, if anything. A recall or its end takes precedence over other changes.
+    /// What the page lacks, if anything. A recall or its end takes precedence over other changes. The content is out of
+    /// date if items were added, the evidence is of another chain (height 0), or something shown has changed.
     pub(super) fn change(&self, workspace: &Workspace, goods: &Subject) -> Result<Option<PassportChange>> {
         let items = items(workspace, goods)?;
         if open_recalls(workspace, goods, &items)? != self.recalls {
@@ -284,6 +291,7 @@ fn change_of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<Passpo
 /// Lists a product or lot of ours if its published page is out of date.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
+    // Home does not ask for a page that must not be written: one of migrated goods, or one with a lost recall.
     if let Some(change) = change_of(derivation.pending, subject)?
         && moved::answering_alliance(workspace, subject)?.is_none()
         && !lost_recalls::is_kept(workspace, subject)?
@@ -304,6 +312,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             .insert(0, home_entry("website-unread", None, None, &[("url", url)]));
     }
     let mut former = left_behind::outdated(workspace)?;
+    // Connected storage gets the notices of former pages without the user.
     if let Some(website) = website::connected(workspace)? {
         former.retain(|(base_url, _)| *base_url != website.base_url);
     }

@@ -1,4 +1,8 @@
 //! Publishes passports as a static site: a page for each product or lot, and small files for its units.
+//!
+//! A static host runs no code, so every address on a label needs a file. A *forwarder* is a tiny page that redirects to
+//! the passport. A unit is either an item, with its own evidence, or a serial number in a series, which the page may
+//! have to prove against the Merkle root of the series' list.
 
 use super::did_web::did_document;
 use super::page::{PageData, public_evidence};
@@ -86,6 +90,7 @@ fn add_units(
         .filter(|path| path.starts_with("01/"))
         .collect();
     let former = former_labels::series(workspace, lot)?;
+    // Only a GS1 address has the serial number in its path. Ours has it in the query, which needs no file.
     let is_forwarded = !gs1_directories.is_empty() && count <= MAX_FORWARDED;
     let mut forwarded = BTreeSet::new();
     for one in &series {

@@ -36,6 +36,7 @@ pub struct Translations(BTreeMap<String, String>);
 
 impl Publication for Translations {
     const TOPIC: &'static str = "translations";
+    // Two colleagues' edits merge text by text, and conflict only if both have translated the same one.
     const MERGE: Merge = Merge::Fields(&Shape::Map(&Shape::Atomic));
 }
 
@@ -194,6 +195,7 @@ pub(super) fn save(
     language: &str,
     texts: BTreeMap<String, String>,
 ) -> Result<SignResult> {
+    // An ISO 639 code, such as `fr`. It becomes the key of the publication.
     if !(2..=3).contains(&language.len()) || !language.bytes().all(|byte| byte.is_ascii_lowercase()) {
         return Err(ErrorCode::PassportLanguage.at("language").with("value", language));
     }

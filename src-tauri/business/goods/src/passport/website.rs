@@ -1,4 +1,6 @@
 //! Stores which website the firm has connected, which computer uploads to it, and what stops that computer.
+//!
+//! Only one of the firm's computers uploads at a time, so that an older page cannot overwrite a newer one.
 
 use crate::labels::address::base_url;
 use base::error::{ErrorCode, Result, UserError};
@@ -71,6 +73,7 @@ fn computer_id(workspace: &Workspace) -> Result<Hash> {
     Ok(id)
 }
 
+/// The present time, but always above the known term, even if this computer's clock is behind.
 fn next_term(workspace: &Workspace, known: Option<&Website>) -> i64 {
     let earliest = known.map_or(0, |known| known.term.saturating_add(1));
     workspace.clock.now().millis().max(earliest)

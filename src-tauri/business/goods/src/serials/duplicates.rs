@@ -1,5 +1,7 @@
 //! Finds serial numbers that two colleagues have issued without seeing each other's series. No rule of the ledger
 //! compares the series of two lots, so Home warns instead.
+//!
+//! A series is the record that issues serial numbers: a range, or a list of which it holds only the hash (`root`).
 
 use crate::supply_chain::{links, serial_numbers};
 use base::convert::parse_subject;
@@ -80,6 +82,8 @@ fn find(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Optio
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let store = &workspace.local_store;
     let now = workspace.clock.now();
+    // `recorded` is `None` while a series of the lot may still reach the ledger: from the outbox, or after a rejection.
+    // Once it has, the lot is compared for `ARRIVAL_MILLIS` more, and then forgotten.
     for (key, recorded, _) in store.list_as::<Option<Time>>(NAMESPACE)? {
         let lot = parse_subject(&key)?;
         let Some(product) = links::product_of(workspace, &lot)? else {

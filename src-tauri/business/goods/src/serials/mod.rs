@@ -1,4 +1,7 @@
 //! Issues, lists, checks and withdraws the serial numbers of a lot (protocol section 35).
+//!
+//! One record issues a whole "series": a range such as `SN001..SN500`, or a list of which the record holds only the
+//! hash (`root`). A unit may instead be an "item", which is a subject of its own.
 
 pub mod calls;
 pub mod duplicates;
@@ -113,6 +116,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
         && let Some(units) = state.units()
         && let Some(gone) = units_gone
     {
+        // `free` is how many units still lack a number. It stays unknown if `units_gone` cannot be read here.
         let numbered = u64::from(page.serials).saturating_sub(gone).max(state.serials());
         page.free = Some(saturating_u32(units.saturating_sub(numbered)));
     }
@@ -170,6 +174,7 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
         return Ok(FIRST_SERIAL.to_owned());
     };
     let mut ranges = used_ranges(workspace, &product, lot)?;
+    // Ranges with a colleague's letter are for that colleague to continue.
     let others = numbering::other_letters(workspace)?;
     ranges.retain(|used| {
         !others

@@ -1,4 +1,6 @@
 //! Finds the lots that have a serial number in a series. Such a unit is no subject, and so not in the search index.
+//!
+//! A series is either a range such as `SN001..SN500`, or a list in an encrypted attachment whose hash is its `root`.
 
 use crate::supply_chain::serial_numbers;
 use base::error::{ErrorCode, Result, UserError};
@@ -27,7 +29,8 @@ pub fn stem(serial: &str) -> String {
 /// Lists the series of a lot in the read model.
 pub(crate) fn derive(derivation: &Derivation<'_>, lot: Option<&LotState>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
-    // The state of a migrated or disclosed lot does not count its series.
+    // Reading series is skipped where there can be none. The state of a disclosed lot does not count them, nor does
+    // that of a lot migrated into an alliance, which keeps its old series as publications.
     let may_have = lot.is_some_and(|lot| lot.series.is_some())
         || workspace.node.disclosed_goods(subject)?.is_some()
         || (workspace.is_alliance()

@@ -1,4 +1,7 @@
 //! Checks serial numbers and signs them as one series of a lot (protocol section 35).
+//!
+//! Consecutive numbers are signed as a range. Of any others the record holds only a Merkle root, and the list itself is
+//! an encrypted attachment.
 
 use super::duplicates;
 use super::types::SeriesLine;
@@ -49,6 +52,7 @@ pub(crate) fn excerpt(text: &str) -> String {
 
 /// Refuses what cannot be a serial number of this lot, and any that would occur twice.
 fn check_serials(workspace: &Workspace, lot: &Subject, list: &[String]) -> Result<()> {
+    // With a GTIN the label is a GS1 code, which allows only certain characters.
     let has_gtin = Address::of(workspace, lot)?.gtin.is_some();
     let mut seen = HashSet::with_capacity(list.len());
     for serial in list {
@@ -125,6 +129,7 @@ pub fn sign_with_list(
     if workspace.is_sample() {
         return Err(ErrorCode::SerialsSample.into());
     }
+    // An empty annotation of the lot carries the attachment.
     let carrier = Payload::SupplyChainAnnotated(details::annotation(workspace, lot, false)?);
     let name = serial_numbers::list_file_name(root);
     let content = encode_base64(text.as_bytes());

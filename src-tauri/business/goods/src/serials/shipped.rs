@@ -1,4 +1,6 @@
 //! Enters which serial numbers of its lots went into a shipment, typed, pasted or scanned.
+//!
+//! They are kept as sealed details of the shipment, in runs of consecutive numbers: `("SN001", 50)` is `SN001..SN050`.
 
 use super::series::excerpt;
 use super::shipped_query::{ShippedSerials, repeated_elsewhere};
@@ -108,6 +110,7 @@ fn parse_line(
         return Ok((Some(named), Vec::from_iter(label.serial)));
     }
     let serials_in = |text: &str| span(text).unwrap_or_else(|| vec![text.to_owned()]);
+    // `LOT: SERIALS` tells apart lots that share a serial number.
     if lots.len() > 1
         && let Some((number, rest)) = line.split_once(": ")
     {
@@ -126,6 +129,7 @@ fn parse_line(
 pub(crate) fn save(workspace: &Workspace, shipment: &Subject, text: &str) -> Result<Vec<ShippedSerialsLine>> {
     let lots = packed_lots(workspace, shipment)?;
     let pending = workspace.pending();
+    // The packed lots that have each serial number. An entered number must lead to exactly one.
     let mut known: BTreeMap<String, Vec<&Subject>> = BTreeMap::new();
     for lot in lots.keys() {
         if let Some(serials) = LotSerials::read(workspace, lot)? {

@@ -26,6 +26,7 @@ pub struct ShippedSerials {
 impl Details for ShippedSerials {
     const NAME: &'static str = "serials";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    // Colleagues' concurrent entries are united lot by lot, provided that no lot gets more serials than packed units.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         to_fields,
         to_value,
@@ -56,6 +57,7 @@ fn to_value(fields: Value) -> Value {
     json!({ "lots": Value::from_iter(lots.map(|lot| json!([lot["lot"], lot["runs"]]))) })
 }
 
+/// Shows the runs of a conflicting field as texts such as `SN001..SN050`.
 fn readable(field: &str, value: &Value) -> Value {
     let runs = if field == "lots" { &value["runs"] } else { value };
     let text =

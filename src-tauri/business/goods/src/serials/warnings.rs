@@ -27,6 +27,7 @@ pub struct SerialWarnings {
 
 impl Publication for SerialWarnings {
     const TOPIC: &'static str = "serial-warnings";
+    // Colleagues' concurrent edits merge serial by serial in each set. A withdrawn part (null) counts as empty sets.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         to_fields: |value| if value.is_null() { json!({}) } else { value },
         ..MergeRules::of(Shape::Group(&[

@@ -1,4 +1,7 @@
 //! Decides from the sightings of one unit whether its label has been copied.
+//!
+//! A sighting is a scan, sale or destruction of the unit, or a claim: a buyer enters the code hidden on its label. One
+//! real unit cannot be claimed twice, sold after its destruction, or be in two distant countries at once.
 
 use super::types::{SerialAlarm, SightingAct as Act};
 use base::sort::IndirectSort;
@@ -70,6 +73,7 @@ fn is_clash(one: &Sighting, other: &Sighting) -> bool {
     let (Some(here), Some(there)) = (&one.country, &other.country) else {
         return false;
     };
+    // The times are ranges, so the unit gets the longest journey time that they allow.
     let longest = (one.until.millis() - other.from.millis()).max(other.until.millis() - one.from.millis());
     here != there
         && longest < OCCASION_MILLIS
@@ -87,6 +91,7 @@ fn has_impossible_travel(sightings: &[Sighting]) -> bool {
             let a = &earlier.country;
             let b = &later.country;
             let times = occasions.entry((a.min(b), a.max(b))).or_default();
+            // A clash is a new occasion only if both its sightings are well after the last one.
             if (times.last()).is_none_or(|last| earlier.until > last.plus_millis(OCCASION_MILLIS)) {
                 times.push(later.until);
             }

@@ -1,4 +1,7 @@
 //! Answers a label that is scanned in the window, and records the scan.
+//!
+//! The scan is a "sighting". Sightings that one real unit cannot have caused raise alarms for the goods' owner, who may
+//! publish them as warnings for everybody.
 
 use super::alarms::{Sighting, Source};
 use super::store::Unit;
@@ -116,9 +119,11 @@ pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Optio
     }
     let goods = goods.ok_or_else(unknown)?;
     let serial = serial.unwrap_or_default();
+    // A lot's label is on many units, so it cannot say which one was sold or destroyed.
     if serial.is_empty() && act != Act::Scan {
         return Err(ErrorCode::SightingsNoSerial.at("code"));
     }
+    // Destroying a unit that was never made is only a sighting of a fake. An undecided unit counts as made.
     if goods.owner() != Some(workspace.party()) {
         members::report(workspace, &goods, &serial, act, country)?;
     } else if act == Act::Destruction && is_made != Some(false) {

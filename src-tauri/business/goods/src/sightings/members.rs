@@ -89,6 +89,7 @@ fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
         SubjectType::Product => links::lots_of(workspace, named)?,
         _ => return Ok(()),
     };
+    // The serial counts as never made only if every lot rules it out, so that doubt raises no alarm.
     lots.retain(|lot| !matches!(codes::is_made(workspace, lot, serial), Ok(Some(false))));
     let country = report.country.as_deref().filter(|code| country_name(code).is_some());
     let mut sighting = Sighting::now(workspace, report.act, Source::Member, country);

@@ -1,4 +1,7 @@
 //! Answers the requests of `sealroad passport serve`: the page of a label, and the check of its hidden code.
+//!
+//! Each visit is recorded as a sighting of the unit. A buyer "claims" a unit by entering the code that is hidden on its
+//! label; a second claim suggests that the label was copied.
 
 use super::alarms::{Sighting, Source};
 use super::store::Unit;
@@ -124,6 +127,7 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
     let (path, file) = of_file.map_or((path, None), |(label, hash)| (label, Some(hash)));
     let unknown = || passport::render(&PageData::default()).map(PassportReply::Unknown);
     let Some(parsed) = ParsedRequest::parse(path, &request.query, &request.body) else {
+        // Browsers and crawlers ask for `favicon.ico` and `robots.txt`, which are no unknown labels.
         return if path.ends_with(".ico") || path.ends_with(".txt") {
             Ok(PassportReply::NotFound)
         } else {
@@ -141,6 +145,7 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
         })?;
         return Ok(content.map_or(PassportReply::NotFound, PassportReply::Json));
     }
+    // A label of a lot that stayed on our old ledger is genuine, although this ledger lacks the lot.
     if let Some(notice) = passport::left_behind::served(workspace, &parsed.label, goods.is_some())? {
         return Ok(PassportReply::Page(notice));
     }
@@ -216,6 +221,7 @@ fn answer_label(
         }
     }
     let open = unit.open_alarms()?;
+    // Anybody can fake a scan, so buyers see only alarms that trusted sightings raise alone.
     if open.is_proved {
         report.is_copied = true;
         report.alarms.extend(open.alarms.iter().map(|alarm| match alarm {

@@ -1,4 +1,7 @@
 //! Keeps the sightings of our own units and their open alarms in the local store.
+//!
+//! A sighting is one use of a label, such as a scan or a claim (a buyer enters its hidden code). Sightings that one
+//! real unit cannot have caused raise an alarm, which is open until the owner publishes or dismisses it.
 
 use super::alarms::{HOUR_MILLIS, Sighting, Source, alarms};
 use super::types::{SerialAlarm, SightingAct as Act};
@@ -81,6 +84,7 @@ fn add(kept: &mut Vec<Sighting>, totals: &mut BTreeMap<String, u32>, new: Sighti
     let is_alike = |one: &Sighting| (one.act, one.source) == (new.act, new.source);
     let is_recent = |one: &Sighting| is_alike(one) && one.until.plus_millis(HOUR_MILLIS) > new.until;
     let is_repeat = |one: &Sighting| is_recent(one) && (new.country.is_none() || one.country == new.country);
+    // A claim is never a repeat, since a second claim is itself the sign of a copy.
     if new.act != Act::Claim && kept.iter().any(is_repeat) {
         return false;
     }
@@ -148,6 +152,7 @@ impl Unit<'_> {
         }
         if open != before {
             let published = serials::warnings::read(workspace, self.goods)?;
+            // A serial with a published warning needs no further decision.
             let is_known = published.copied.contains(self.serial) || published.never_made.contains(self.serial);
             let has_room = !is_from_stranger || open_alarms(workspace, Some(self.goods))?.len() < MAX_UNPROVED;
             if has_room && !is_known {

@@ -1,4 +1,6 @@
 //! Shows a lot's alarms to its owner, who publishes them as warnings or dismisses them.
+//!
+//! An alarm is a private suspicion that a label was copied. A warning is a signed publication, which passports show.
 
 use super::alarms::Source;
 use super::store::{self, Unit};
@@ -90,6 +92,7 @@ pub(crate) fn mark(workspace: &Workspace, goods: &Subject, serials: &[String], m
     let mut warnings = serials::warnings::read(workspace, goods)?;
     for serial in serials {
         let is_valid = !serial.is_empty() && codes::is_serial(serial);
+        // A serial that this computer cannot rule out counts as made.
         let is_made = is_valid && codes::is_made(workspace, goods, serial)? != Some(false);
         let list = match mark {
             SerialMark::Copied if is_made => &mut warnings.copied,
@@ -115,6 +118,7 @@ pub(crate) fn mark(workspace: &Workspace, goods: &Subject, serials: &[String], m
     }
     publish(workspace, goods, warnings)?;
     match mark {
+        // A destruction is kept so that a later sale raises an alarm, until its warning is withdrawn.
         SerialMark::Destroyed => store::note_destroyed(workspace, goods, serials)?,
         _ => store::close(workspace, goods, serials, mark != SerialMark::Withdrawn)?,
     }

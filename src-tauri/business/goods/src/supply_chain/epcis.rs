@@ -1,4 +1,8 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
+//!
+//! EPCIS is the standard by which firms exchange what happened to goods. An "EPC" names one unit or package, an "EPC
+//! class" a lot or product, and `ilmd` holds a new lot's master data. In a GS1 Digital Link, `01` precedes the GTIN,
+//! `10` the lot, `21` the serial number, `00` a package's SSCC and `414` a place's GLN.
 
 mod audience;
 
@@ -227,6 +231,7 @@ fn lot_number(workspace: &Workspace, lot: &Subject, gtin: Option<&str>) -> Resul
 fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMade) -> Result<Vec<Value>> {
     let record = &decoded.stored.record;
     let is_current = (serial_numbers::series(workspace, &made.lot)?.iter()).any(|one| one.record == record.id());
+    // A range is in the record itself, whereas a list of serial numbers is an attachment of its issuer.
     let is_readable = made.series.range.is_some() || *record.party() == workspace.party();
     let Some(lot) = ExportedLot::of(workspace, &made.lot, None)?.filter(|_| is_current && is_readable) else {
         return Ok(Vec::new());
@@ -435,6 +440,7 @@ fn subject_uri(subject: &Subject) -> String {
     }
 }
 
+/// A place by the first that it has of GLN, UN/LOCODE, coordinates and name.
 fn location_uri(place: &Place) -> String {
     match (&place.gln, &place.locode, &place.point) {
         (Some(gln), ..) => format!("https://id.gs1.org/414/{gln}"),

@@ -1,4 +1,6 @@
 //! The last day on which the goods of a lot may be used. It is a publication, so buyers and passports read it too.
+//!
+//! Only a lot's owner can publish. For another firm's lot without a date, we keep the date on its cartons privately.
 
 use super::foreign_keys::foreign_key;
 use super::lot_identity::carton_number;
@@ -38,6 +40,7 @@ pub struct Expiry {
 
 impl Publication for Expiry {
     const TOPIC: &'static str = "expiry";
+    // Colleagues' concurrent dates are not combined: one wins, and the notice of the conflict shows just the day.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         readable: |_, value| value["day"].clone(),
         ..MergeRules::of(Shape::Atomic)
@@ -61,6 +64,7 @@ pub(crate) struct CartonExpiry {
 impl Details for CartonExpiry {
     const NAME: &'static str = "carton_expiry";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Of concurrent edits, one wins as a whole.
     const MERGE: Merge = Merge::Fields(&Shape::Atomic);
 }
 
@@ -137,7 +141,9 @@ pub fn effect(pending: &PendingView<'_>, code: &str, lot: &Subject, day: NaiveDa
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let pending = derivation.pending;
     let moves = Stock::derived_moves(derivation).into_iter();
+    // Only a stock's first move names a product.
     for (opening, _) in moves.filter(|(_, moved)| moved.product.is_some()) {
+        // A lot's state tells nothing of a delivery's balance, which `add_home_entries` checks instead.
         let is_spent = opening.received_in.is_none()
             && matches!(pending.state(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
         if !is_spent && of(pending, &opening.lot)?.is_some_and(|day| derivation.is_day_past(day)) {

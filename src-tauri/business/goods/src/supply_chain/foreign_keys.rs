@@ -1,4 +1,6 @@
 //! Names the firms and goods of other ledgers in our own subjects and sealed details.
+//!
+//! A firm gets a new party id when it moves to another ledger. Our notes about it stay under the first id that we knew.
 
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Subject};
@@ -27,6 +29,7 @@ pub fn first_party(workspace: &Workspace, party: &Party) -> Result<Option<Party>
     Ok(alias.map(|alias| alias.party))
 }
 
+/// The record that notes `first` as the [`first_party`] of `party`.
 pub fn first_party_change(workspace: &Workspace, party: &Party, first: Party) -> Result<Change> {
     details::change(
         workspace,

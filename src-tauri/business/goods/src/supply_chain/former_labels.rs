@@ -1,4 +1,6 @@
 //! What migrated goods keep of their old ledger, so that the labels printed there stay valid (decision 0084).
+//!
+//! Goods are migrated when a firm moves from its own ledger into an alliance, where it has another party id.
 
 use crate::publications::{self, Publication};
 use base::error::{Result, UserError};
@@ -35,6 +37,7 @@ pub struct FormerLabels {
 impl Details for FormerLabels {
     const NAME: &'static str = "former_labels";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Colleagues' concurrent additions are united, and no conflict is shown to the user.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Group(&[
         ("owners", Shape::Set),
         ("gtins", Shape::Set),
@@ -82,6 +85,7 @@ pub fn read(workspace: &Workspace, goods: &Subject) -> Result<FormerLabels> {
 
 /// The series that a lot had on its old ledger.
 pub fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries>> {
+    // Goods migrate only into an alliance.
     if !workspace.is_alliance() {
         return Ok(Vec::new());
     }
@@ -92,6 +96,7 @@ pub fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries
 
 /// All series of a lot in a statement, those of its old ledger first.
 pub(crate) fn attested_series(lot: &AttestedGoods) -> Vec<AttestedSeries> {
+    // A publication with `material` is about one of the lot's inputs.
     let own = lot
         .publications
         .iter()
@@ -109,6 +114,7 @@ pub(crate) fn owners(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<
         about: Subject,
     }
     let mut owners = read(workspace, goods)?.owners;
+    // The first record of migrated goods names an evidence file of the old ledger, whose subject has the old owner.
     if owners.is_empty()
         && let Some(first) = workspace.node.history(goods, 0, 1)?.pop()
         && let Some(provenance) = timeline::decode(workspace, first)?.payload.provenance()

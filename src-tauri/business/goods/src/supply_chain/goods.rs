@@ -1,4 +1,6 @@
 //! Finds the goods that a request names, and reads their number, name and tariff code.
+//!
+//! Of another firm's goods we may have only a disclosure: the validators' statement of some facts, without the records.
 
 use super::lot_identity::{carton_number, own_lot};
 use base::convert::parse_subject;
@@ -23,7 +25,7 @@ pub(crate) struct Goods {
     pub(crate) is_current: bool,
 }
 
-/// The subject with this id, or ours with this number.
+/// The first known subject that the text names: as an id, as the stored number of one of ours, or as a carton number.
 pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
     let types = [
         SubjectType::Product,

@@ -1,4 +1,7 @@
 //! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
+//!
+//! A node may hold goods that do not concern us, so only those that we made or handled get an entry. The `derive_*`
+//! functions run for one subject when it changes, and [`add_entries`] runs whenever Home is read.
 
 use super::lots::lot_records::{LotRecords, product_of};
 use base::convert::parse_subject;
@@ -140,6 +143,7 @@ fn flagged_expiry(derivation: &Derivation<'_>, lot: &LotState, records: &LotReco
 /// The entry of a lot that is recalled, or made from recalled goods.
 fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -> Result<Option<HomeEntry>> {
     let direct = recalls::direct_recalls(workspace, lot)?;
+    // A disclosure also lists inherited recalls, so it must name the lot itself.
     let is_named = match workspace.node.disclosed_goods(lot)? {
         Some(goods) => goods.recalls().any(|recall| recall.names.contains(lot)),
         None => !direct.is_empty(),
@@ -155,6 +159,7 @@ fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -
         inherited.retain(|(source, _)| source.as_str() != product.as_str());
     }
     let (sources, found): (Vec<_>, Vec<RecallView>) = inherited.into_iter().unzip();
+    // A recall that neither names the lot nor has a visible source comes from goods that are withheld from us.
     let Some(source) = sources.first() else {
         return Ok((!direct.is_empty()).then(|| recall_entry("recall-hidden", lot, &direct)));
     };
@@ -209,6 +214,7 @@ fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     if [shipment.consignor, shipment.holder, shipment.consignee].contains(&&PartyRef::Party(us)) {
         return Ok(true);
     }
+    // Subscribers are the subjects that follow the shipment, such as the orders that it fulfils.
     for subscriber in shipment.subscribers {
         let state = workspace.confirmed_state(subscriber)?;
         let order = state.as_deref().and_then(State::order);

@@ -1,4 +1,7 @@
 //! Follows the links between products, lots and items.
+//!
+//! A lot links to its product, and an item (one unit with a serial number) to both. An item's subject is
+//! `item:OWNER:PRODUCT.SERIAL`.
 
 use base::error::Result;
 use formats::gs1::label::escape;
@@ -45,6 +48,7 @@ pub fn item_subject(lot: &Subject, product: &Subject, serial: &str) -> Option<Su
 /// The lot and serial number of an item.
 pub fn unit_of(workspace: &Workspace, item: &Subject) -> Result<Option<(Subject, String)>> {
     let product = product_of(workspace, item)?;
+    // Both parts may contain dots, so the last dot divides them only if the product is unknown.
     let serial = match &product {
         Some(product) => local_part(item).strip_prefix(&format!("{}.", local_part(product))),
         None => local_part(item).rsplit('.').next(),

@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation};
 
-/// What we hold of a lot that we made, or of one delivery of it.
+/// What we hold of a lot of our own, or of one delivery of another member's lot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stock {
     pub lot: Subject,
@@ -77,6 +77,7 @@ impl Stock {
 
     /// The stock's counts and scrappings that are not void, oldest first.
     pub fn entries(&self, pending: &PendingView<'_>) -> Result<Vec<(Hash, StockAdjusted)>> {
+        // Our entries about a member's lot are kept on a subject of our own, one for each delivery.
         let listed_in = match &self.received_in {
             Some(shipment) => goods_stock_subject(&pending.workspace.party(), shipment, &self.lot)?,
             None => self.lot.clone(),

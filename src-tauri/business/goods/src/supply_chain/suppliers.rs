@@ -23,12 +23,14 @@ pub struct Deliveries(pub BTreeMap<String, Subject>);
 impl Details for Deliveries {
     const NAME: &'static str = "supplier_deliveries";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    /// Concurrent edits merge shipment by shipment, and a conflict over one is not reported to the user.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Map(&Shape::Atomic)));
 }
 
 impl Deliveries {
     /// The deliveries of a supplier's lot, and the subject under which they are stored. Void lots are left out.
     pub fn read(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<(Subject, Self)> {
+        // The details stay under the name by which we first knew the supplier's lot.
         let lot = as_first_known(workspace, lot)?;
         let key = foreign_key(workspace, &format!("{supplier} {lot}"))?;
         let mut standing = Self::default();
@@ -58,6 +60,7 @@ fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
 pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<Option<Subject>> {
     let ours = own_subject(workspace, SubjectType::Lot, &names::number_of(lot))?;
     let supplier = names::survivor(workspace, &PartyRef::Partner(supplier.clone()))?;
+    // A renumbered lot keeps its subject, so the number on its cartons is checked too.
     let is_same = maker_of(workspace, &ours)? == Some(supplier)
         && has_number(&workspace.pending(), &ours, &names::number_of(lot))?;
     Ok(is_same.then_some(ours))
@@ -80,6 +83,7 @@ pub fn item_in<'a>(
         if let Some(item) = product_of(workspace, lot)?.and_then(|product| item_subject(lot, &product, serial))
             && let Some(State::Serial(state)) = workspace.pending().entry(&item)?.map(|entry| entry.state).as_deref()
             && !state.void
+            // An item's subject names its product and serial number, but not its lot.
             && state.links.contains(lot)
         {
             return Ok(Some(item));

@@ -1,4 +1,7 @@
 //! Summarises verified evidence for an audience (form 3), for the Verify screen and the terminal.
+//!
+//! Such a file holds no records, only the facts that validators attest for one reader or for the public. A *notice* in
+//! it is a recall, a correction or the like. It is *hidden* if it concerns goods that the file does not show.
 
 use super::types::{AttestedSummary, Journey};
 use crate::passport::witnesses::{self, statement::Statement};
@@ -83,13 +86,14 @@ pub fn recalls(file: &Disclosure) -> Vec<(RecallView, Vec<Subject>)> {
     let notices = AttestedFacts::of(&file.statement).unwrap_or_default().notices;
     let with_goods = |notice: AttestedNotice| {
         let recall = recall_view(&notice);
+        // A hidden recall names withheld goods, so the shown goods that it affects stand in for them.
         (recall, if notice.hidden { notice.affects } else { notice.names })
     };
     let recalls = notices.into_iter().filter(|notice| notice.kind == NoticeKind::Recall);
     recalls.map(with_goods).collect()
 }
 
-/// A line for each valid witness statement in a file.
+/// A line for each valid witness statement: what a third party has signed with its own key about handling the goods.
 #[must_use]
 pub fn witness_lines(file: &Disclosure, language: Language) -> Vec<String> {
     let facts = AttestedFacts::of(&file.statement).unwrap_or_default();
@@ -153,6 +157,7 @@ pub fn summary_lines(summary: &AttestedSummary, language: Language) -> Vec<Strin
         lines.push(text("disclosed.more", &[("n", &more.to_string())]));
     }
     if !lines.is_empty() {
+        // For bought-in goods, the file shows the seller in place of the maker.
         lines.push(text("disclosed.may-be-seller", &[]));
     }
     for notice in &summary.notices {

@@ -1,4 +1,7 @@
 //! Lists what verified evidence shows as corrected, as all three verifiers do (protocol section 43).
+//!
+//! *Full evidence* holds the records themselves. Evidence *for an audience* holds only notices that validators attest.
+//! A correction either voids a record, changes a lot's country of origin, or changes other details.
 
 use super::subject_state;
 use base::convert::in_language;
@@ -114,6 +117,7 @@ pub fn lines(evidence: &Evidence, language: Language) -> Vec<String> {
             .as_ref()
             .map(number_of)
             .unwrap_or_default()
+            // The number comes from a stranger's file, and must not break or forge a printed line.
             .replace(char::is_control, " ");
         let country = shown.origin.as_deref().and_then(country_name).unwrap_or_default();
         let values = [

@@ -1,4 +1,7 @@
 //! Verifies a scanned code or a passport file, and adds what its label means: whether the unit was made or is recalled.
+//!
+//! A *passport* is a web page with embedded evidence about a lot or a single unit. A lot's *series* state its serial
+//! numbers, as a range or as the Merkle root of a list.
 
 use super::types::Verdict;
 use crate::labels::codes;
@@ -29,8 +32,10 @@ const DATA_START: &str = r#"id="passport-data">"#;
 #[derive(Deserialize)]
 pub struct PassportFile {
     pub evidence: String,
+    /// Signed recalls that the evidence does not show yet. They can only add a warning.
     #[serde(default)]
     pub(crate) notices: Vec<String>,
+    /// The unit that the page claims to be about. Only the lot's series can prove it.
     serial: Option<String>,
     #[serde(default)]
     proofs: Vec<LeafProof>,
@@ -69,7 +74,8 @@ impl PassportFile {
             })
     }
 
-    /// The answer from evidence that has passed every check.
+    /// What a scan of the label answers, from evidence that has passed every check. `None` for a product's passport,
+    /// which is about no particular goods.
     pub fn answer(&self, is_recalled: bool) -> Option<LabelAnswer> {
         let statement = Disclosure::parse(self.evidence.as_bytes()).ok()?.statement;
         let facts = AttestedFacts::of(&statement).ok()?;
@@ -77,11 +83,15 @@ impl PassportFile {
         let goods = find(&statement.about).filter(|goods| !goods.subject.is_a(SubjectType::Product))?;
         let lot = goods.lot.as_ref().and_then(find).unwrap_or(goods);
         let (serial, is_made) = match (goods.subject.subject_type(), &self.serial) {
+            // An item has its own record, which proves that it was made.
             (SubjectType::Item, _) => (serial_of_item(goods), true),
             (_, Some(serial)) => (Some(serial.clone()), self.is_made(lot, serial)),
+            // The label of a whole lot claims no unit.
             (_, None) => (None, true),
         };
+        // Publications inherited from materials are about other goods.
         let own = lot.publications.iter().filter(|one| one.material.is_none());
+        // These recalls were issued on a former ledger, whose labels are still in use.
         let mut former = own.clone().filter_map(publications::attested::<FormerRecall>);
         let is_recalled = is_recalled
             || serial
@@ -128,7 +138,7 @@ pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_bef
         verdict.label = passport.answer(!verdict.recalls.is_empty());
         verdict.page = Some(passport.page_match());
     }
-    // A file can be verified without a ledger.
+    // A file cannot show a later recall, so our ledger is asked too. A file can also be verified without a ledger.
     if verdict.about.is_some()
         && verdict.recalls.is_empty()
         && let Ok(workspace) = host.workspace()

@@ -20,6 +20,7 @@ fn shown_in(evidence: &[u8]) -> Option<(Time, Vec<Subject>)> {
     Some((file.head.time, subjects.collect()))
 }
 
+/// Whether a recall takes the whole lot, or the unit with this serial number. A recall of other units does not count.
 fn covers(recall: &StatedRecall, lot: &Subject, serial: Option<&String>) -> bool {
     let items = recall.items.iter().filter(|items| items.lot == *lot);
     let mut serials = items.flat_map(|items| &items.serials);
@@ -31,6 +32,7 @@ pub(crate) fn exist(workspace: &Workspace, evidence: &[u8], serial: Option<&Stri
     let Some((made, subjects)) = shown_in(evidence) else {
         return Ok(false);
     };
+    // What a notice says from before the file was made is outdated by the file itself.
     let notices = SupplierNotice::all(workspace)?;
     Ok(notices
         .iter()

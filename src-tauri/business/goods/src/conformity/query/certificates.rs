@@ -35,6 +35,7 @@ fn certificate_of(badge: Badge, day: Day) -> Option<GoodsCertificate> {
         valid_from: badge.valid_from,
         valid_until: badge.valid_until,
     };
+    // The dates are compared again, since a superseded inspection's status does not say whether they have passed.
     let validity = match badge.status {
         BadgeStatus::Revoked => Validity::Revoked,
         _ if terms.valid_until.is_some_and(|until| until < day) => Validity::Expired,

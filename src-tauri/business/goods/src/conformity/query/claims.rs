@@ -2,6 +2,8 @@
 //! and that are missing.
 //!
 //! A claim's figures are published and travel with the lot. Its details are sealed, and reach a customer only by mail.
+//! There are three kinds: the *plots* of land on which a commodity grew, emissions, and packaging. A published *digest*
+//! lets the customer check the mailed details.
 
 use super::{day_of, rules};
 use crate::conformity::claim_types::{
@@ -55,13 +57,15 @@ impl Publication for ClaimDigest {
 impl Details for SupplierClaimSet {
     const NAME: &'static str = "supplier_claims";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
-    // A claim is one value, since a mixture would state what nobody declared.
+    // Two computers' edits are joined kind by kind. A claim is one value, since a mixture would state what nobody
+    // declared. The salt changes with each save, so its conflict is not reported.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         changes: Some(publish_merged),
         ..MergeRules::of(Shape::Group(&[("salt", Shape::WithoutConflictReport(&Shape::Atomic))]))
     });
 }
 
+/// Publishes the figures and digest again after a merge, since those of neither computer match the merged claims.
 fn publish_merged(workspace: &Workspace, about: &Subject, merged: &Value) -> Result<Vec<Change>> {
     let kinds = [
         SupplierClaimKind::Plots,
@@ -228,6 +232,7 @@ fn add_gaps(
     while let Some(node) = queue.pop_front().and_then(|next| nodes.get(next)) {
         let has_kind = |line: &&SupplierClaimLine| line.figures.iter().any(|one| one.kind() == kind);
         let lines: Vec<&SupplierClaimLine> = node.claims.lines.iter().filter(has_kind).collect();
+        // A line without a subject is about an input of another firm's goods, not about the goods themselves.
         let is_stated = lines.iter().any(|line| line.goods.subject.is_some());
         let inputs = node
             .inputs
@@ -237,6 +242,7 @@ fn add_gaps(
         let mut is_missing = !is_stated;
         let mut unsent = false;
         if kind == SupplierClaimKind::Plots {
+            // Goods with inputs need no plots of their own: the gap is reported at the inputs.
             is_missing = lines.is_empty() && inputs.is_empty();
             // Coordinates come only by mail, and so does the news of gaps among a supplier's inputs.
             let lacks_coordinates = lines.iter().any(|line| line.details.is_none());
@@ -332,6 +338,7 @@ fn read_published(workspace: &Workspace, goods: &Goods, own: &ClaimedGoods) -> R
     let mut published = Vec::new();
     let mut digests = Vec::new();
     for attested in goods.disclosed.iter().flat_map(|facts| &facts.publications) {
+        // Tier 0 is the goods' own product, and a higher tier an input.
         let about = match attested.material.as_ref().filter(|material| material.tier > 0) {
             Some(material) => input_of(own, material.name.clone().unwrap_or_default(), material.hs.clone()),
             None => own.clone(),
@@ -372,6 +379,7 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
         let figures = set.figures();
         let is_input = line.goods.is_input;
         let is_published = |sent: &SupplierFigures| published.figures.iter().any(|(_, known)| known == sent);
+        // An input's digest does not travel, so only its figures can be compared.
         if figures.iter().all(is_published) && (is_input || set.has_digest_in(&published.digests)) {
             node.claims.lines.push(SupplierClaimLine {
                 goods: if is_input {
@@ -384,10 +392,12 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
             });
         }
     }
+    // Only the supplier sees the gaps among its inputs. Those of the goods themselves are found by `add_gaps`.
     for gap in received.gaps.into_iter().filter(|gap| gap.goods.is_input) {
         let goods = input_of(&own, gap.goods.name, gap.goods.hs);
         node.claims.gaps.push(SupplierClaimGap { goods, ..gap });
     }
+    // Published figures that no mailed claim covers are listed without details.
     let lines = &mut node.claims.lines;
     published.figures.retain(|(about, figures)| {
         let is_alike = |line: &SupplierClaimLine| line.goods.subject == about.subject && line.figures.contains(figures);
@@ -460,6 +470,7 @@ pub fn changes(
     mut set: SupplierClaimSet,
     kinds: &[SupplierClaimKind],
 ) -> Result<Vec<Change>> {
+    // The salt keeps anyone from guessing the details from their public digest.
     set.salt = hex::encode(node::random::<16>()?);
     let figures = set.figures();
     let digest: Option<ClaimDigest> = set.digest().filter(|_| !figures.is_empty());

@@ -1,4 +1,7 @@
 //! Assesses whether goods have the certificates that a market requires on a day.
+//!
+//! A *market* is a group of countries, such as the EU. Each of its rules that covers the goods' HS code is a
+//! *requirement*, which is met by a certificate, a complete data sheet or an exemption.
 
 pub(crate) mod certificates;
 pub mod claims;
@@ -215,6 +218,7 @@ fn cover_from(certificates: &[&GoodsCertificate], first: Day) -> Cover {
     end.map_or(Cover::Lacking, Cover::Until)
 }
 
+/// How goods stand under one rule. A rule that is yet to begin is judged for its first day.
 fn requirement(
     rule: &ConformityRule,
     goods: &Goods,
@@ -227,8 +231,9 @@ fn requirement(
     let matching = certificates.iter().filter(|one| rule.accepts(&one.terms.standard));
     let matching: Vec<&GoodsCertificate> = matching.collect();
     let first = rule.from.map_or(day, |from| from.max(day));
+    // An expiry needs no warning if the rule has ended by then.
     let is_near_end = |end: Day| is_near(end, day) && rule.until.is_none_or(|until| end < until);
-    // A certificate without an end sorts last.
+    // Without cover, the certificate that runs longest says why. One without an end sorts last.
     let newest = (matching.iter()).max_by_key(|one| (one.terms.valid_until.is_none(), one.terms.valid_until));
     let (state, stated_day) = match (cover_from(&matching, first), newest) {
         _ if exemption.is_some() => (RequirementState::Exempt, None),
@@ -255,7 +260,7 @@ fn requirement(
     }
 }
 
-/// Lets a complete data sheet meet a rule that no certificate meets.
+/// Lets a complete data sheet stand in for a missing certificate, if the rule names a template for that.
 fn with_data_sheet(
     workspace: &Workspace,
     rule: &ConformityRule,

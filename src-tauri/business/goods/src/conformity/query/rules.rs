@@ -30,6 +30,7 @@ pub(crate) struct CustomPack {
 impl Details for CustomPack {
     const NAME: &'static str = "conformity_pack";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // A pack is one value: the rules of two packs are never mixed.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
@@ -50,6 +51,7 @@ pub struct Exemption {
 impl Details for Choices {
     const NAME: &'static str = "conformity_choices";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Two computers' exemptions are joined by product and rule. The list of markets is one value.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[(
         "exemptions",
         Shape::Rows(&Rows::by(&["product", "rule"])),
@@ -101,6 +103,7 @@ pub fn parse_pack(bytes: &[u8]) -> Result<ConformityPack> {
     }
     let mut ids = BTreeSet::new();
     for rule in &pack.rules {
+        // A prefix of an HS code, of which six digits are international.
         let is_code = |code: &String| code.len() <= 6 && code.bytes().all(|byte| byte.is_ascii_digit());
         let has_words = rule.standards.iter().all(|standard| !split_words(standard).is_empty());
         let is_ordered = rule.from.zip(rule.until).is_none_or(|(from, until)| from < until);
@@ -154,12 +157,12 @@ impl ConformityRule {
         self.hs.iter().any(matches) && !self.except.iter().any(matches)
     }
 
-    /// Whether it is in force on this day, or begins within the time of warning.
+    /// Whether it is in force on this day, or begins within `WARNING_DAYS`. `until` is the first day without it.
     pub fn is_due(&self, day: Day) -> bool {
         self.from.is_none_or(|from| super::is_near(from, day)) && self.until.is_none_or(|until| day < until)
     }
 
-    /// Whether a certificate of this standard meets it.
+    /// Whether a certificate's standard contains one of the rule's, word for word: `EN 60598-1` meets `EN 60598`.
     pub fn accepts(&self, standard: &str) -> bool {
         let text = split_words(standard);
         let mut phrases = self.standards.iter().map(|name| split_words(name));

@@ -111,6 +111,7 @@ fn place_symbol(drawing: &mut LabelDrawing, stock: &Stock, symbol: &Symbol, shar
 fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<'_>, area: Area, linear: bool) -> bool {
     let [[left, top], [width, height]] = area;
     let sizes = |least: u8| TEXT_SIZES.into_iter().filter(move |size| *size >= least);
+    // Each level of detail is tried from the largest size down to its least, before any text is dropped.
     let attempts = [(Detail::Full, MIN_FULL_SIZE), (Detail::Name, 0), (Detail::Numbers, 0)];
     for (detail, half_points) in attempts
         .into_iter()

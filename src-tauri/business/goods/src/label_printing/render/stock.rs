@@ -42,6 +42,7 @@ pub(crate) struct Stock {
 impl Stock {
     /// `a4-24`, or `60x40` for a roll and a printer of this resolution.
     pub(crate) fn parse(name: &str, dpi: u32) -> Result<Self> {
+        // The usual resolutions of label printers.
         if ![203, 300, 600].contains(&dpi) {
             let error = ErrorCode::UnknownChoice.at("dpi");
             return Err(error.with("value", dpi).with("expected", "203, 300, 600"));

@@ -12,7 +12,8 @@ pub use queue::status;
 use systems::shared::entitlement::PRICES_SCOPE;
 use workspace::firm_data::{EVERYONE, Shared};
 
-/// The local data that colleagues share, so that any computer can show the waiting pages and take over the uploads.
+/// The local data that colleagues share, so that any computer can show the waiting pages and take over the uploads. The
+/// second argument is the scope that a colleague needs: that of the subjects whose pages the data describes.
 pub const SHARED_NAMESPACES: &[Shared] = &[
     Shared::new(super::website::NAMESPACE, EVERYONE).reporting_overwrites_of("base_url"),
     Shared::new(passports::CHOSEN, "supply-chain"),

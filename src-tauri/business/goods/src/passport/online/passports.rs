@@ -1,4 +1,7 @@
 //! Decides which passports belong on the website and what state they have, and collects their files.
+//!
+//! A website is either *connected* (the application uploads to its storage) or uploaded by hand. For the first, a
+//! page's state follows from what was uploaded, and for the second from the last check of its public address.
 
 use super::queue::Queue;
 use super::types::PageState;
@@ -113,6 +116,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     {
         let state = uploaded_state(workspace, &website, subject)?;
         KIND.enqueue(derivation, Queue::of(state, || is_recalled(workspace, subject))?)?;
+    // Without a page or a label, a recall has no passport to reach.
     } else if !published::is_published(workspace, subject)? && !is_labelled(workspace, subject)? {
         return Ok(());
     }
@@ -128,7 +132,7 @@ pub fn paths(workspace: &Workspace, goods: &Subject) -> Result<Vec<String>> {
     Address::of(workspace, goods)?.page_paths(workspace)
 }
 
-/// The passport of goods as of now.
+/// The current passport of goods. For a replaced lot it is an empty page, which the uploader treats as deleted.
 pub fn page(workspace: &Workspace, website: &Website, goods: &Subject) -> Result<Page> {
     // The lot that replaces another takes over its addresses.
     let successor = page_goods(workspace, goods.clone())?;

@@ -1,4 +1,7 @@
 //! Lists in the read model which pages wait for an upload, and which goods each page shows.
+//!
+//! A page is listed under *targets*: one for its state, such as `state recall`, and the subject of each product or lot
+//! whose recall it would show. The uploader reads the first kind, and a new recall finds its pages by the second.
 
 use super::search::Search;
 use super::types::{PageState, WebsiteStatus};
@@ -40,6 +43,7 @@ impl Queue {
         Ok(match state {
             PageState::Online => None,
             PageState::LacksRecall => Some(Self::Recalls),
+            // A page that was never uploaded is as urgent, if its goods are recalled.
             PageState::Waiting if is_recalled()? => Some(Self::Recalls),
             _ => Some(Self::Changes),
         })

@@ -61,7 +61,8 @@ pub fn newer_at(workspace: &Workspace, goods: &Subject) -> Result<Option<Time>> 
     Ok(may_have_page.then_some(found))
 }
 
-/// Why goods are looked for, as a value that changes with each new cause. Save it with [`finish`].
+/// Why goods are looked for, as a value that changes with each new cause; `None` if there is none. Save it with
+/// [`finish`].
 pub fn reason(workspace: &Workspace, website: &Website, goods: &Subject) -> Result<Option<(Search, Value)>> {
     let recalls = published::open_recalls(workspace, goods, &published::items(workspace, goods)?)?;
     let newer_at = newer_at(workspace, goods)?;
@@ -83,6 +84,8 @@ pub fn finish(workspace: &Workspace, searched: Vec<(Subject, Value)>) -> Result<
 
 /// Makes a page that was found wait for an upload, unless it is the one that the ledger remembers.
 pub fn adopt(workspace: &Workspace, website: &Website, kind: PageKind, goods: &Subject, content: &[u8]) -> Result<()> {
+    // A remembered page is due if the site has another version. An unknown file is replaced only if it is a Sealroad
+    // page, and not the firm's own.
     let is_due = match kind.upload(workspace, goods)? {
         Some(known) => lost_recalls::goods_of_other_version(workspace, content, |_| Ok(known.version))?.is_some(),
         None => lost_recalls::is_page(content),
@@ -94,6 +97,8 @@ pub fn adopt(workspace: &Workspace, website: &Website, kind: PageKind, goods: &S
     Ok(())
 }
 
+/// Lists goods for a search unless one was made for the same reason. Unconfirmed goods have no evidence for a page, and
+/// void or migrated goods get no new one.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     if let Some(website) = website::connected(workspace)?

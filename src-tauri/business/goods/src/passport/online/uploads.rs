@@ -1,4 +1,7 @@
 //! Remembers which version of each page was read back from the website, and tells a page's state from that.
+//!
+//! With connected storage each page has an `Upload`, and on a site that is uploaded by hand a `Check`. A *version* is
+//! JSON that describes what a page shows; each kind of page has its own form and compares it with the ledger.
 
 use super::types::PageState;
 use crate::labels::address::base_url;
@@ -40,6 +43,7 @@ pub struct Page {
 #[derive(Serialize, Deserialize)]
 pub struct Upload {
     website: String,
+    /// The website's edition at the upload. A page of another edition must be uploaded again.
     edition: i64,
     /// What was last read back.
     pub version: Option<Value>,
@@ -132,6 +136,8 @@ impl PageKind {
             return Ok(PageState::Waiting);
         };
         let state = state_of(version, change)?;
+        // An interrupted upload or another edition makes the page at least outdated; a missing recall still outranks
+        // that.
         Ok(if upload.is_complete && upload.edition == website.edition {
             state
         } else {

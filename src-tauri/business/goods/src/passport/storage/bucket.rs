@@ -89,6 +89,7 @@ fn endpoint(setting: &StorageSetting, region: &str) -> (String, UrlStyle) {
             };
             (format!("https://s3.{region}.amazonaws.com{country}"), style)
         }
+        // The user has typed only the account's id, and not the whole endpoint.
         StorageProvider::R2 if is_name(&setting.endpoint, "") => {
             let account = &setting.endpoint;
             (format!("https://{account}.r2.cloudflarestorage.com"), UrlStyle::Path)
@@ -105,6 +106,7 @@ pub(super) fn locate(setting: &StorageSetting) -> Result<Bucket> {
     let Some(url) = address.parse().ok().filter(|_| is_allowed) else {
         return Err(ErrorCode::StorageEndpoint.at("endpoint"));
     };
+    // S3 allows bucket names of 3 to 63 characters.
     let is_valid = is_name(&setting.bucket, "-_.") && (3..=63).contains(&setting.bucket.len());
     match Bucket::new(url, style, setting.bucket.clone(), region.to_owned()) {
         Ok(bucket) if is_valid => Ok(bucket),

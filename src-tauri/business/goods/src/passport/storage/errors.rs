@@ -21,7 +21,8 @@ pub fn unanswered(url: &str, error: &RequestError) -> UserError {
     }
 }
 
-/// The error of a status that says "try again later".
+/// The error of a status that says "try again later": a timeout, a rate limit, or a server's error other than 501 (not
+/// implemented), which would not pass.
 pub fn busy(url: &str, status: u16) -> Option<UserError> {
     matches!(status, 408 | 429 | 500 | 502..=599)
         .then(|| retryable(ErrorCode::StorageBusy.with("url", url).with("status", status)))

@@ -1,4 +1,7 @@
 //! Tests a storage with a page of its own, and finds out how the host looks up a label's address.
+//!
+//! A label names a directory. Some hosts answer that with its `index.html`, and others serve only exact keys, so both
+//! are tried. The test also refuses a host that rewrites pages, lists its files, or keeps serving a replaced page.
 
 use super::client::Storage;
 use super::keys::Lookup;
@@ -28,6 +31,7 @@ fn with_retries<T>(step: impl Fn() -> Result<T>) -> Result<T> {
     }
 }
 
+/// The test cannot be cancelled.
 fn never() -> bool {
     false
 }

@@ -26,7 +26,7 @@ fn is_displayed(response: &WebResponse) -> bool {
         && header("Content-Disposition").is_none_or(|disposition| !disposition.starts_with("attachment"))
 }
 
-/// Where a redirect leads, if a reader may follow it.
+/// Where a redirect leads, if a reader may follow it. A site on the web must not send us to this computer's own ports.
 fn redirect_target(url: &WebUrl, response: &WebResponse) -> Option<WebUrl> {
     let location = response.header("Location")?;
     url.follow(location)

@@ -1,5 +1,9 @@
 //! Witnesses: other firms' signed statements of what they did with our goods, shown in our passports (protocol section
 //! 37). `partner_files::witnesses` makes ours for other firms, and carries them.
+//!
+//! For example, a carrier signs that it carried our shipment. The shipment or lot that a statement is about is its
+//! *source*. We keep the statements sealed on the source (`Testimonies`), and publish those of the firms that we have
+//! chosen to show on each lot concerned (`Witnesses`). `Shown` notes what was published, to detect changes.
 
 pub mod statement;
 
@@ -93,6 +97,7 @@ impl Publication for Witnesses {
 pub(crate) fn valid_in(facts: &AttestedFacts) -> Vec<(LocalText, statement::Statement)> {
     let mut found = Vec::new();
     for lot in facts.goods.iter().filter(|goods| goods.subject.is_a(SubjectType::Lot)) {
+        // A publication inherited from a material is about that material.
         let own = lot.publications.iter().filter(|one| one.material.is_none());
         let named = own
             .filter_map(publications::attested::<Witnesses>)
@@ -127,7 +132,7 @@ pub(super) fn firms_of(workspace: &Workspace, source: &Subject) -> Result<Vec<Pa
     Ok(all.into_values().map(|testimony| testimony.firm).collect())
 }
 
-/// Our lots that a shipment takes away or brings.
+/// Our lots that a shipment takes away (its packages) or brings (as its sender has advised); none if it is cancelled.
 pub fn lots_in(pending: &PendingView<'_>, shipment: &Subject) -> Result<BTreeSet<Subject>> {
     let workspace = pending.workspace;
     let stands = |state: &systems::State| matches!(state, systems::State::Shipment(it) if it.stage != Stage::Cancelled);
@@ -208,6 +213,7 @@ pub fn publish(workspace: &Workspace, source: &Subject) -> Result<()> {
     let mut changes = vec![details::change(workspace, source, &shown)?];
     for lot in before.lots.union(&shown.lots) {
         let published = publications::read::<Witnesses>(workspace, lot)?;
+        // A full passport takes no further source, but those that it shows can still change or be withdrawn.
         let has_room = published.contains_key(&key) || published.len() < MAX_SHIPMENTS;
         let is_void = crate::supply_chain::lot_identity::is_void(&pending, lot)?;
         if has_room && !is_void && published.get(&key) != wanted.get(lot) {
@@ -219,7 +225,7 @@ pub fn publish(workspace: &Workspace, source: &Subject) -> Result<()> {
 
 /// Publishes what has changed, as far as one round goes. One source that fails does not hold up the others.
 pub fn publish_outdated(workspace: &Workspace) -> Result<()> {
-    // Other firms do not wait for the read model.
+    // A locked workspace cannot sign. A firm without permissions shows nothing, and need not wait for the read model.
     if workspace.is_locked() || Permissions::read(workspace)?.is_empty() {
         return Ok(());
     }

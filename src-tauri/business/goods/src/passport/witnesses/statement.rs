@@ -1,4 +1,8 @@
 //! The form of a witness statement, its signature and its check (protocol section 37).
+//!
+//! A witness is a firm that handled another firm's goods, such as a carrier or an inspector. It signs what it did, and
+//! the owner of the goods (the *brand*) shows that in their passport. A statement is no record, so that it has one form
+//! on any ledger.
 
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, PublicKey, SecretKey, Subject, canonical, verify_zip215};
@@ -6,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 /// Precedes the signed text, so that no record or vote can pass for a statement.
 const CONTEXT: &str = "sealroad witness statement 1\n";
+/// Limits of a statement's JSON text, which comes from another firm.
 const MAX_BYTES: usize = 1_200;
 const MAX_DEPTH: usize = 4;
 
@@ -79,6 +84,7 @@ impl SignedStatement {
             Some(named) => named == lot,
             None => statement.shipment.is_some(),
         };
+        // Encoding the signature again refuses upper-case hex, so that a signature has only one spelling.
         let is_valid = is_about_it
             && lot.owner() == Some(statement.brand)
             && hex::encode(signature) == self.signature

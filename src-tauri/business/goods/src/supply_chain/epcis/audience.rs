@@ -73,6 +73,7 @@ impl Shown<'_> {
         }
     }
 
+    /// The reduced events of a record that is not disclosed whole. A series is shown only if it is a range.
     fn events(&self, decoded: &DecodedRecord) -> Result<Vec<Value>> {
         let record = decoded.stored.record.id().to_string();
         let event = match &decoded.payload {
@@ -113,6 +114,7 @@ impl Shown<'_> {
         self.goods.get(goods).is_some_and(|shown| shown.product.is_some())
     }
 
+    /// A lot's identifier, with a GTIN only if its product is shown.
     fn class(&self, lot: &Subject) -> Result<String> {
         if self.has_own_product(lot) {
             epc_class(self.workspace, lot)
@@ -134,6 +136,7 @@ impl Shown<'_> {
         let Some(mut exported) = ExportedLot::of(self.workspace, lot, None)? else {
             return Ok(None);
         };
+        // Only a single item has a lot.
         if goods.lot.is_some() {
             let item = json!({ "epcList": [item_epc(self.workspace, &goods.subject)?] });
             let event = object_event(record, "ADD", "commissioning", booked, None, item);
@@ -167,6 +170,7 @@ impl Shown<'_> {
         Ok(Some(event))
     }
 
+    /// An inspection without its place, if the statement attests it and its event names no hidden product.
     fn inspection(&self, record: &str, inspection: &Inspected) -> Result<Option<Value>> {
         let goods = self.goods.get(&inspection.about);
         let is_stated = goods.is_some_and(|goods| goods.inspections.iter().any(|one| one.at == inspection.at));
@@ -194,6 +198,7 @@ impl Shown<'_> {
         let mut items = Vec::new();
         let mut lots = Vec::new();
         for content in &shipment.contents {
+            // Of the goods that the statement shows, only those of this packing; with an amount only if it shows one.
             match (packed_now.get(&content.goods), &content.quantity) {
                 (None, _) => {}
                 _ if content.goods.is_a(SubjectType::Item) => items.push(item_epc(self.workspace, &content.goods)?),

@@ -1,4 +1,7 @@
 //! Reads the EPCIS events that our firm has captured, each whole, and keeps them in memory for the next reader.
+//!
+//! To "capture" an event is to import it as a record. The record of a large event holds only an excerpt. An event is
+//! never deleted: its sender withdraws it by repeating it with an "error declaration".
 
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -100,6 +103,7 @@ impl Cache {
                 let mut events = Vec::new();
                 let void = void_pairs(&subject, records.iter().map(|stored| &stored.record));
                 for stored in &records {
+                    // A voided capture counts as never made, and the void itself is no event.
                     if entry.state.is_vacant() || void.contains(&stored.record.id()) {
                         continue;
                     }

@@ -1,6 +1,8 @@
 //! Reads the goods of an EPCIS event, with their lots and exact quantities.
 //!
 //! Sources: EPCIS 2.0, sections 7.3 and 7.4; CBV 2.0, section 9 (master data attributes).
+//! An event names "instances" (one unit or container) and "classes" (an amount of a lot or product). Its `action` is
+//! `ADD`, `OBSERVE` or `DELETE`, and its `step` is the business step, such as `shipping`.
 
 use formats::gs1::label::escape;
 use ledger::{Hash, Subject};
@@ -160,6 +162,7 @@ impl Event {
         matches!(self.kind, EventType::Aggregation | EventType::Association)
     }
 
+    /// Whether goods enter a firm's stock with it.
     pub fn is_receipt(&self) -> bool {
         self.step == "receiving" || self.opens_stock
     }
@@ -287,6 +290,7 @@ fn apply_master_data(goods: &mut [Goods], ilmd: &Value, described: &[Arc<LotName
             created.serial = created.serial.take().or(serial);
             created.lot = Some(Arc::clone(lot));
         }
+        // Only a Sealroad export states an article, and its description of the lot is complete.
         let is_described = created.lot.as_ref().is_some_and(|lot| lot.article.is_some());
         if is_described {
             continue;

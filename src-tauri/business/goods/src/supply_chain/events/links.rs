@@ -1,5 +1,7 @@
 //! Derives from EPCIS events what the ledger's records do not say of its lots: which were made from which, and where
 //! they were shipped.
+//!
+//! Events name places and firms by GLN, GS1's location number, through which a destination is matched to a partner.
 
 use super::event::{Event, Goods, combine, gln_of};
 use super::log::EventLog;
@@ -154,6 +156,7 @@ impl EventLinks {
 
     /// Sums what events have shipped of each lot to each destination, except where the destination is our own firm.
     fn add_deliveries(&mut self, workspace: &Workspace, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
+        // By lot and destination: the quantity if all events state one, and the position of the latest event.
         let mut totals = BTreeMap::<(Subject, Option<&str>), (Option<Quantity>, usize)>::new();
         let mut changes = Vec::new();
         let mut inbound = BTreeSet::new();
@@ -184,6 +187,7 @@ impl EventLinks {
                 .filter_map(|mention| log.events.get(mention.event));
             if let Some(receipt) = events.find(|event| event.is_receipt())
                 && let Some(state) = resolver.lot_state(&lot)?
+                // Equal times show that the lot was created from this receipt.
                 && state.at == receipt.at.time
             {
                 let ours = receipt.destination.iter().chain(&receipt.place);
@@ -256,6 +260,7 @@ fn is_missing_link(workspace: &Workspace, from: &Subject, to: &Subject) -> Resul
         .contains(from))
 }
 
+/// Groups the events that turn inputs into outputs. In an association the parts are inputs of their parent.
 fn steps(log: &EventLog, resolver: &mut Resolver<'_>) -> Result<Vec<Step>> {
     let mut steps = BTreeMap::<&String, Step>::new();
     let is_active = |(_, event): &(usize, &Event)| event.retraction.is_none();

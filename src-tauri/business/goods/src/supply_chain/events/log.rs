@@ -1,4 +1,7 @@
 //! Puts events in the order of their times and replays them, so that the order of their arrival does not matter.
+//!
+//! The replay yields what is in which container, and where goods were shipped. A "retracted" event was withdrawn by its
+//! sender or replaced by a newer export: it stays in the log, but moves nothing.
 
 use super::captured::{self, StoredEvent};
 use super::event::{Event, Goods, LotName, Retraction};
@@ -112,6 +115,7 @@ fn share_lots(events: &mut [Event]) {
             units.entry(goods.id.clone()).or_insert_with(|| lot.id.clone());
         }
         let known = lots.entry(lot.id.clone()).or_insert_with(|| LotName::clone(lot));
+        // A name with an article comes from a Sealroad export, which describes the lot most fully.
         if known.article.is_none() && lot.article.is_some() {
             *known = LotName::clone(lot);
         }

@@ -43,6 +43,7 @@ pub(crate) fn page(workspace: &Workspace, id: &str, offset: u32) -> Result<EpcPa
         _ => Vec::from_iter(log.replay.named.get(&id)),
     };
     add_events(workspace, &log, &named, offset, &mut page)?;
+    // Containers and contents are those of one identifier, whereas a lot's units may each be elsewhere.
     if let [only] = named[..] {
         page.inside = log.replay.containers_of(&only.goods.id).cloned().collect();
         add_contents(workspace, &log, &mut resolver, (&only.goods.id, 0), &mut page)?;
@@ -72,6 +73,7 @@ fn named_in<'a>(
         if candidate.gtin.is_some() && candidate.gtin != gtin {
             continue;
         }
+        // An item is named by GTIN and serial number, or else by its subject. A lot matches its amounts and units.
         let is_match = match &unit {
             Some((_, serial)) if candidate.gtin.is_some() => candidate.serial.as_ref() == Some(serial),
             Some(_) => named_subject(&candidate.id).as_ref() == Some(goods),
@@ -99,6 +101,7 @@ fn add_events(workspace: &Workspace, log: &EventLog, named: &[&Named], offset: u
         }
     }
     page.total = saturating_u32(amounts.len() as u64);
+    // A mere container shows no quantity, which would always be one piece.
     let is_goods = named
         .iter()
         .any(|one| one.goods.gtin.is_some() || one.goods.lot.is_some());
@@ -152,6 +155,7 @@ fn add_contents(
         let lot = resolver.lot_of(goods)?;
         let inside = log.replay.contents.get(&goods.id);
         let is_container = inside.is_some_and(|inside| !inside.is_empty());
+        // A unit that holds other goods keeps a line of its own, under which they are listed.
         let serial = goods.serial.as_ref().filter(|_| !is_container);
         let id = if serial.is_some() {
             class_id(goods)

@@ -1,6 +1,8 @@
 //! Replays events in the order of their times: what is in which container, and to whom goods were shipped.
 //!
 //! Source: EPCIS 2.0, sections 7.4.3 and 7.4.6, on the actions of aggregations and associations.
+//! An "instance" is one unit or container; other goods are an amount of a lot, which is "loose" outside a container. An
+//! event about a container also concerns its contents: shipping a pallet ships the cartons on it.
 
 use super::event::{Event, Goods, combine};
 use ledger::Time;
@@ -75,6 +77,7 @@ impl Replay {
             self.mention(index, goods, Role::Used, None);
         }
         let is_delete = event.action == "DELETE";
+        // Unpacking concerns only the goods that are named, not what else is in the container.
         let is_unpacking = is_delete && event.is_containment();
         for (goods, container) in self.reached(event, is_active && !is_unpacking) {
             let role = if container.is_none() { role } else { Role::Seen };
@@ -91,6 +94,7 @@ impl Replay {
     /// The goods that an event concerns, each with its container. With `is_nested`, that includes all that is inside
     /// them.
     fn reached(&self, event: &Event, is_nested: bool) -> Vec<(Goods, Option<String>)> {
+        // `pack` has put the event's goods into the parent, so they are reached through it.
         let is_packed = is_nested && event.is_containment() && event.parent.is_some();
         let listed = event.parent.iter().chain(event.goods.iter().filter(|_| !is_packed));
         let mut open: Vec<(&Goods, Option<&String>)> = listed.map(|goods| (goods, None)).collect();
@@ -197,6 +201,7 @@ impl Replay {
         let Some(parent) = event.parent.as_ref().filter(|_| is_delete && event.is_containment()) else {
             return;
         };
+        // In EPCIS, an unpacking that names no children removes them all.
         if event.goods.is_empty() {
             self.empty(&parent.id);
         }
@@ -223,6 +228,7 @@ impl Replay {
             return;
         };
         let content = container.and_then(|id| self.contents.get_mut(id)?.get_mut(&goods.id));
+        // Where the goods are now. That is unknown for a loose amount, since parts of a lot may be in many places.
         let last = match &content {
             _ if goods.is_instance => shipped.keys().next().cloned(),
             Some(content) => content.shipped_to.clone(),
@@ -236,6 +242,8 @@ impl Replay {
         // On either side, `None` moves nothing, whereas `Some(None)` is the destination that no event has named.
         let (from, to) = match event.step.as_str() {
             "shipping" => (last.or(source), Some(destination)),
+            // A departure may repeat a shipping. A loose amount would then count twice, and a known destination must
+            // not give way to none.
             "departing" if !is_loose && (destination.is_some() || is_unshipped) => (last.or(source), Some(destination)),
             "void_shipping" => (last.or(Some(destination)), None),
             "receiving" if was_sent_without_destination => (Some(None), Some(destination.or(event.place.clone()))),
@@ -249,6 +257,7 @@ impl Replay {
                 changes.push((place.clone(), ShippedChange { time, quantity, sign }));
             }
         };
+        // A destination gives up at most what it had. If a quantity is unknown, it stays listed.
         if let Some((from, (had, event))) = from.and_then(|from| shipped.remove_entry(&from)) {
             let left = combine(had.as_ref(), quantity, -1);
             if left.as_ref().is_none_or(|left| left.value > 0) {

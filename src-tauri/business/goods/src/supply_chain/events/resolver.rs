@@ -1,4 +1,7 @@
 //! Finds the products, lots and units of the ledger that events name.
+//!
+//! EPCIS events name goods by GTIN with a lot or serial number, and not by subject. Several firms may have a product
+//! with the same GTIN, and ours is preferred. A serial number is in a lot's series, or is that of a single item.
 
 use super::event::{Goods, LotName, named_subject};
 use crate::supply_chain::lot_identity::LotIndex;
@@ -47,6 +50,7 @@ impl<'a> Resolver<'a> {
             let subject = row.subject.clone();
             let is_ours = subject.owner() == Some(workspace.party());
             if let Some(gtin) = &row.code {
+                // Events always give a GTIN with 14 digits.
                 let products = by_gtin.entry(format!("{gtin:0>14}")).or_default();
                 products.insert(if is_ours { 0 } else { products.len() }, (subject.clone(), row.clone()));
             }

@@ -2,6 +2,7 @@
 //!
 //! An event may report goods that a packing has already deducted, so the answer has two bounds. If events ship 100
 //! pieces and 60 were packed for the same customer, at least 40 and at most 100 more have left.
+//! EPCIS events are reports from warehouse systems; unlike packing records, they move no stock themselves.
 
 use crate::supply_chain::events::event::amount_in;
 use crate::supply_chain::events::links::EventLinks;
@@ -106,6 +107,7 @@ fn of_lot(
     let (items_held, mut packed_since) = items::held_and_sent(model, lot, day)?;
     let held = loose.saturating_add(items_held);
     let mut packed_before = 0_i64;
+    // Packings matter only if there is something to explain. A packing of the count's own day counts as later.
     if shipped_since > 0 && held > 0 {
         if let Some(eve) = counted.and_then(|time| day_of(time).pred_opt()) {
             packed_before = items::held_and_sent(model, lot, eve)?.1.min(packed_since);
@@ -181,7 +183,7 @@ pub fn of_events(
             Some(_) => past_balances.get(lot).copied().unwrap_or_default(),
             None => stocks.iter().map(|stock| stock.millionths).sum(),
         };
-        // Most lots are used up, and their histories need not be read.
+        // Most lots are used up, and their histories need not be read. Single items (`singled`) may still be here.
         if loose > 0 || matches!(pending.state(lot)?.as_deref(), Some(State::Lot(made)) if made.singled > 0) {
             let day = past_day.unwrap_or(NaiveDate::MAX);
             found.push(of_lot(&pending, events, first, loose, day)?);

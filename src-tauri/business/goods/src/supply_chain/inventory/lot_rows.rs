@@ -1,4 +1,7 @@
 //! Fills in the quantities that we hold in the list rows of lots.
+//!
+//! A row starts with the ledger's balance, which is that of the lot's owner. Our stock may differ, since it also covers
+//! what was delivered to us: a stock with `received_in` is one such delivery.
 
 use crate::supply_chain::stock_books::stock::{OWN, RECEIVED, packable_amount};
 use base::convert::parse_subject;
@@ -34,6 +37,7 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
             among.retain(|goods| wanted.contains(goods));
         }
         query.among = Some(among);
+        // `among` takes the place of the filter by owner, which would drop the received goods.
         query.by.clear();
     }
     Ok(())
@@ -72,7 +76,7 @@ pub fn show_own_stock(workspace: &Workspace, subject: &Subject, row: &mut Row) -
     Ok(())
 }
 
-/// A page of goods, with the quantities that we hold.
+/// A page of goods, with the quantities that we hold. Other firms' lots keep their owner's balance unless `our_stock`.
 pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
     let model = current_stocks(workspace)?;
     let us = workspace.party();

@@ -146,6 +146,7 @@ impl Totals {
             .state(goods)?
             .and_then(|state| Some(state.product()?.unit));
         let mut units = product_unit.into_iter().chain(stocks.iter().map(|stock| stock.unit));
+        // Masses take the product's unit if that is a mass, and otherwise that of the first stock that has one.
         let mut totals = Self {
             mass_unit: units.find(|unit| unit.grams().is_some()).unwrap_or(Unit::KGM),
             sums: BTreeMap::from_iter(product_unit.map(|unit| (unit, 0))),
@@ -228,6 +229,7 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
 
 pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
+    // A product gathers used-up stocks without end, so only a search lists them.
     let with_spent = goods.is_a(SubjectType::Lot) || !search.is_empty();
     let found = model(workspace)?.stock_balances(goods, with_spent)?;
     let pending = workspace.pending();
@@ -285,6 +287,7 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     }
     let number = |subject: &Subject| numbers.get(subject).cloned().unwrap_or_default();
     let rows = page.rows.into_iter().map(|moved| {
+        // `source` is the subject whose record caused the move. The lot itself and a reservation are no documents.
         let is_document = moved.source != moved.lot && !moved.source.is_a(SubjectType::Reservation);
         let is_on_hand = moved.place == StockPlace::OnHand;
         StockMovement {

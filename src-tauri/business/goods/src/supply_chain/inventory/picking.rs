@@ -3,6 +3,7 @@
 //! - Goods on hand come before goods in transit. Then the earliest expiry date goes first, and then the oldest lot.
 //! - A stock with an [`Obstacle`] is listed, but never picked automatically.
 //! - For a backdated movement, what matters first is where the goods were on that day: see `Source`.
+//! A stock is our own lot, or one delivery of a lot to us (`received_in`). A "named" stock is one that the user chose.
 
 use crate::supply_chain::expiry;
 use crate::supply_chain::late_entries::lot_counts::LotCounts;
@@ -112,6 +113,7 @@ fn check_recalls(
         let mut known = BTreeMap::<Subject, bool>::new();
         for Stock { lot, .. } in stocks.keys() {
             if let Some(row) = tables.row(lot)?
+                // A known recall settles the question, even if further recalls cannot be ruled out.
                 && (row.recalled || row.recall_unknown.is_none())
             {
                 known.insert(lot.clone(), row.recalled);
@@ -147,6 +149,7 @@ fn read_candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: Nai
         Some(inspection) if inspection.outcome == Outcome::Failed => Some(Obstacle::FailedInspection),
         _ => expires.filter(|expires| *expires < day).map(Obstacle::Expired),
     };
+    // A lot's state has only its owner's balance, so what is left of a delivery comes from the read model.
     let left = if stock.received_in.is_some() {
         booked
     } else {
@@ -299,6 +302,7 @@ pub fn candidates(
         let Some(mut candidate) = read_candidate(&pending, stock, booked, day)? else {
             continue;
         };
+        // A stock shows one obstacle: a recall, else a failed inspection, else a suspicion, else its expiry.
         candidate.obstacle = recalled.get(&candidate.stock.lot).copied().or(candidate.obstacle);
         if matches!(candidate.obstacle, None | Some(Obstacle::Expired(_))) && suspected.contains(&candidate.stock.lot) {
             candidate.obstacle = Some(Obstacle::Suspected);
@@ -313,6 +317,7 @@ pub fn candidates(
     }
     let mut usable = Vec::new();
     for candidate in found {
+        // The rules let nothing precede a lot's making, so a younger lot serves only if it can be backdated.
         if candidate.priority.made <= time
             || (candidate.priority.source == Source::SameLot && making_day::can_correct(&pending, &candidate.stock)?)
         {

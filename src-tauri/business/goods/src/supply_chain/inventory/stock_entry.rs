@@ -1,4 +1,7 @@
 //! Plans and reviews a stock count or a scrapping, dated now or at the end of a past day.
+//!
+//! A user counts all cartons of one lot number, but the books keep a stock for each delivery, so a count is divided
+//! among them. A count for a past day must leave later counts true. Amounts are in millionths of the lot's unit.
 
 use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::late_entries::lot_counts::LotCounts;
@@ -209,6 +212,7 @@ impl Sheet<'_> {
         if let Some(next) = self.next_count(first, is_whole_lot)? {
             next.require_cover(self.steps.after(), first, difference)?;
         }
+        // Empty deliveries go last. None gives up more than it had then, or than it has left today.
         counts.order_by_key(|(_, count)| count.booked == 0);
         for (stock, count) in &mut counts {
             let share = difference.max(-count.booked.min(stock.total(self.steps.after())?));
@@ -252,6 +256,7 @@ impl Sheet<'_> {
             }
             return self.count(&stocks, amount, true);
         }
+        // The user may have counted the whole shelf against one delivery, which would book a false surplus.
         if stocks.iter().any(|other| !self.covered.contains(other)) {
             let warning = effect_message("consequence.stock-one-delivery", []);
             self.steps
@@ -265,8 +270,10 @@ impl Sheet<'_> {
     fn replace(&mut self, line: &StockEntryLine, original: &StockAdjusted, day: Option<NaiveDate>) -> Result<()> {
         let stock = line.stock();
         let former_day = booking_day(&original.at);
+        // The original's day may differ between our time zone and its own, and neither is a change.
         if let Some(day) = day.filter(|day| *day != former_day && *day != day_of_event(&original.at)) {
             let counts = StoredCount::all(self.steps.after(), &stock)?;
+            // Other counts since the earlier of the two days were compared with books that include this entry.
             let has_later = counts.iter().any(|other| other.count.day() >= day.min(former_day));
             if has_later || self.replaced(&stock).count() > 1 {
                 return Err(ErrorCode::StockDayFixed.into());

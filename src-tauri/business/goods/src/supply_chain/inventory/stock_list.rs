@@ -1,4 +1,7 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
+//!
+//! The books keep a stock for each delivery, but the list has one row for each "shelf": all stocks of a product with
+//! the same number on their cartons. A stock is "spent" when nothing is left of it.
 
 use super::stock_totals::{OtherSums, sum_by_unit};
 use crate::supply_chain::expiry;
@@ -150,6 +153,7 @@ impl Selection {
         if self.lot().is_none() && !self.with_spent {
             return shelves::balances(workspace, goods, past_day);
         }
+        // A lot shares its shelf with other deliveries, so its whole product is read, and `list` picks the shelf.
         let all = model.stock_balances(goods, true)?;
         let mut found = Vec::new();
         for product in BTreeSet::from_iter(all.iter().map(|balance| &balance.product)) {
@@ -267,6 +271,7 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
     }
     let pending = workspace.pending();
     let mut all_others = OtherSums::read(workspace, selection.goods.as_ref(), past_day, |_| true)?;
+    // A product without any lot in stock is listed too if it has single items or sales without a lot.
     for product in all_others.keys() {
         by_product.entry((number_of(product), product.clone())).or_default();
     }

@@ -2,6 +2,7 @@
 //!
 //! It is the loose goods of the product's lots, plus its single items, less what has left without being taken from a
 //! lot (see [`super::without_lot`]). Masses are converted into one unit; every other unit gets a sum of its own.
+//! Loose goods are kept by quantity, whereas a single item is a subject of its own with a serial number.
 
 use super::event_shipments;
 use super::without_lot::Departures;
@@ -136,6 +137,7 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
             0
         }
     };
+    // `whole_model` has brought the read model up to date, so the reads below need not do so again.
     let workspace = &without_collecting(workspace);
     let mut others = OtherSums::read(workspace, None, None, |product| products.contains(product))?;
     let mut totals = Vec::new();

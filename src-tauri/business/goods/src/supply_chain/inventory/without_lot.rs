@@ -1,6 +1,8 @@
 //! Sums the goods that have left without a lot being named, as with an invoice that has no packing.
 //!
 //! No lot's stock is reduced by such a move, so the lots' stocks are too high by this sum until a count corrects them.
+//! A move is "certain" if the goods have surely left, and otherwise only "possible". Only certain moves are summed.
+//! Moves that take goods are negative.
 
 use super::event_shipments::{self, ShippedByEvents};
 use crate::supply_chain::products::articles::{our_product, units_fit};
@@ -113,6 +115,7 @@ fn start_of_books(
         None => model.stock_balances(product, false)?,
     };
     let on_hand = balances.iter().filter(|balance| balance.millionths > 0);
+    // A stock that was never counted stands at its opening, since nothing can have left it before.
     let all_counted = on_hand
         .filter_map(|balance| {
             latest
@@ -211,6 +214,7 @@ impl<'a> Departures<'a> {
             changes.extend(missed.filter(|(at, _)| Some(*at) > since));
             changes.sort_by_key(|(at, _)| *at);
         }
+        // The running sum never falls below zero: a shortage cannot explain goods that leave after it.
         let gone = changes
             .into_iter()
             .fold(0_i64, |gone, (_, change)| gone.saturating_add(change).max(0));

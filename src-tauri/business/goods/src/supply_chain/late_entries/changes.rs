@@ -1,4 +1,7 @@
 //! Finds how planned records change the stock moves, by deriving the moves with and without the plan.
+//!
+//! The result tells by how much the books change before each count. A move's `day` is when the goods moved, and
+//! `signed` orders it within that day. Only a stock's opening move names a product.
 
 use super::recount::is_count_move;
 use crate::supply_chain::booking::entry_order;
@@ -32,6 +35,7 @@ pub(super) struct MoveChange {
 }
 
 impl MoveChange {
+    /// A move without an `order` precedes every count of its day, so that the user is asked about it.
     pub(super) fn precedes(&self, count: &Count) -> bool {
         (self.day, self.order) < (count.day(), Some(entry_order(&count.at)))
     }
@@ -114,6 +118,7 @@ fn compare(
     let opened = new
         .iter()
         .filter_map(|(stock, moved)| Some((stock.clone(), moved.product.clone()?)));
+    // A stock is new if the plan opens it and it had no move before; the loop over `old` removes the others.
     let mut new_stock_products: BTreeMap<Stock, Subject> = opened.collect();
     for moves in [&mut old, &mut new] {
         moves.retain(|(_, moved)| moved.place == StockPlace::OnHand && !is_count_move(&moved.kind));

@@ -36,6 +36,7 @@ pub fn correction(workspace: &Workspace, stock: &Stock, at: &EventTime) -> Resul
     for other in shelves::deliveries(workspace, stock)? {
         made.time = made.time.min(lot_state(workspace, &other.lot)?.at);
     }
+    // A lot that entered the books by a count (`counted`) states no known day of making, and that stays so.
     let corrected = dated(workspace, blank(&stock.lot, state.founded, None), made, !state.counted);
     Ok(Some((Payload::GoodsCorrected(corrected), PrivateValues::new())))
 }

@@ -3,6 +3,8 @@
 //! Only the user knows whether the count included the movement, so every review that has one asks
 //! ([`workspace::signing::late_entry`]). If it did, the count is voided and entered again against the new books. If not,
 //! a count without a difference says so. Without an answer nothing is added, and Home lists the count (`overturned`).
+//! Example: Friday's count finds 90 of 100, and then Monday's sale of 10 is entered. If the count "included" the sale
+//! (the answer `Some(true)`), 90 are left; otherwise 80. Quantities are in millionths of the lot's unit.
 
 mod changes;
 pub(super) mod lot_counts;
@@ -68,6 +70,7 @@ impl ReviewHooks for LateEntries {
     }
 
     fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
+        // Records that the rules refuse may lack only goods that a later count has written off.
         if is_valid {
             let affected = affected_counts(workspace, &Vec::from_iter(payloads), &[])?;
             return affected.iter().try_for_each(|change| change.ask(workspace));
@@ -77,6 +80,8 @@ impl ReviewHooks for LateEntries {
 }
 
 impl CorrectionHooks for LateEntries {
+    /// Voids the counts that wrote off goods which the entry needs. `close_correction` enters these "displaced" counts
+    /// again.
     fn before_steps(&self, correction: &mut Plan, payloads: &[Payload]) -> Result<()> {
         for stored in counts_in_the_way(correction.after(), payloads)? {
             if late_entry::answer(correction.after()) == Some(true) {
@@ -257,6 +262,7 @@ impl Affected {
             .iter()
             .rfind(|stored| stored.count.day() == first.count.day())
             .unwrap_or(first);
+        // If the stock was counted again on that day, the confirmation follows the last count and keeps its change.
         let balance = self.balance + last.count.counted - first.count.counted;
         let outcome = match self.arrival {
             Some(arrival) => new_stock::exclude(steps, &self.stock, arrival, first),
@@ -276,9 +282,11 @@ impl Affected {
 /// The counts whose book quantity the changes alter, for a stock that the books already had.
 fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, displaced: &[Hash]) -> Vec<Affected> {
     let mut affected = Vec::new();
+    // Each count resets the books, so the next one is affected only by what has changed in between.
     let mut absorbed = 0;
     for stored in counts {
         let sum = changes.before(&stored.count);
+        // A displaced count is void, and must be entered again even if its books are unchanged.
         if sum != absorbed || (stored.stock() == *stock && displaced.contains(&stored.record)) {
             affected.push(Affected {
                 stock: stock.clone(),
@@ -305,6 +313,7 @@ fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Ha
     if !late_entry::can_ask(workspace) || !payloads.iter().any(may_be_late) {
         return Ok(Vec::new());
     }
+    // The void of a displaced count is ours, not the user's, and so settles nothing.
     let mut settled = BTreeSet::new();
     for payload in payloads {
         if let Payload::StockAdjusted(entry) = payload.voided().unwrap_or(payload)

@@ -1,6 +1,8 @@
 //! Handles a stock that is entered only after a count has seen its goods.
 //!
 //! The count could book those goods only as a surplus of another lot or delivery, so the books would have them twice.
+//! Example: a count finds 50 too many of lot A, and then an earlier receipt of 50 of lot B is entered. If the user says
+//! that the count included them, [`include()`] moves the 50 from A to B. Otherwise [`exclude`] keeps both.
 
 use super::recount::{self, StoredCount};
 use crate::supply_chain::stock_books::counts::Count;
@@ -118,6 +120,7 @@ pub(super) fn include(steps: &mut Plan, stock: &Stock, booked: i64, counts: &[St
         }
         let count_unit = stored.entry.change.unit;
         let open = Quantity::from_millionths(booked - counted, unit).millionths_in(count_unit);
+        // Only the count's surplus can move, as far as it is still there and the new stock lacks it.
         let moved = stored
             .count
             .difference()

@@ -1,4 +1,7 @@
 //! Finds the counts that later paperwork has overturned, lists them on Home, and settles them as the user decides.
+//!
+//! A count is in doubt if the books of its time differ from what it found, or if its surplus may be goods whose receipt
+//! was entered afterwards, so that they are booked twice. Quantities are in millionths of the lot's unit.
 
 use super::new_stock::{self, Arrival};
 use super::recount::{StoredCount, is_count_move};
@@ -77,6 +80,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
                 note(SURPLUS, moved, record.claimed(), count.difference());
             }
         }
+        // A stock's own count settles its quantity. Goods that are only unblocked were here before, and do not arrive.
         if !moves.iter().any(|moved| is_count_move(&moved.kind))
             && let Some(arrival) = moves
                 .iter()
@@ -104,6 +108,7 @@ fn perhaps_counted(model: ReadModel<'_>) -> Result<BTreeSet<Stock>> {
     for (product, _) in model.targets(SURPLUS.name, "")? {
         let surpluses = additions(model, SURPLUS, &product)?;
         for late in additions(model, ENTERED_LATE, &product)? {
+            // The goods were there by the day of the count, but not yet in the books.
             let explains = |found: &Addition| {
                 found.day >= late.day && found.entered < late.entered && found.millionths >= late.millionths / 2
             };
@@ -131,6 +136,7 @@ fn excess(workspace: &Workspace, model: ReadModel<'_>, stored: &StoredCount) -> 
     {
         return Ok(0);
     }
+    // Undoing the later moves from today's total gives the books at the time of the count.
     let mut excess = stock.total(workspace)? - count.counted;
     let mut lowest_explained = match stock.received_in {
         Some(_) => 0,
@@ -170,6 +176,7 @@ impl Finding {
             return Self::of_uncounted(workspace, model, stock);
         }
         let mut differing = Vec::new();
+        // A count that agrees with the books settles all earlier ones.
         for stored in counts.into_iter().rev() {
             match excess(workspace, model, &stored)? {
                 0 => break,
@@ -262,6 +269,7 @@ pub(crate) fn review(workspace: &Workspace, stock: &Stock, count_holds: bool) ->
         }
         Finding::Uncounted(counts, booked) => new_stock::include(&mut steps, stock, *booked, counts)?,
         Finding::Differs(counts) => {
+            // Restating a count also corrects the books of the later ones, which get only the remainder.
             let mut absorbed = 0;
             for (stored, excess) in counts {
                 if *excess != absorbed {

@@ -1,4 +1,7 @@
 //! Enters a count again after the books before it have changed. The counted quantity stays, and the difference changes.
+//!
+//! Example: a count found 90 where the books had 100. After an earlier sale of 10 is entered, it becomes 90 of 90.
+//! Quantities are in millionths of the lot's unit.
 
 use crate::supply_chain::booking::{entry_order, shifted};
 use crate::supply_chain::lot_identity::{carton_number, same_lots};
@@ -98,6 +101,7 @@ impl StoredCount {
         let mut count = self.count.clone();
         count.counted -= moved;
         let private = Step::read(steps.after(), &self.record)?.private;
+        // A displaced count is void already: the plan took it back to free the goods that it had written off.
         if steps.displaced_counts.contains(&self.record) {
             count.booked += added;
         } else if self.can_be_voided(steps.after())? {
@@ -126,6 +130,7 @@ impl StoredCount {
             Err(error) => return Err(error),
             Ok(_) => lot_state(steps.after(), &stock.lot)?.void,
         };
+        // The count is of another delivery, so an opposite entry at its time cancels the change.
         let holder = if is_gone { self.stock() } else { stock.clone() };
         holder.add_share(steps, -added, &self.count.at)?;
         steps.explain(self.describe(steps.after())?.effect("consequence.stock-count-holds"));
@@ -146,6 +151,8 @@ impl StoredCount {
             for moved in moves.iter().filter(|moved| (moved.day, moved.signed) < place) {
                 // The records of one count are a moment apart.
                 let is_same_count = moved.day == self.count.day() && is_count_move(&moved.kind);
+                // So their shortages are left out, which the change may explain. Their surpluses are goods that were
+                // there.
                 if !is_same_count || moved.millionths > 0 {
                     booked += moved.millionths;
                 }

@@ -2,6 +2,7 @@
 //!
 //! They certainly do if supplier, product and carton number agree, or if both come from one lot of the supplier's own
 //! ledger. They may if supplier and product agree, and they share a possible number or one came without a number.
+//! Each delivery is a lot of its own: cartons marked `L7` may be stored as the lots `L7` and `L7/2`.
 
 use super::numbers::{self, LotNumber, split_suffix};
 use super::supplier_lots;
@@ -69,7 +70,9 @@ impl Identity {
 
     /// Adds what goods receipts and the supplier's files say about the numbers of a bought-in lot.
     fn add_purchase(&mut self, pending: &PendingView<'_>, lot: &Subject, product: &Subject) -> Result<()> {
+        // So far `possible` holds only the lot's former numbers.
         let is_renumbered = !self.possible.is_empty();
+        // We may have noted which of the supplier's lots it holds: one of several, exactly one, or (empty) any.
         let stated = supplier_lots::stated(pending, lot)?;
         if let Some(several) = &stated
             && several.len() > 1
@@ -98,6 +101,7 @@ impl Identity {
                 self.possible.insert(stem.to_owned());
             }
         }
+        // A number that was given afterwards overrides "unknown", and so does a number from the supplier's ledger.
         let is_stated_unknown = stated.is_some() && !is_renumbered;
         let lacks_number = is_stated_unknown
             || self.is_shipment_number(pending, &self.number)?

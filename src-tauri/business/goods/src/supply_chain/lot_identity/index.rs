@@ -1,6 +1,9 @@
 //! Finds all deliveries of a lot, and the lots that bear a carton number, through an index in the read model.
 //!
 //! The index only narrows the search. [`Identity`] decides whether a candidate holds the same goods, or may hold them.
+//!
+//! Each delivery is a lot of its own on the ledger: a second delivery of the *carton number* `A7` has the *stored
+//! number* `A7/2`. A *key* is a number without case and punctuation. Each `Role` below is one table of the index.
 
 use super::identity::Identity;
 use super::{numbers, replaced, sent};
@@ -17,11 +20,11 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
 
-/// Lots by `SUPPLIER KEY`, for each [`Identity::keys`]. The data is the product.
+/// Finds deliveries: lots by their supplier's id and the key of any of their numbers. The data is the product.
 const IDENTITY: Role = Role::new("lot-identity", &[SubjectType::Lot]);
-/// Our bought-in lots by each [`Identity::keys`]. The data is the supplier.
+/// Finds goods that we may have bought back: our bought-in lots by key alone. The data is the supplier.
 const BOUGHT: Role = Role::new("lot-bought", &[SubjectType::Lot]);
-/// Lots that came without a number, by supplier. The data is the product.
+/// Lots that came without a number, and so may hold any lot of their product, by supplier. The data is the product.
 const UNNUMBERED: Role = Role::new("lot-unnumbered", &[SubjectType::Lot]);
 /// Lots by the key of each present or former carton number that differs from the stored number. The rank is the time at
 /// which the lot got the number, and the data is the number.
@@ -49,6 +52,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         let rank = first.map_or(0, |version| version.signed.millis());
         derivation.relate_ranked(CARTON_NUMBER, &number_key(number), rank, Some(number.clone()));
     }
+    // A void or undisclosed lot has no identity, and is found by its carton numbers alone.
     let Some(identity) = Identity::with_numbers(pending, subject, all)? else {
         return Ok(());
     };
@@ -132,11 +136,13 @@ impl<'a> LotIndex<'a> {
     fn candidates(&self, identity: &Identity) -> Result<BTreeSet<Subject>> {
         let supplier = names::id_of(&identity.supplier);
         let product = identity.product.as_ref().map(Subject::to_string);
+        // A supplier's notice may name no product, which rules none out.
         let is_of_product = |one: &Related| product.is_none() || one.data == product;
         let mut found = self.related(UNNUMBERED, &supplier)?;
         found.retain(is_of_product);
         for key in identity.keys() {
             let numbered = self.related(IDENTITY, &format!("{supplier} {key}"))?.into_iter();
+            // A lot of the supplier's own ledger is the same goods, whichever product we entered it as.
             found.extend(numbered.filter(|one| identity.stored_by_supplier.is_some() || is_of_product(one)));
         }
         Ok(found.into_iter().map(|row| row.subject).collect())
@@ -185,6 +191,7 @@ impl<'a> LotIndex<'a> {
         let all = numbers::all_numbers(&self.pending, lot)?;
         for number in all.former.iter().chain([&all.number]) {
             for related in self.related(BOUGHT, &number_key(number))? {
+                // A lot from the same supplier is a further delivery, not a purchase from our customer.
                 if related.data != supplier
                     && let Some(other) = self.identity(&related.subject)?
                     && sent::is_sold_to(&self.pending, lot, &other.supplier)?
@@ -227,6 +234,7 @@ impl<'a> LotIndex<'a> {
         for subject in goods {
             matches.same.insert(subject.clone());
             if subject.is_a(SubjectType::Lot) {
+                // A void lot has no identity; its goods are in the lot that replaces it.
                 let lot = self.successor(subject)?;
                 open.extend(self.identity(&lot)?);
                 matches.same.insert(lot);

@@ -2,6 +2,9 @@
 //!
 //! Several lots can bear one carton number: the deliveries of one lot, and lots of other products or suppliers. The
 //! number alone means the first lot that bore it.
+//!
+//! Each delivery is a lot of its own on the ledger, under a unique *stored number*: a second delivery of `A7` is stored
+//! as `A7/2`, while its *carton number* stays `A7`.
 
 use super::index::{LotIndex, SEARCH_INDEX};
 use super::numbers::{carton_number, has_number, new_delivery};
@@ -47,6 +50,7 @@ impl LotIndex<'_> {
 /// Our first lot that goes by this number, or else the subject that a lot stored under it would have.
 pub(crate) fn own_lot(workspace: &Workspace, text: &str) -> Result<Option<Subject>> {
     let stored = SubjectType::Lot.subject(&workspace.party(), text).ok();
+    // A whole subject names one lot exactly, so it is not looked up as a carton number.
     if text.parse::<Subject>().is_ok() {
         return Ok(stored);
     }
@@ -68,6 +72,7 @@ pub struct NumberedLot {
 /// Our lots that bear a number, each with its deliveries.
 pub fn lots_numbered(workspace: &Workspace, number: &str) -> Result<Vec<NumberedLot>> {
     let mut found = Vec::new();
+    // A whole subject names one lot exactly, so there is nothing to choose from.
     if number.parse::<Subject>().is_ok() {
         return Ok(found);
     }
@@ -98,6 +103,7 @@ pub(crate) fn entered_lot(workspace: &Workspace, lot: &LotMade) -> Result<(Strin
     let maker = resolve(lot.maker.clone())?;
     for other in index.own_lots(&lot.number, Some(&lot.product))? {
         let known = resolve(LotRecords::read(&index.pending, &other)?.and_then(|records| records.maker))?;
+        // Only two different named suppliers show that these are different goods.
         let may_be_same_maker = known == maker || known.is_none() || maker.is_none();
         if may_be_same_maker {
             return Ok((names::number_of(&other), Vec::new()));
@@ -136,6 +142,7 @@ pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>>
     for mut row in read_model::rows(workspace, &query)?.rows {
         let numbers = super::all_numbers(&pending, &row.subject)?;
         let mut all = numbers.former.iter().chain([&numbers.number]);
+        // A match on the stored number is left to the ordinary search.
         if all.any(|number| *number != row.number && node::number_key(number).contains(&key)) {
             row.number.clone_from(&numbers.number);
             found.push(row);
@@ -161,6 +168,7 @@ pub fn join_deliveries(workspace: &Workspace, rows: Vec<Row>) -> Result<Vec<Row>
             }
             continue;
         }
+        // The row names the supplier as the other firm, unless we made the goods.
         let supplier = index.identity(&lot)?.map(|identity| identity.supplier);
         let supplier = supplier.filter(|firm| *firm != PartyRef::Party(workspace.party()));
         row.other = supplier.map(|firm| names::display_name(workspace, &firm)).transpose()?;

@@ -2,6 +2,9 @@
 //!
 //! The carton number is the newest [`LotNumber`] published on the lot. Without a publication it is the stored number,
 //! less any article number that was added to make that unique. Former numbers are kept, because old labels show them.
+//!
+//! The *stored number* is the one in the lot's subject, which is unique and never changes: `A7`, `A7 (PC-200)` if
+//! another product has `A7`, or `A7/2` for a further delivery. All three have the carton number `A7`.
 
 use super::{replaced, supplier_lots};
 use crate::history;
@@ -42,6 +45,7 @@ impl LotNumber {
 
 impl Publication for LotNumber {
     const TOPIC: &'static str = "lot-number";
+    /// Of two concurrent edits, the former numbers merge as a set, so that those added by either are kept.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[("former", Shape::Set)]));
 }
 
@@ -64,13 +68,14 @@ fn parse(value: &serde_json::Value) -> Option<LotNumber> {
         .filter(|stated| is_valid(&stated.number))
 }
 
+/// The number that validators attest of a lot. Publications inherited from its materials are about other lots.
 fn attested(lot: &AttestedGoods) -> Option<LotNumber> {
     let mut own = lot.publications.iter().filter(|entry| entry.material.is_none());
     let publication = own.find(|publication| publication.topic == LotNumber::TOPIC)?;
     parse(&publication.value)
 }
 
-/// The carton number of a lot in a statement; of other goods, their own number.
+/// The carton number of a lot in attested evidence; of other goods, their own number.
 pub fn attested_number(goods: &AttestedGoods) -> String {
     if !goods.subject.is_a(SubjectType::Lot) {
         return number_of(&goods.subject);
@@ -140,7 +145,7 @@ pub(super) fn suffixed(number: &str, delivery: u32) -> String {
     format!("{number:.55}/{delivery}")
 }
 
-/// The stem and the delivery of a number that looks like a [`suffixed`] one.
+/// Splits `A7/2` into `A7` and 2. `None` for what [`suffixed`] never gives, such as `A7/1` or `A7/02`.
 pub(super) fn split_suffix(number: &str) -> Option<(&str, u32)> {
     let (stem, suffix) = number.rsplit_once('/')?;
     let delivery: u32 = suffix.parse().ok()?;
@@ -162,6 +167,7 @@ fn unpublished_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String
     Ok(stored)
 }
 
+/// The newest of the published `versions`, or the unpublished number if there is none or it is a withdrawal.
 fn current_number(pending: &PendingView<'_>, lot: &Subject, versions: &[Version]) -> Result<String> {
     let mut stated = versions.last().and_then(|newest| newest.value.as_ref());
     // A void lot shows its last number, although that was withdrawn so that other goods can reuse the subject.
@@ -185,6 +191,7 @@ pub fn all_numbers(pending: &PendingView<'_>, lot: &Subject) -> Result<LotNumber
     let number = current_number(pending, lot, &versions)?;
     let mut former = Vec::new();
     for predecessor in replaced::predecessors(pending, lot)?.iter().rev() {
+        // Other goods have reused the subject of a predecessor that is not void, so its carton number is theirs.
         former.push(if replaced::is_void(pending, predecessor)? {
             carton_number(pending, predecessor)?
         } else {
@@ -244,6 +251,7 @@ pub fn new_delivery(
     }
     taken.insert(number.clone());
     let lot = own_subject(workspace, SubjectType::Lot, &number)?;
+    // The subject may be that of a void lot, whose supplier's numbers must not pass to these goods.
     let mut changes = Vec::from_iter(supplier_lots::forget(workspace, &lot)?);
     let shows_carton_number = number == carton || number == qualified_number(carton, &number_of(product));
     if !shows_carton_number {

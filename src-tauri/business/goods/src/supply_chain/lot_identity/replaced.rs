@@ -2,6 +2,9 @@
 //!
 //! No record states that link. Each step of a correction refers to the step before it, so the record that makes the new
 //! lot refers to the void of the record that made the old one.
+//!
+//! For example, correcting the mistyped lot `A1` to `A7` voids the making of `A1` and then makes `A7`. A *making* is
+//! the record that creates a lot: a `LotMade`, or a processing with its outputs.
 
 use crate::history;
 use base::error::Result;
@@ -56,6 +59,7 @@ fn makings(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Record>> {
         return Ok(Vec::new());
     };
     let mut found = Vec::from_iter(find_record(workspace, &state.founded)?);
+    // A void lot can be made again under its number, and the state names only the latest making.
     if state.remade {
         for stored in history::of_kinds(workspace, lot, &[KindId::LotMade, KindId::Processed])? {
             let record = stored.record;
@@ -75,7 +79,7 @@ fn voided_before(workspace: &Workspace, making: &Record) -> Result<Vec<MadeLot>>
             continue;
         };
         match payload_of(&record)? {
-            // A large processing takes several records.
+            // A large processing takes several records, which stand between the void and the making.
             Payload::InputsReleased(_) | Payload::InputsReserved(_) => earlier.extend(record.refers()),
             Payload::SupplyChainVoided(void) => return Ok(made_lots(workspace, *void.original)),
             _ => {}
@@ -108,6 +112,7 @@ pub(crate) fn predecessors(pending: &PendingView<'_>, lot: &Subject) -> Result<V
     while let Some(successor) = open.pop() {
         for making in makings(pending, &successor)? {
             if let Some(old) = direct_predecessor(pending.workspace, &making, &successor)?
+                // A lot may be corrected back to an earlier number, which makes a cycle.
                 && old != *lot
                 && !found.contains(&old)
             {

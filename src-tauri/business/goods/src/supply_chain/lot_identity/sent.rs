@@ -58,6 +58,7 @@ pub fn may_have_come_back(
 ) -> Result<bool> {
     let workspace = pending.workspace;
     let article = product_of(workspace, bought)?.as_ref().map(number_of);
+    // The stored numbers of carton number `A7` are `A7`, `A7 (ARTICLE)`, then `A7/2`, `A7/3` and so on.
     let unsuffixed = [
         number.to_owned(),
         qualified_number(number, &article.unwrap_or_default()),
@@ -73,7 +74,8 @@ pub fn may_have_come_back(
                     return Ok(true);
                 }
             }
-            // Suffixes are given in order, so the first unused one ends the search.
+            // Suffixes are given in order, so the first unused one ends the search. An unused `A7` or `A7 (ARTICLE)`
+            // does not, since a suffixed lot can exist without it.
             _ if !unsuffixed.contains(&stored) => break,
             _ => {}
         }

@@ -1,6 +1,8 @@
 //! Answers which of a supplier's lots one of our lots holds, where our lot's own number does not tell.
 //!
 //! There are two sources, both sealed details: what our staff have stated, and the links to the supplier's files.
+//!
+//! A recall by the supplier needs this: our lot `DN-41`, named after its shipment, may hold its lots `A7` and `A8`.
 
 use base::convert::parse_subject;
 use base::error::Result;
@@ -19,7 +21,7 @@ use workspace::records::shape::{Shape, Sides};
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SupplierLots {
-    /// None takes an earlier statement back.
+    /// The supplier's carton numbers, as [`may_hold`] explains. `None` takes an earlier statement back.
     numbers: Option<BTreeSet<String>>,
 }
 
@@ -29,7 +31,8 @@ impl Details for SupplierLots {
     const MERGE: Merge = Merge::Fields(&Shape::Computed(either_statement));
 }
 
-/// If two people state different numbers, the lot may hold any of them, so that no recall misses it.
+/// Merges two concurrent statements into their union, so that no recall misses the lot. The version that both started
+/// from, the first of the sides, does not matter for that. If either takes the statement back, ours stands.
 fn either_statement([_, ours, theirs]: Sides<'_>) -> Value {
     let (Some(our_numbers), Some(their_numbers)) = (ours["numbers"].as_array(), theirs["numbers"].as_array()) else {
         return ours.clone();
@@ -67,12 +70,15 @@ pub(super) fn forget(workspace: &Workspace, lot: &Subject) -> Result<Option<Chan
 /// The part of a lot's links to partners' files that names their lots and serial numbers. Only `partner_files` writes them.
 #[derive(Serialize, Deserialize)]
 struct FileLinks {
+    /// By the subject of the partner that sent the file.
     by: BTreeMap<String, FileLink>,
 }
 
 #[derive(Serialize, Deserialize)]
 struct FileLink {
+    /// The lot on the partner's ledger.
     theirs: Option<Subject>,
+    /// Runs of consecutive serial numbers: the first of each, and how many.
     #[serde(default)]
     serials: Vec<(String, u32)>,
 }

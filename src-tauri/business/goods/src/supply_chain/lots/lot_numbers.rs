@@ -38,6 +38,7 @@ fn holder(workspace: &Workspace, number: &str) -> Result<Option<Subject>> {
 /// still free, is about to go to another product.
 pub fn stored_number(workspace: &Workspace, product: &Subject, number: &str, is_promised: bool) -> Result<String> {
     let qualified = qualified_number(number, &number_of(product));
+    // A lot that is stored under the qualified number keeps it, even if the plain number has become free.
     let is_qualified = match holder(workspace, number)? {
         Some(holder) => holder != *product,
         None => is_promised || holder(workspace, &qualified)?.is_some(),

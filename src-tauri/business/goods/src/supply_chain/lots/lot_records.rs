@@ -13,7 +13,8 @@ use workspace::query::pending::PendingView;
 use workspace::query::timeline::{self, DecodedRecord};
 
 /// When the processing that made `output` first entered the books. A corrected processing keeps its original's position
-/// relative to the stock counts, unless it is dated later.
+/// relative to the stock counts, unless it is dated later. `signed` is when the present version was signed, and `at`
+/// when it says that the processing took place.
 pub(crate) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: Time, at: Time) -> Result<Time> {
     let waiting = pending.unconfirmed(output)?.into_iter();
     let waiting = waiting.filter(|decoded| matches!(decoded.payload, Payload::Processed(_)));
@@ -53,6 +54,7 @@ impl LotRecords {
         let confirmed = confirmed
             .map(|stored| timeline::decode_whole(workspace, stored))
             .transpose()?;
+        // A making in the outbox wins: it makes the lot again after a void.
         let Some(founding) = unconfirmed.or(confirmed) else {
             return Ok(None);
         };

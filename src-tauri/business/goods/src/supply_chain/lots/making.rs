@@ -14,7 +14,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::pending::PendingView;
 
-/// The day of an event where it happened. `time` is that of the state, which a correction may have changed.
+/// The day of `time` in the zone of `event`, or in our firm's without one. The time is given apart, because a
+/// correction may have changed it.
 pub fn local_day(event: Option<&EventTime>, time: Time) -> NaiveDate {
     let Some(event) = event else { return day_of(time) };
     let zone = event.zone.clone();
@@ -36,6 +37,7 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Making>> {
         Some(Making {
             booked: facts.booked()?.clone(),
             is_dated: facts.at.is_some(),
+            // Only a disclosed UN/LOCODE counts as a stated place of making.
             place: goods.place().filter(|_| facts.locode.is_some()),
         })
     }))

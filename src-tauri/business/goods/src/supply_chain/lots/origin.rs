@@ -91,6 +91,7 @@ pub(crate) struct OtherOrigins(BTreeSet<String>);
 impl Details for OtherOrigins {
     const NAME: &'static str = "other_origins";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    /// Of two concurrent confirmations the later stands; at worst, the user is asked again.
     const MERGE: Merge = Merge::Latest;
 }
 

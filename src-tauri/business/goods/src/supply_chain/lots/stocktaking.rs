@@ -55,6 +55,7 @@ pub fn hide_unstated_place(pending: &PendingView<'_>, row: &mut Row) {
     }
 }
 
+/// Whether the ledger's rules accept a lot without a day or place of making, so that no mark is needed.
 fn can_leave_out(workspace: &Workspace) -> bool {
     workspace.node.rule_status().current >= RuleSet::Six
 }
@@ -85,8 +86,8 @@ impl Stocktaking {
         (self.day || self.place).then_some(self)
     }
 
-    /// The record of a new lot, then its mark if it needs one. Where nobody has stated them, `made` has the time and the
-    /// place of the count.
+    /// The record of a new lot, then its mark if it needs one. The caller fills an unknown time or place in `made` with
+    /// that of the count; they are taken out again where the rules allow.
     pub fn lot_records(self, workspace: &Workspace, mut made: LotMade) -> Result<Vec<Change>> {
         let mut mark = self;
         if can_leave_out(workspace) {

@@ -1,4 +1,7 @@
 //! Checks a row of materials against the lots that we have, so that no wrong lot is taken or created unnoticed.
+//!
+//! A *row* is one material in the form of a new lot, as typed: its product, lot number, supplier and origin may each be
+//! blank. A blank contradicts nothing.
 
 use super::{Batch, LotMaterial, typed};
 use crate::supply_chain::links::product_of;
@@ -26,6 +29,7 @@ impl Batch<'_> {
         let Some(state) = pending.state(&lot)?.filter(|state| !state.is_vacant()) else {
             return Ok(());
         };
+        // Another product's lot merely shares the number.
         if !self.is_of_material(&lot, material)? {
             return Ok(());
         }

@@ -1,5 +1,8 @@
 //! Takes a material from stock: from the deliveries of the lot that its row names, or else from any lot in picking
 //! order.
+//!
+//! A *row* is one material in the form of a new lot. For example, a row of 30 kg of resin without a lot number may take
+//! 20 kg from one delivery and 10 kg from the next. Amounts are millionths of a unit.
 
 use super::{Batch, LotMaterial, typed};
 use crate::supply_chain::booking::booking_day;
@@ -27,6 +30,7 @@ impl Batch<'_> {
     /// seconds, and the rules let no lot precede its inputs.
     pub(super) fn after_materials(&self, materials: &[LotMaterial]) -> Result<EventTime> {
         let mut at = self.at.clone();
+        // A time with seconds is exact, and stays.
         if at.time.millis() % MINUTE_MILLIS != 0 {
             return Ok(at);
         }
@@ -47,6 +51,7 @@ impl Batch<'_> {
     pub(super) fn candidates(&self, material: &LotMaterial, time: Time) -> Result<Vec<Candidate>> {
         let number = typed(material.number.as_ref());
         let product = match (typed(material.material.as_ref()), number) {
+            // A supplier or a received quantity describes a new delivery, which is not in stock yet.
             _ if material.received.is_some() || typed(material.supplier.as_ref()).is_some() => None,
             (Some(name), _) => self.find(SubjectType::Product, name, None)?,
             (None, Some(number)) => product_of(self.workspace, &self.own(SubjectType::Lot, number)?)?,
@@ -59,6 +64,7 @@ impl Batch<'_> {
         for candidate in picking::candidates(self.workspace, &[product].into(), time, booking_day(at))? {
             let is_meant = match number {
                 Some(number) => {
+                    // A surplus found in a count is a lot of its own, but bears the labels of the lot that it lay with.
                     has_number(&pending, &candidate.stock.lot, number)?
                         || has_number(&pending, &labelled_lot(&pending, &candidate.stock.lot)?, number)?
                 }
@@ -83,6 +89,7 @@ impl Batch<'_> {
             .transpose()?
             .map(|lot| Stock::new(&lot, None));
         let is_named_lot = |candidate: &Candidate| Some(&candidate.stock) == named.as_ref();
+        // There is no choice if no stock fits, or only the very lot that is stored under the typed number.
         if wanted == 0 || candidates.iter().all(is_named_lot) {
             return Ok(None);
         }
@@ -92,6 +99,7 @@ impl Batch<'_> {
         let mut needed = wanted;
         let mut picked = BTreeMap::<(Stock, Unit), i64>::new();
         for candidate in candidates {
+            // A later count found a shortage that this use may explain, so the user is asked whether it holds.
             if let Some(count) = candidate.short_count {
                 late_entry::ask(self.workspace, count);
             }
@@ -103,6 +111,7 @@ impl Batch<'_> {
                 .min(left);
             // A lot that the row names is taken despite an obstacle.
             let obstacle = if number.is_some() { None } else { candidate.obstacle };
+            // Expired and suspected goods are skipped, with a warning that they were left in stock.
             match obstacle {
                 Some(Obstacle::Expired(day)) if left > 0 => {
                     let warning =
@@ -129,6 +138,7 @@ impl Batch<'_> {
             };
             return Err(refusal.with("left", Quantity::from_millionths(wanted - needed, quantity.unit)));
         }
+        // The rules let no lot precede its inputs, so an input's booked day may have to be moved back.
         for (stock, _) in picked.keys() {
             self.changes
                 .extend(making_day::correction(self.workspace, stock, &self.at)?);

@@ -49,6 +49,7 @@ pub struct UsedMaterial {
     pub origin: Option<String>,
 }
 
+/// An input as a row of the form. `None` if the product of its lot is unknown to us.
 fn material(pending: &PendingView<'_>, input: &AmountView) -> Result<Option<UsedMaterial>> {
     let workspace = pending.workspace;
     let lot = &input.subject;
@@ -86,6 +87,7 @@ pub(crate) fn of_product(workspace: &Workspace, product: &Subject) -> Result<Opt
     let pending = workspace.pending();
     for (_, lot) in dated.into_iter().take(MAX_TRIED) {
         if let Some(View::Lot(view)) = pending.view(lot)?
+            // A bought lot names its maker, and a lot found in a count has no place.
             && let Some(place) = view.place.filter(|_| view.maker.is_none())
         {
             let materials = view.inputs.iter().map(|input| material(&pending, input));

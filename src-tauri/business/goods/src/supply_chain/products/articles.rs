@@ -1,6 +1,9 @@
 //! Links suppliers' articles to ours, and says under which product goods are held and shipped.
 //!
 //! A member's lot names the member's product forever, so any code that groups goods by product must ask here.
+//!
+//! A *member* is a firm on our ledger; a *partner* is our own entry for a firm, with which we may trade by file. For
+//! example, once a member's `M-1` is *tied* to our `CUP-7`, its lots count as stock of `CUP-7`.
 
 use crate::supply_chain::foreign_keys::{as_first_known, foreign_key, own_subject};
 use base::error::Result;
@@ -31,6 +34,7 @@ pub(crate) struct OurArticle {
 impl Details for OurArticle {
     const NAME: &'static str = "our_article";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    /// Two different concurrent links are a conflict, which is reported.
     const MERGE: Merge = Merge::Fields(&Shape::Atomic);
 }
 
@@ -51,6 +55,7 @@ pub struct PackedAs(pub Vec<(Subject, Subject)>);
 impl Details for PackedAs {
     const NAME: &'static str = "packed_as";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    /// Concurrent edits merge pair by pair. A conflict is not reported, since nobody could act on it.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Pairs(&Shape::Atomic)));
     const IS_SHARED: bool = true;
 }
@@ -107,6 +112,7 @@ pub fn our_product(pending: &PendingView<'_>, product: &Subject) -> Result<Subje
 pub fn their_product(pending: &PendingView<'_>, member: &Party, ours: &str) -> Result<Option<Subject>> {
     let workspace = pending.workspace;
     let last = DetailsReader::sharing(pending)?.read::<OrderedAs>(&order_key(workspace, member, ours)?)?;
+    // A product counts only while it is still tied to this article, here and below.
     if let Some(OrderedAs(theirs)) = last
         && our_number(pending, &theirs)?.as_deref() == Some(ours)
     {
@@ -231,6 +237,7 @@ pub fn shipped_product(
     }
     // Parcels, and packings entered as plain records, have no `PackedAs`, so the orders decide.
     let held = stock_product(pending, received_in, &content.subject, product)?;
+    // Our article replaces the product that the goods name only if the orders ask for ours alone.
     if held != *product && is_ordered(pending, shipment, &held)? && !is_ordered(pending, shipment, product)? {
         return Ok(held);
     }

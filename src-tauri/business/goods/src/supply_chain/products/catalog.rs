@@ -66,7 +66,8 @@ impl<'a> Catalog<'a> {
         self.with_code(code).into_iter().next().copied()
     }
 
-    /// Like [`Self::by_code`], unless the code fits a second product of the same firm.
+    /// Like [`Self::by_code`], unless the code fits a second product of the same firm. Another firm's product makes no
+    /// ambiguity, since the seller's come first.
     pub fn only_by_code(&self, code: &str) -> Option<&'a CatalogProduct> {
         let mut found = self.with_code(code).into_iter().copied();
         let first = found.next()?;

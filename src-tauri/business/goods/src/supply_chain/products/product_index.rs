@@ -12,6 +12,7 @@ pub enum Match<'a, T> {
     Exact(&'a T),
     /// The products that match only if punctuation, spaces or accents are ignored.
     Similar(Vec<&'a T>),
+    /// Several products match exactly, such as two of one name.
     Ambiguous,
     Unknown,
 }
@@ -21,6 +22,7 @@ pub enum Match<'a, T> {
 enum Key {
     /// The article number exactly as it is stored.
     Verbatim,
+    /// The article number as [`article_key`] normalises it, which keeps its punctuation.
     Number,
     Gtin,
     Name,
@@ -31,6 +33,7 @@ enum Key {
 }
 
 impl Key {
+    /// The strictest first, so that a loose match never hides an exact one.
     const SEARCH_ORDER: [Self; 6] = [
         Self::Verbatim,
         Self::Number,
@@ -60,6 +63,7 @@ fn name_key(name: &str) -> String {
     let text = article_key(name).replace(" - ", " ");
     let mut key = String::new();
     for word in text.split([' ', ',', ';', ':', '(', ')', '、']) {
+        // Chinese puts no spaces between words, so a break counts only between Latin letters or digits.
         if key.ends_with(is_latin) && word.starts_with(is_latin) {
             key.push(' ');
         }
@@ -68,7 +72,7 @@ fn name_key(name: &str) -> String {
     key
 }
 
-/// The parts of a number without leading zeros, each followed by a space.
+/// `HB-07` has the parts `HB` and `7`. A space ends each part, so that `HB-7` is no prefix of `HB-70`.
 fn unpadded_key(number: &str) -> String {
     let mut key = String::new();
     for part in tokenize(number) {
@@ -113,7 +117,8 @@ impl<T> ProductIndex<T> {
             .find_map(|key| Some((*key, self.positions.get(&key.of(text))?)))
     }
 
-    /// `[CODE] name` is found by its code, and `CODE name` if both agree.
+    /// Reads a text with both code and name. In `[CODE] name` the brackets mark the code, which decides alone. In `CODE
+    /// name` the first word may be no code at all, so the name must mean the same products.
     fn look_up_labelled(&self, text: &str) -> Option<(Key, &BTreeSet<usize>)> {
         if let Some(rest) = text.strip_prefix(['[', '【']) {
             return self.look_up(&Key::SEARCH_ORDER, rest.split_once([']', '】'])?.0);
@@ -174,7 +179,7 @@ impl<T> ProductIndex<T> {
         self.look_up(&[Key::SimilarName], text).is_some()
     }
 
-    /// The products whose numbers resemble one that no product has.
+    /// The products whose numbers differ from this only in spelling. Empty if a product has exactly this number.
     pub fn with_number_like(&self, number: &str) -> Vec<&T> {
         match self.look_up(&[Key::Verbatim], number) {
             Some(_) => Vec::new(),

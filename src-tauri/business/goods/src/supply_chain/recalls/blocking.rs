@@ -1,4 +1,8 @@
 //! Keeps recalled goods, and all that is made from them, from being processed, packed or dispatched.
+//!
+//! Goods are recalled in three ways: by their owner's record on the ledger, by one of our recall *cases*, which may
+//! also name other firms' goods, or by the *notice* of a supplier on another ledger. Only the first two refuse a record
+//! here. [`recalled_at`] reports all three, so that callers can avoid the goods.
 
 use super::recall_cases;
 use super::recall_types::RecallStatus;
@@ -73,9 +77,11 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
             let shipment = &departed.shipment;
             let state = workspace.pending().state(shipment)?;
             let facts = state.as_deref().and_then(State::shipment);
+            // We can hold back only what we send ourselves.
             if facts.is_none_or(|facts| *facts.consignor != PartyRef::Party(workspace.party())) {
                 return Ok(None);
             }
+            // Only the first departure is refused: after it, the goods have left us anyway.
             match workspace.pending().view(shipment)? {
                 Some(View::Shipment(view))
                     if view.movements.iter().all(|moved| moved.event != MovementKind::Departed) =>
@@ -247,6 +253,7 @@ fn refused_at<'a>(
             .map(|(_, recall)| recall)
             .chain(recalls::direct_recalls(workspace, subject)?);
         let since = all.filter_map(|recall| recall.since.parse::<Time>().ok()).min();
+        // The earliest recall decides. One whose time cannot be read is taken to begin now.
         if applies(since.unwrap_or_else(|| workspace.clock.now()), at) {
             blocked.insert(subject.clone());
         }
@@ -263,6 +270,7 @@ fn refused_at<'a>(
                 .confirmed_state(subject)?
                 .map(|state| state.links())
                 .unwrap_or_default();
+            // The links of goods are what they directly come from, such as their product, lot or inputs.
             if named.contains(subject) || links.iter().any(|link| named.contains(link)) {
                 blocked.insert(subject.clone());
             }
@@ -300,6 +308,7 @@ fn blocked_cargo(
     Ok(None)
 }
 
+/// The consignee of a shipment, which one of the `earlier` records of the same signing may only be planning.
 fn consignee_of(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<Option<PartyRef>> {
     if let Some(state) = workspace.pending().state(shipment)? {
         return Ok(state.shipment().map(|facts| facts.consignee.clone()));

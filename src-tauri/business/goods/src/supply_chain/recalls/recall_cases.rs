@@ -2,6 +2,9 @@
 //!
 //! All details are about one subject, the [`register`]. Each record replaces only one recall, or one holder's progress,
 //! so two clerks do not overwrite each other.
+//!
+//! A *case* is one of our recalls, and a *holder* a customer that received its goods. The checksum of a holder's
+//! deliveries shows later whether those have changed.
 
 use super::recall_types::{RecallClosing, RecallProgress, RecallScope, RecallStatus, RecallTerms};
 use base::error::{ErrorCode, Result};
@@ -45,13 +48,15 @@ impl Details for CaseDetails {
     const NAME: &'static str = "recall_case";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
     const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
+        // Versions with the same id are one recall; different recalls never conflict.
         row: Shape::Computed(wider_case),
         ..Rows::by(&["id"])
     }));
 }
 
 /// Merges two concurrent versions of a recall. It covers the goods of both, and is closed only if the person who closed
-/// it knew of all those goods.
+/// it knew of all those goods. If both did, their closing stands, with our note added. The version that both started
+/// from, the first of the sides, is ignored, so goods that only one side removed stay recalled.
 fn wider_case([_, ours, theirs]: Sides<'_>) -> Value {
     let named = [ours, theirs]
         .into_iter()
@@ -93,6 +98,8 @@ impl Details for ProgressDetails {
     const NAME: &'static str = "recall_progress";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
     const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
+        // The progress of one holder in one recall merges field by field. A conflict over the checksum is not reported,
+        // since nobody could act on it.
         row: Shape::Group(&[
             ("progress", Shape::FLAT),
             ("deliveries", Shape::WithoutConflictReport(&Shape::Atomic)),

@@ -1,5 +1,8 @@
 //! Marks rows as recalled where only a supplier's notice or one of our cases recalls the goods. The tables know only
 //! the recalls on the ledger.
+//!
+//! A *notice* comes from a supplier on another ledger, and a *case* is a recall that we manage. Goods that only these
+//! recall are recalled *off the ledger*.
 
 use super::blocking::{recalled_off_ledger, stemming_from};
 use base::convert::saturating_u32;
@@ -13,6 +16,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_on_this_device;
 
+/// The name of the lists' filter for recalled goods.
 const CHIP: &str = "recalled";
 
 fn named_off_ledger(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
@@ -20,6 +24,7 @@ fn named_off_ledger(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     Ok(recalled.into_keys().collect())
 }
 
+/// Whether a row is of goods that exist and show no recall yet.
 fn is_unmarked(row: &Row) -> bool {
     matches!(row.subject_type(), SubjectType::Lot | SubjectType::Item)
         && !row.recalled
@@ -69,6 +74,7 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<Subjec
         ) && seen.insert(goods.clone())
         {
             let derived = workspace.node.derived_from(&goods)?.into_iter();
+            // A lot may have a million items, so they are followed only if items are wanted.
             open.extend(derived.filter(|one| wanted == SubjectType::Item || !one.is_a(SubjectType::Item)));
         }
         if wanted != SubjectType::Product {
@@ -76,6 +82,7 @@ fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<Subjec
                 found.insert(goods, 1);
             }
         } else if goods.is_a(SubjectType::Item) {
+            // A recalled item counts for the lot to which it links.
             if let Some(state) = workspace.confirmed_state(&goods)? {
                 lots.extend(state.links());
             }
@@ -127,6 +134,7 @@ pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) 
         limit: u32::MAX,
         ..query.clone()
     };
+    // The rows that the tables' own filter would miss.
     let is_added = |row: &Row| {
         !row.recalled
             && row.recalled_lots.is_none()
@@ -136,6 +144,7 @@ pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) 
     let mut added = read(of_reached)?.rows;
     added.retain(is_added);
     let count = saturating_u32(added.len() as u64);
+    // The added rows come first, so the tables' rows begin `count` places later.
     let is_filtered = query.chip == CHIP;
     let offset = query.offset;
     let limit = query.limit;

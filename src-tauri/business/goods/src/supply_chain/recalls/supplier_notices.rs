@@ -1,4 +1,7 @@
 //! Stores the recalls of which suppliers on other ledgers have notified us.
+//!
+//! A notice names lots and shipments by their subjects on the supplier's ledger, which differ from ours. The supplier
+//! may send a recall several times, and the version with the latest `as_of` counts, in whatever order the files come.
 
 use super::recall_types::{RecallStatus, RecallTerms};
 use crate::supply_chain::foreign_keys::own_subject;
@@ -30,6 +33,7 @@ impl RecalledItems {
         supplier: &Subject,
         unlocated: &mut BTreeSet<String>,
     ) -> Result<BTreeSet<Subject>> {
+        // If we cannot identify the delivery, the items may be in any of our lots of the supplier's lot.
         let lots = match delivered_lot(workspace, supplier, &self.lot, &self.shipment)? {
             Some(lot) => BTreeSet::from([lot]),
             None => our_lots(workspace, supplier, &self.lot)?,
@@ -81,6 +85,7 @@ pub struct RecalledCarton {
 }
 
 impl StatedRecall {
+    /// Whether all of a lot is recalled. `lots` also lists the lots of which only single items are.
     pub fn covers_whole(&self, lot: &Subject) -> bool {
         let is_partial = self.items.iter().any(|set| set.lot == *lot && !set.serials.is_empty());
         self.lots.contains(lot) && !is_partial
@@ -101,11 +106,13 @@ impl Details for SupplierNotice {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
+/// The one subject on which all notices are kept.
 fn register(workspace: &Workspace) -> Result<Subject> {
     own_subject(workspace, SubjectType::Notices, "all")
 }
 
 impl SupplierNotice {
+    /// The same for all versions of one supplier's recall.
     pub fn id(&self) -> String {
         Hash::of(format!("{} {}", self.supplier, self.recall.id).as_bytes()).to_string()
     }

@@ -1,4 +1,7 @@
 //! Finds our lots of the goods that a supplier on another ledger recalls.
+//!
+//! The supplier's *notice* names lots and articles by its own numbers. An [`Identity`] is the supplier, product and
+//! numbers of goods, and [`Matches`] tells our lots that certainly hold them from those that only may.
 
 use super::supplier_notices::SupplierNotice;
 use crate::supply_chain::lot_identity::{Identity, LotIndex, Matches};
@@ -74,6 +77,8 @@ pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subje
     let mut matches = index.matches(filed.0.values())?;
     let stated = notice.recall.cartons.iter().find(|carton| carton.lot == *lot);
     let mut identity = stated_identity(workspace, notice, lot)?;
+    // Two products can share a lot number, so the product is settled first: by the deliveries that came by file, or
+    // else by the lots that bear the number together with the article that the notice names.
     let mut products = products_of(&mut index, &matches.same)?;
     if products.is_empty() {
         let mut by_number = Matches::default();
@@ -81,7 +86,9 @@ pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subje
         products = products_of(&mut index, &by_number.same)?;
         let named = stated.map(|stated| product_for(workspace, &notice.supplier, &stated.article));
         match named.transpose()?.flatten() {
+            // The notice's article and the number agree.
             Some(product) if products.contains(&product) => products = BTreeSet::from([product]),
+            // The article is unknown to us, but only one product has a lot of this number.
             None if products.len() == 1 => {}
             // The number alone does not tell which product is meant, so no match is certain.
             product => {
@@ -107,7 +114,7 @@ pub fn lots_of(workspace: &Workspace, notice: &SupplierNotice) -> Result<Matches
         all.same.extend(found.same);
         all.possible.extend(found.possible);
     }
-    // A member's own lots are named by its mail.
+    // A member that recalls its own lots names them to us directly, so a notice covers only lots that we entered.
     let is_ours = |lot: &Subject| lot.owner() == Some(workspace.party());
     all.same.retain(is_ours);
     all.possible.retain(|lot| is_ours(lot) && !all.same.contains(lot));

@@ -42,6 +42,7 @@ pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Sub
         Some(State::Shipment(state)) if !state.is_with_consignee() && state.stage != Stage::Cancelled => {}
         _ => return Ok(None),
     }
+    // A goods receipt may precede the delivery on the ledger. One that this computer cannot read counts as none.
     let receipts = if_on_this_device(Receipts::read(pending, &shipment))?;
     let is_received = receipts.is_some_and(|receipts| receipts.names(&Stock::new(lot, None)));
     Ok((!is_received).then_some(shipment))

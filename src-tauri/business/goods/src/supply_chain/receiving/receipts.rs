@@ -67,7 +67,8 @@ impl Details for StoredReceipt {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
-/// Details about a lot of ours that no file has advised: the shipment whose receipt names it.
+/// Details about a lot of ours: the shipment whose receipt names it. It leads from the lot to its receipt where no
+/// supplier's file has announced that shipment ([`ArrivesIn`]).
 #[derive(Serialize, Deserialize)]
 pub(crate) struct ReceivedWith(Subject);
 
@@ -92,13 +93,14 @@ pub fn versions<T: Details>(pending: &PendingView<'_>, about: &Subject) -> Resul
     Ok(found)
 }
 
-/// The receipts of one shipment.
+/// The newest receipt of each purchase order in one shipment, without those that were taken back.
 #[derive(Default)]
 pub(crate) struct Receipts(BTreeMap<Subject, StoredReceipt>);
 
 /// What all receipts say of one stock.
 pub(crate) struct Finding {
     pub at: EventTime,
+    /// When the first receipt was typed in, whereas `at` is when it says that the goods arrived.
     pub entered: Time,
     pub missing: i64,
     /// Also what has been sent back or scrapped since.
@@ -122,6 +124,7 @@ impl Receipts {
             .filter(|(_, line)| line.lot == stock.lot && line.received_in == stock.received_in)
     }
 
+    /// Whether any receipt has a line for the stock.
     pub(crate) fn names(&self, stock: &Stock) -> bool {
         self.lines(stock).next().is_some()
     }
@@ -143,6 +146,7 @@ impl Receipts {
             missing = missing.saturating_sub(line.received.millionths_in(unit));
             rejected = rejected.saturating_add(line.rejected.millionths_in(unit));
         }
+        // A count before the receipt has already booked the shortage, which must not be deducted twice.
         if !first.earlier_counts.is_empty() {
             for (record, entry) in stock.entries(pending)? {
                 if first.earlier_counts.contains(&record) {
@@ -153,6 +157,7 @@ impl Receipts {
         Ok(Some(Finding {
             at: first.receipt.at.clone(),
             entered: first.entered,
+            // A receipt only reduces a stock: it cannot add to what the ledger says was sent.
             missing: missing.max(0),
             rejected,
         }))
@@ -177,6 +182,7 @@ pub fn change(workspace: &Workspace, shipment: &Subject, receipt: &Receipt) -> R
     };
     let mut changes = Vec::new();
     let stocks: BTreeSet<Stock> = receipt.lines.iter().map(ReceiptLine::stock).collect();
+    // Only a stock's first receipt notes its counts: a later count already knew of the receipt.
     for stock in stocks.iter().filter(|stock| !known.names(stock)) {
         let mut counts = stock.entries(&pending)?;
         counts.retain(|(_, entry)| entry.reason == AdjustmentReason::Count);
@@ -232,7 +238,8 @@ impl Withheld {
     }
 }
 
-/// What the ledger opened a stock with.
+/// The millionths with which the ledger opened a stock: what was made of our own lot, or packed for us of a member's.
+/// `None` if the shipment's records show no packing of it.
 fn sent(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<(i64, Unit)>> {
     let Some(shipment) = &stock.received_in else {
         return lot_state(pending.workspace, &stock.lot).map(|lot| Some((lot.made, lot.unit)));

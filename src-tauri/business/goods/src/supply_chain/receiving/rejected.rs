@@ -2,6 +2,9 @@
 //!
 //! The ledger books their packing or scrapping like any other. A sealed note says that the goods were the rejected
 //! ones. The note counts only while that packing or scrapping stands, so voiding it blocks the goods again.
+//!
+//! For example, of 100 sent, 5 are missing and 10 rejected. The ledger's balance is 100, but an ordinary packing may
+//! take 85, and a return with a note for the rejected goods 10 more. Amounts are millionths of the lot's unit.
 
 use super::receipts;
 use crate::supply_chain::booking::entry_order;
@@ -145,6 +148,7 @@ pub(crate) fn departures(
     }
     for (disposal, mut stated) in noted(pending, delivery, stock)? {
         for departure in booked(pending, stock, &disposal)? {
+            // The same packing may also take good stock, and a corrected receipt may reject less than the note says.
             let millionths = departure.millionths.min(stated).min(rejected);
             if millionths > 0 {
                 stated -= millionths;
@@ -159,7 +163,7 @@ pub(crate) fn departures(
     Ok(found)
 }
 
-/// How much of the rejected goods a disposal may still take.
+/// How much of the rejected goods a disposal may still take: what its note states, less what it has already taken.
 fn allowance(pending: &PendingView<'_>, stock: &Stock, disposal: Option<&Disposal>) -> Result<i64> {
     let Some((delivery, disposal)) = receipts::delivery_of(pending, stock)?.zip(disposal) else {
         return Ok(0);
@@ -195,6 +199,7 @@ pub(crate) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &
         Payload::StockAdjusted(entry) if entry.reason == AdjustmentReason::Scrap => {
             Some(Disposal::Scrap(entry.at.time))
         }
+        // Processing is checked too, but is no way for rejected goods to leave.
         Payload::Processed(_) => None,
         _ => return Ok(None),
     };

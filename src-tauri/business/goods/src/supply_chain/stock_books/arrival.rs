@@ -1,5 +1,9 @@
 //! Derives the moves by which bought goods enter our stock: sent, arrived, missing and rejected. The rules are the same
 //! for a bought-in lot of ours and for a lot that a member has packed for us.
+//!
+//! Two sources tell that goods have arrived: the *hand-over* on the ledger, and our own goods receipt, whose *finding*
+//! says what was missing or rejected. Either may come first. Moves are ordered by their business `day`, and within it
+//! by `signed`, the time of entry.
 
 use super::loss::lost_on;
 use super::overdrawn;
@@ -22,6 +26,7 @@ use workspace::read_model::Derivation;
 /// When something happened to a shipment.
 #[derive(Clone, Copy)]
 struct Event {
+    /// `None` for a goods receipt.
     record: Option<Hash>,
     day: NaiveDate,
     signed: Time,
@@ -108,7 +113,8 @@ impl<'a> Delivery<'a> {
     }
 
     /// Adds the moves of a stock. `opening` are the moves with which the ledger opens it; they get their place and day
-    /// here. Goods that were `sold_afloat` have left our books, so they are not lost with the shipment.
+    /// here. Goods that were `sold_afloat` have left our books, so they are not lost with the shipment. `None` if
+    /// nothing enters, as when the shipment was cancelled before it arrived.
     pub(crate) fn enter(
         &self,
         derivation: &Derivation<'_>,
@@ -130,6 +136,7 @@ impl<'a> Delivery<'a> {
         }
         let place = match arrival {
             None => StockPlace::InTransit,
+            // A member's lot is here by our receipt, but the rules let us take it only after the hand-over.
             Some(_) if stock.received_in.is_some() && self.handed_over.is_none() => StockPlace::AwaitingDelivery,
             Some(_) => StockPlace::OnHand,
         };
@@ -146,6 +153,7 @@ impl<'a> Delivery<'a> {
             if let Some(arrival) = direct_arrival
                 && stock.received_in.is_some()
             {
+                // A member's packing is no event in our books, so the move is shown as our receiving.
                 moved.kind = "received".into();
                 moved.record = arrival.record;
                 moved.signed = arrival.signed;
@@ -179,6 +187,7 @@ impl<'a> Delivery<'a> {
         } else {
             self.add_loss(derivation, first, day, sent - sold_afloat);
         }
+        // The rules ignore receipts, so a computer that lacked ours may have taken more than it accepts.
         let is_reduced = finding.is_some_and(|finding| finding.missing > 0 || finding.rejected > 0);
         if is_reduced && matches!(place, StockPlace::OnHand) {
             derivation.or_mark_unreadable(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
@@ -186,6 +195,7 @@ impl<'a> Delivery<'a> {
         Ok(Some(Entered { day, place }))
     }
 
+    /// Writes off goods in transit if the cargo is lost. The move is placed after the opening move that it undoes.
     fn add_loss(&self, derivation: &Derivation<'_>, opening: &StockMove, sent_on: NaiveDate, millionths: i64) {
         if let Some(day) = self.lost
             && millionths > 0

@@ -3,6 +3,9 @@
 //! The rules do not let a received or processed lot grow freely, so extra goods that a count finds become a *surplus
 //! lot*. It lies on the same shelf and has the same labels, so later counts cover both lots and do not find the surplus
 //! again.
+//!
+//! An *entry* is the record of one count or scrapping. A *processed* lot is one made from materials. Amounts are
+//! millionths of the lot's unit, and `booked` is what the books showed before the count.
 
 use crate::history;
 use crate::supply_chain::booking::{booking_day, closing_time, shifted};
@@ -33,7 +36,7 @@ use workspace::signing::plan::Plan;
 
 /// How long before the counts that close a day its scrap is booked.
 const SCRAP_LEAD_MILLIS: i64 = 1_000;
-/// Code points of a lot's number that its surplus lots repeat.
+/// Code points of a lot's number that its surplus lots repeat, which leaves room for the suffix `-S1`.
 const STEM_CHARS: usize = 54;
 
 /// A new lot for goods that were found with another.
@@ -114,6 +117,7 @@ impl Stock {
         let mut found = Vec::new();
         for lot in entries.filter_map(|(_, entry)| entry.surplus) {
             let state = lot_state(workspace, &lot)?;
+            // Only the lots that the ledger still ties to a count are surplus.
             if state.found_with.is_some() {
                 found.push((lot, state.left));
             }
@@ -163,6 +167,8 @@ impl Stock {
         Ok(self.clone())
     }
 
+    /// An entry that changes this stock alone. A count that changes it also states the ledger's balance as `on_hand`,
+    /// so that the rules refuse to book it twice.
     pub(crate) fn entry(
         &self,
         workspace: &Workspace,
@@ -231,6 +237,7 @@ impl Stock {
                     brought: None,
                 };
                 let mut making = Stocktaking::from(&making).lot_records(workspace, made)?;
+                // The first record makes the lot. Any further one marks its day or place of making as unknown.
                 let mark = making.split_off(1);
                 return Ok(SurplusLot { lot, making, mark });
             }
@@ -275,6 +282,7 @@ impl Stock {
         let mut after = Vec::new();
         for (lot, left) in self.surplus_lots(workspace)?.into_iter().rev() {
             let share = change.clamp(-left, 0);
+            // The rules let no entry precede a making, so a surplus lot from after the count takes no share.
             if share < 0 && lot_state(workspace, &lot)?.at <= at.time {
                 let entry = Self::new(&lot, None).entry(workspace, AdjustmentReason::Count, share, at)?;
                 changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
@@ -350,6 +358,7 @@ impl Stock {
     /// total.
     pub(crate) fn add_share(&self, steps: &mut Plan, change: i64, at: &EventTime) -> Result<()> {
         let adjustment = self.adjustment(steps.after(), change, at)?;
+        // If the surplus lots have taken the whole shortage, the stock's own entry would say nothing.
         let changes = if adjustment.entry.taken() != 0 || adjustment.entry.surplus.is_some() {
             adjustment.changes(PrivateValues::new())
         } else {

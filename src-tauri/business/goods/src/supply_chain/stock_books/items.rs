@@ -1,4 +1,7 @@
 //! Sums the moves of single items, and finds those of ours that a packing may take.
+//!
+//! An *item* is one serialised unit with a subject of its own. A move takes goods between places: `Items` is the place
+//! of the items with us, and `Consignee` that of goods shipped to others. Amounts are millionths.
 
 use crate::supply_chain::expiry;
 use crate::supply_chain::recalls::blocking::blocked_now;
@@ -70,6 +73,7 @@ pub(crate) fn held(
         let left = deliveries
             .values()
             .map(|sums| (sums.held + sums.rejected.min(sums.sent_back)).max(0));
+        // H87 is the UN/ECE code for pieces.
         let total = Quantity::from_millionths(left.sum(), unit.unwrap_or(Unit::H87));
         (total.value > 0).then_some((product, total))
     });
@@ -116,6 +120,7 @@ fn recalled_by_name(workspace: &Workspace, model: ReadModel<'_>, product: &Subje
         }
     }
     held_by_item.retain(|_, count| *count > 0);
+    // Of our own items, only recalled ones were collected above.
     let blocked = if is_ours {
         held_by_item.into_keys().collect()
     } else {
@@ -133,6 +138,7 @@ pub(crate) fn recalled(workspace: &Workspace, product: &Subject) -> Result<i64> 
     let mut sum = 0;
     for lot in &lots {
         sum += match held_and_sent(model, lot, NaiveDate::MAX)? {
+            // The recall of a whole lot covers all its items, so they need not be read.
             (held, _) if held == 0 || blocked.contains(lot) => held,
             _ => recalled_by_name(workspace, model, product, lot)?,
         };
@@ -166,6 +172,7 @@ fn packed_items(pending: &PendingView<'_>, lot: &Subject) -> Result<HashSet<Subj
     Ok(packed)
 }
 
+/// Only the latest inspection counts, so a later pass clears a failure.
 fn has_failed(standing: &GoodsStatus) -> bool {
     let last = standing.inspections.last.last();
     last.is_some_and(|inspection| inspection.outcome == Outcome::Failed)
@@ -196,6 +203,7 @@ pub fn free(
         let packed = packed_items(pending, &lot)?;
         let mut open = wanted;
         for item in items_of(pending.workspace, &lot)? {
+            // An item is packed if a shipment lists it or it links to one. It must exist by `time`.
             if (open > 0 || is_named(&item))
                 && !packed.contains(&item)
                 && let Some(State::Serial(state)) = pending.state(&item)?.as_deref()
@@ -214,6 +222,7 @@ pub fn free(
             }
         }
     }
+    // An item's state shows only its own recalls, not those of its lot, its materials or a supplier.
     if !found.is_empty() {
         let blocked = blocked_now(pending.workspace, found.iter().map(|free| &free.item))?;
         found.retain(|free| !blocked.contains(&free.item));

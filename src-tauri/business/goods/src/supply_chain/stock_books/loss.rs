@@ -1,5 +1,8 @@
 //! Says whether the whole cargo of a shipment is lost. A partial loss is booked as a shortage in the goods receipt, or
 //! by splitting the shipment.
+//!
+//! A loss is no stage of the shipment on the ledger, but a statement that its parties share. It counts only while the
+//! shipment is under way, so a delivery or cancellation ends it.
 
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -58,6 +61,7 @@ fn has_ended(shipment: &ShipmentState) -> bool {
     shipment.is_with_consignee() || shipment.stage == Stage::Cancelled
 }
 
+/// Only cargo that is under way can be lost.
 fn can_be_lost(shipment: &ShipmentState) -> bool {
     shipment.stage != Stage::Planned && !has_ended(shipment)
 }
@@ -88,7 +92,7 @@ fn standing_loss(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option
     let State::Shipment(cargo) = &*state else {
         return Ok(None);
     };
-    // A parcel whose lot is unknown travels without a packing.
+    // A parcel may be lost even while it counts as planned: one whose lot is unknown travels without a packing.
     if is_parcel(cargo) && !has_ended(cargo) {
         let day = (pending.workspace.systems.questions.parcel_lost_on)(pending, shipment, &cargo.tells)?;
         return Ok(day.map(|day| (day, String::new())));

@@ -17,7 +17,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::read_model::{Derivation, Role};
 
-/// By lot: the lot itself, or the shipment in which its overdrawn stock was received.
+/// Indexes overdrawn stocks by lot. The source of an entry is the shipment that brought a member's lot, or the lot
+/// itself if it is ours.
 const OVERDRAWN: Role = Role::new("stock-overdrawn", &[SubjectType::Lot, SubjectType::Shipment]);
 
 pub struct Overdrawn {
@@ -27,6 +28,7 @@ pub struct Overdrawn {
     pub excess: i64,
 }
 
+/// How far the stock is below zero. It is zero or negative unless the stock is overdrawn.
 fn excess_of(workspace: &Workspace, stock: &Stock) -> Result<i64> {
     match stock.total(workspace) {
         Err(error) if error.code == ErrorCode::StockNotHeld => Ok(0),

@@ -1,4 +1,8 @@
 //! Derives the stock moves of a shipment that concerns us: what is packed into it, lost with it, or brought to us.
+//!
+//! A *packing* is the record that puts goods into a shipment. Its *moves* take them from a place (our loose goods
+//! `OnHand`, our serialised `Items`, or `Origin` if they were never our stock) to `Consignee`. `received_in` names the
+//! earlier shipment, the *delivery*, from which another firm's goods are taken.
 
 use super::arrival::Delivery;
 use super::loss::lost_on;
@@ -80,6 +84,7 @@ impl Cargo<'_> {
         let links = pending.state(goods)?.map(|state| state.links());
         let link = |subject_type| links.iter().flatten().find(|link| link.is_a(subject_type));
         part.lot = link(SubjectType::Lot).cloned();
+        // Our article for an item is decided by the shipment that brings it to us: this one, or an earlier one.
         let delivery = content
             .received_in
             .as_ref()
@@ -125,9 +130,11 @@ impl Cargo<'_> {
         let us = PartyRef::Party(self.derivation.workspace.party());
         Ok(match self.derivation.pending.state(delivery)?.as_deref() {
             Some(State::Shipment(came)) if came.consignee == us => {
+                // Items that return to their sender are told apart, so that rejected ones are not deducted twice.
                 let goes_back = part.are_items && came.consignor == self.state.consignee;
                 (if goes_back { "sent-back" } else { "packed" }, ours)
             }
+            // The goods were delivered to another firm, which ships them on or returns them.
             _ => ("packed", Consignee),
         })
     }
@@ -135,6 +142,7 @@ impl Cargo<'_> {
     /// The moves of one packing to the consignee.
     fn packing(&mut self, record: &Record, packed: &Packed, day: NaiveDate) -> Result<Vec<StockMove>> {
         let has_order = self.state.tells.iter().any(|one| one.is_a(SubjectType::Order));
+        // The move names a customer only for a sale without an order.
         let is_sale = !has_order && !self.is_for_us;
         let mut moves = Vec::new();
         for (part, amount) in self.parts(record, packed)? {
@@ -192,6 +200,7 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     let Some(State::Shipment(shipment)) = state.as_deref() else {
         return Ok(());
     };
+    // Nothing is packed, either directly or through the reservations of a large packing.
     if shipment.amounts.is_empty() && shipment.newest_reservation().is_none() {
         return Ok(());
     }
@@ -223,6 +232,7 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
         if let Payload::Packed(packed) = joined.as_ref().unwrap_or(&decoded.payload)
             && packed.shipment == *subject
         {
+            // The contents are listed in further records, which could not be joined to this one.
             if packed.reserved.is_some() {
                 stock::mark_incomplete(derivation);
             }
@@ -289,6 +299,7 @@ fn open_received(
             ..sent
         };
         let entered = delivery.enter(derivation, &[opening], 0)?;
+        // Goods in transit are not received yet, and cannot have been counted.
         let Some(entered) = entered.filter(|entered| entered.place != InTransit) else {
             continue;
         };

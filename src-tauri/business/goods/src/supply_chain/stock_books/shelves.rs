@@ -1,4 +1,7 @@
 //! Groups stocks as a clerk finds them: by product and the number on the carton, whichever delivery brought them.
+//!
+//! A *stock* is one delivery of a lot, and a *shelf* all stocks with one number. Goods that a count finds beyond the
+//! books become a *surplus lot*, which lies on the shelf of the lot with which it was found.
 
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::stocks::{Stock, lot_state, stock_model};
@@ -36,17 +39,20 @@ pub(crate) const fn has_arrived(balance: &StockBalance) -> bool {
 /// the stock's goods in transit, or from its blocked goods.
 struct Overdraft {
     millionths: i64,
+    /// Whether it was deducted from blocked (rejected) goods rather than from goods in transit.
     is_off_blocked: bool,
 }
 
 impl Overdraft {
     fn of(model: ReadModel<'_>, balance: &StockBalance, day: NaiveDate) -> Result<Option<Self>> {
         let since = |day| model.moves_since(&balance.lot, balance.received_in.as_ref(), day);
+        // A stock with goods on hand has no overdraft, and one without later moves keeps its present balance.
         if balance.millionths > 0 || since(day.succ_opt().unwrap_or(day))?.is_empty() {
             return Ok(None);
         }
         let mut moves = since(NaiveDate::MIN)?;
         moves.retain(|moved| moved.day <= day);
+        // The moves add up to less than the balance by what the read model has deducted elsewhere.
         let millionths = balance.millionths - moves.iter().map(|moved| moved.millionths).sum::<i64>();
         Ok((millionths > 0).then(|| Self {
             millionths,
@@ -55,8 +61,9 @@ impl Overdraft {
     }
 }
 
-/// Books each overdraft against the goods on hand, if the lot's other deliveries had enough on the shelf to cover it.
-/// Otherwise the goods were sold afloat, and the read model is right.
+/// Books each overdraft against the goods on hand, if the lot's other deliveries had enough on the shelf to cover it:
+/// the clerk took those, and the record names the wrong delivery. Otherwise the goods were sold while in transit, and
+/// the read model is right.
 fn settle_overdrafts(
     pending: &PendingView<'_>,
     model: ReadModel<'_>,
@@ -186,6 +193,7 @@ pub(crate) fn group(pending: &PendingView<'_>, balances: Vec<StockBalance>) -> R
             balances: Vec::new(),
             on_hand: BTreeSet::new(),
         });
+        // A stock that is only in transit or blocked has nothing to count.
         if balance.millionths != 0 {
             shelf.on_hand.insert(stock);
         }

@@ -3,6 +3,9 @@
 //! A move belongs to the subject that takes the goods: a shipment, a reservation, or the first output of a processing.
 //! None of these reads the lot, so a lot's 3,000th packing costs no more than its first. Single items are not derived
 //! one by one; they leave the loose goods of their lot in one move.
+//!
+//! A *move* changes the amount at one place, such as `OnHand`, against another, such as `Origin` for goods that enter
+//! the books. Moves are ordered by their business `day`, and within it by `signed`. Amounts are millionths of a unit.
 
 use super::arrival::Delivery;
 use super::items::{PIECE, WITH_ITEMS};
@@ -68,6 +71,7 @@ pub fn packable<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'
     stocks_with(workspace, products, packable_amount)
 }
 
+/// The rules let us take a member's lot only once it is delivered, but a lot of our own even in transit.
 pub(crate) fn packable_amount(stock: &StockBalance) -> i64 {
     match stock.received_in {
         Some(_) => stock.millionths,
@@ -194,6 +198,7 @@ fn with_corrections(making: StockMove, lot: &LotState, later: &[DecodedRecord]) 
 /// Adds the moves that open one of our lots. Returns their day, if a shipment brings the lot and decides that.
 fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>) -> Result<Option<NaiveDate>> {
     let delivery = receipts::delivery_of(derivation.pending, &Stock::new(derivation.subject, None));
+    // This matters only while the lot is in transit, when all that was taken from it was sold afloat.
     let sold_afloat = lot.made - lot.left;
     if let Some(shipment) = or_incomplete(derivation, delivery)?.flatten()
         && let Some(found) = or_incomplete(derivation, derivation.pending.find(&shipment))?.flatten()
@@ -212,6 +217,7 @@ fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>
 /// article. The making of any other lot is returned as it is.
 fn as_surplus(derivation: &Derivation<'_>, mut making: StockMove, later: &[DecodedRecord]) -> Result<StockMove> {
     let count = later.iter().find_map(|decoded| match &decoded.payload {
+        // A count of another lot appears in this lot's history only if it found this lot as its surplus.
         Payload::StockAdjusted(entry) if entry.lot != *derivation.subject => Some((&decoded.stored.record, entry)),
         _ => None,
     });
@@ -250,6 +256,7 @@ fn add_items(derivation: &Derivation<'_>, lot: &LotState, day: NaiveDate, signed
     else {
         return Ok(());
     };
+    // `singled` includes void items. Both figures are confirmed ones, so an item in the outbox is not taken as void.
     let void = confirmed.singled - derivation.workspace.node.count_items(derivation.subject)? * PIECE;
     if void > 0 {
         derivation.add_stock(new_move("corrected", Items, Origin, -void));
@@ -307,6 +314,7 @@ fn add_inputs(derivation: &Derivation<'_>, records: &LotRecords, made_on: NaiveD
         let booked = derivation.or_mark_unreadable(booked)?.unwrap_or(claimed);
         let taking = StockMove::new("processed", OnHand, Processed, made_on, booked, 0);
         add_uses(derivation, &records.founding, &taking);
+        // The inputs are listed in further records, which could not be joined to this one.
         if step.reservations.is_some() {
             mark_incomplete(derivation);
         }
