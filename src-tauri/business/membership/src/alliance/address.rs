@@ -14,6 +14,7 @@ use workspace::open_ledger::Workspace;
 
 /// The local store's key for the automatically chosen address. Only that address is ever replaced, never a typed one.
 const CHOSEN_KEY: &str = "chosen-address";
+/// Tried in this order, since another ledger on this computer may have taken the first.
 const PORTS: Range<u16> = 4747..4767;
 
 /// This computer's address in its network, with a free port.
@@ -32,6 +33,7 @@ pub fn choose(workspace: &Workspace) -> Result<String> {
 /// present one. A colleague's invitation also gets the host names, which outlast an IP address. A typed address may be
 /// that of a former main computer, so for a colleague the present addresses follow it as fallbacks.
 pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, for_colleague: bool) -> Result<()> {
+    // A seat is a validator's entry in the invitation. Ours is changed only if it has exactly one address.
     let own = read_validator_file(&workspace.path)?.map(|own| own.node);
     let Some(seat) = invitation.seats.iter_mut().find(|seat| Some(seat.node) == own) else {
         return Ok(());

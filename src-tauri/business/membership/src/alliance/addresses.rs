@@ -23,6 +23,7 @@ pub enum AddressReach {
     Internet,
 }
 
+/// The widest reach among the IP addresses to which `host:port` resolves.
 pub fn reach(text: &str) -> Result<AddressReach> {
     let resolved = parse_address(text)?.to_string().to_socket_addrs().into_iter().flatten();
     let reaches = resolved.map(|socket| match Address::from(socket) {
@@ -44,6 +45,7 @@ pub fn adopt(folder: &Path, newer: &Invitation) -> Result<()> {
     let own = read_validator_file(folder)?.map(|own| own.node);
     for seat in stored.seats.iter_mut().filter(|seat| Some(seat.node) != own) {
         if let Some(moved) = newer.seats.iter().find(|one| one.node == seat.node) {
+            // One place is kept for an earlier address, so that a forged link cannot push them all out.
             let present = &moved.addresses[..moved.addresses.len().min(MAX_ADDRESSES - 1)];
             seat.addresses.retain(|address| !present.contains(address));
             seat.addresses.splice(0..0, present.iter().cloned());

@@ -1,4 +1,7 @@
-//! Answers applicants and pending votes in one step.
+//! Answers applicants and pending votes in one step, as a validator's operator. *Yes* votes for the members and for the
+//! validators that they offer to run, and *member only* leaves the validators out. *No* votes against proposed changes
+//! of validators; an applicant is declined without a record. To *vouch* is to state that a firm is a trader or
+//! inspector.
 
 use super::decisions::{self, Decision};
 use super::joining_types::{DecisionAnswer, DecisionKind};
@@ -69,6 +72,7 @@ pub(crate) fn decide(
             network.applications().review(&declined)?;
         }
     } else {
+        // An applicant that came with our invitation for one of our partners is confirmed as that partner.
         for (partner, party) in chosen.iter().filter_map(|decision| decision.invited.as_ref()) {
             tickets::confirm(workspace, partner, *party)?;
         }
@@ -121,6 +125,7 @@ fn votes_for(
     chosen: &[Decision],
     with_validators: bool,
 ) -> Result<Vec<Payload>> {
+    // A colleague's device is not voted in. It needs a mandate, whose scope this call cannot choose.
     if chosen.iter().any(|decision| decision.line.kind == DecisionKind::Device) {
         return Err(ErrorCode::ApplyNeedsScope.into());
     }

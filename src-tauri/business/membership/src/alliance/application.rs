@@ -1,4 +1,5 @@
-//! Our own application to join: stores it, keeps it going to the validators, and reports where it stands.
+//! Our own application to join as a member, a validator or a further device of a firm: stores it, keeps it going to the
+//! validators, and reports where it stands. Votes count by the validators' weight.
 
 use super::connect::{NodeOptions, ensure_listening};
 use super::joining_types::{ApplicationStage, DecisionKind, OwnApplication};
@@ -136,6 +137,7 @@ pub(crate) fn status(workspace: &Workspace) -> Result<Option<OwnApplication>> {
     let against: u64 = declined.iter().map(|one| one.weight).sum();
     let (kind, votes, needed) = tally(workspace, &own, &set)?;
     let is_declined = match kind {
+        // A device is let in by its own firm and gets no votes, so only enough refusals can end its application.
         DecisionKind::Device => against >= admission_weight(&set),
         // The validators that have not declined can no longer reach the needed weight.
         _ => set.weight().saturating_sub(against) < needed,

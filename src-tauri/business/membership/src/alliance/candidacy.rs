@@ -44,6 +44,7 @@ pub fn is_left_out(workspace: &Workspace) -> Result<bool> {
 
 /// Makes a full node that is left out a light node the next time that it is opened.
 pub fn step_down(workspace: &Workspace) -> Result<()> {
+    // Our own entry (seat) leaves the invitation's list of validators, or the node would open as one again.
     let own = workspace.network().map(|network| *network.key());
     if let Some(mut invitation) = Invitation::load(&workspace.path)? {
         invitation.seats.retain(|descriptor| Some(descriptor.node) != own);

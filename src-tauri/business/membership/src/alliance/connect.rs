@@ -1,4 +1,6 @@
-//! Opens an alliance ledger's node and connects it to its peers.
+//! Opens an alliance ledger's node and connects it to its peers. A validator runs a full node, and a member a light
+//! one. A *candidate* has a validator file but is not voted in, and stays light. The invitation's *seats* are the
+//! validators with their addresses.
 
 use super::local_state::{
     FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, is_candidate, is_full_node, read_validator_file, stored_party,
@@ -60,6 +62,7 @@ pub fn open(
     let voter = vote.as_ref().map(ledger::SecretKey::public);
     let stays_light = is_candidate(local_store)?;
     if read_validator_file(folder.path())?.is_some() && !stays_light {
+        // A vote key that is noted as fresh has never voted, so it cannot contradict an earlier vote.
         let fresh_key = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
         let fresh = fresh_key.is_some() && fresh_key == voter.map(|key| json!(key.to_string()));
         Node::convert_to_full_node(folder, fresh)?;

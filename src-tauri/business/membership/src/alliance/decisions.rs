@@ -1,4 +1,6 @@
-//! Lists what awaits our firm's decision: applicants, votes on members, and proposed changes of validators.
+//! Lists what awaits our firm's decision: applicants, votes on members, and proposed changes of validators. Only an
+//! *operator*, a firm that runs a validator, votes on these, with its validators' weight; a firm decides alone on its
+//! own devices. A *standing* is what a vote makes of a member: admitted, suspended or an authority.
 
 use super::joining_types::{ApplicationsPage, DecisionKind, PendingDecision};
 use super::page::{member_subjects, party_name};
@@ -150,6 +152,7 @@ impl Governance<'_> {
         line.code = Some(code);
         line.country.clone_from(&application.country);
         line.since = Some(application.made.to_string());
+        // An invited applicant's contact field holds the proof of its ticket, which is nothing to show.
         if tickets::proof_in(&application.contact).is_none() {
             line.contact.clone_from(&application.contact);
         }
@@ -181,6 +184,7 @@ impl Governance<'_> {
         };
         let offered = application.validator();
         let offered = offered.filter(|offered| offered.party == party && !is_proposed(&offered.vote));
+        // The line then counts the votes for the offered validator, of which there are none until it is proposed.
         if let Some(offered) = offered {
             decision.add_candidate(offered.clone());
             let line = &mut decision.line;
@@ -237,6 +241,7 @@ impl Governance<'_> {
         let line = &mut decision.line;
         line.name = tally::describe_changes(self.workspace, &self.set, &changes)?;
         line.code = (!codes.is_empty()).then(|| codes.join(", "));
+        // Each change adds a validator that an applicant has offered, with the ordinary weight of 1.
         let is_as_offered = codes.len() == changes.len() && changes.iter().all(|change| change.weight == 1);
         line.offers = is_as_offered.then_some(codes);
         let approval = history.find(&proposal.id).and_then(|tracked| tracked.own_approval);
@@ -249,6 +254,7 @@ impl Governance<'_> {
         line.needed = saturating_u32(quorum_weight(&self.set));
         line.voted = proposal.vote_of(&self.workspace.party()).is_some();
         decision.proposal = Some(proposal.id);
+        // A no to a proposal is a vote on the ledger, so there is no code to decline.
         decision.codes.clear();
         Ok(decision)
     }
@@ -259,6 +265,7 @@ pub(crate) fn pending(workspace: &Workspace) -> Result<Vec<Decision>> {
     pending_among(workspace, || member_subjects(workspace))
 }
 
+/// Like [`pending`], with votes only on `members`. These are read only for an operator, since nobody else votes.
 fn pending_among(workspace: &Workspace, members: impl FnOnce() -> Result<Vec<Subject>>) -> Result<Vec<Decision>> {
     let Some(network) = workspace.network() else {
         return Ok(Vec::new());

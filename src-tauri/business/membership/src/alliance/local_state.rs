@@ -1,5 +1,6 @@
-//! Alliance settings stored in a data folder: our party, the validator file and the validators'
-//! addresses.
+//! Alliance settings stored in a data folder: our party, the validator file and the validators' addresses. A
+//! *descriptor* gives one validator's name, keys and addresses. The validator file holds this computer's own, and the
+//! `seats` of the stored invitation hold all that we know.
 
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Party;

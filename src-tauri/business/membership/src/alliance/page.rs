@@ -1,4 +1,6 @@
-//! Builds the network status page and invitations.
+//! Builds the network status page, and the invitations with which others join. Both draw on the stored invitation,
+//! whose `seats` are the validators' *descriptors*: their names, keys and addresses. A *checkpoint* is the certified
+//! header from which a new member's light node starts.
 
 use super::local_state::read_validator_file;
 use super::proposals::ProposalHistory;
@@ -122,6 +124,7 @@ fn profile_name(workspace: &Workspace, invitation: Option<&Invitation>) -> Resul
 
 /// Whether anybody may write to the network. The invitation is believed only until the ledger has been read.
 fn is_open(workspace: &Workspace, invitation: &Invitation) -> Result<bool> {
+    // A ledger founded solo is opened by its first record on the validators, so without one we have not synced.
     let is_ledger_unread =
         invitation.genesis.profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none();
     Ok((invitation.open && is_ledger_unread) || stamps::policy(workspace)?.is_some())
@@ -199,6 +202,7 @@ fn removed_offenders(
     for decoded in decoded {
         if let Payload::ValidatorsProposed(proposed) = &decoded.payload {
             // A removal is valid only for a current validator and must name the party that runs it.
+            // Weight 0 removes a validator.
             let out = proposed.changes.iter().filter(|change| change.weight == 0);
             removed.extend(out.map(|change| (change.key, change.party)));
         }
@@ -236,6 +240,7 @@ pub(super) fn member_subjects(workspace: &Workspace) -> Result<Vec<Subject>> {
     Ok(subjects)
 }
 
+/// Those who vouch for a member and are still operators; `None` if nobody has vouched.
 fn member_vouchers(state: &State, set: &ValidatorSet) -> Option<MemberVouchers> {
     let State::Member(member) = state else {
         return None;

@@ -1,5 +1,6 @@
 //! What has become of each proposed change of validators. The state keeps only open proposals, so this replays the
-//! records through the rules' own transition.
+//! records through the rules' own transition. A proposal has *lapsed* if it expired, or was superseded because another
+//! one passed first.
 
 use super::tally_types::VoteOutcome;
 use base::error::Result;
@@ -118,6 +119,7 @@ impl ProposalHistory {
     /// this record, or else superseded by the proposal that was.
     fn note(&mut self, decoded: &DecodedRecord, after: &ValidatorsState, own_party: &Party) {
         let record = &decoded.stored.record;
+        // Making a proposal counts as the proposer's vote for it.
         let (target, approves) = match &decoded.payload {
             Payload::ValidatorsProposed(body) => {
                 self.proposals.push(TrackedProposal {
@@ -161,6 +163,7 @@ impl ProposalHistory {
     }
 }
 
+/// Whether the change alters a weight. A key outside the set has weight 0.
 fn has_effect(change: &ValidatorChange, set: &ValidatorSet) -> bool {
     set.get(&change.key).map_or(0, |validator| validator.weight) != change.weight
 }

@@ -1,4 +1,6 @@
-//! Creates an alliance ledger or joins an existing one.
+//! Creates an alliance ledger or joins an existing one. The *root key* speaks for the firm, the *vote key* signs a
+//! validator's votes, and the *node key* identifies this computer to peers. A *descriptor* gives a validator's name,
+//! keys and addresses; an invitation lists them as `seats`.
 
 use super::application::{self, Offer, new_application};
 use super::local_state::{
@@ -131,6 +133,7 @@ pub fn join(
     let mut keys = unlock_folder(folder, local_store, lock)?;
     let vote = keys.get(VOTE_KEY).map(SecretKey::public);
     let fresh = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
+    // Only a key that was generated in this folder is known to be unused. Any other could vote twice at one height.
     let may_have_signed = vote.is_some_and(|vote| fresh != Some(json!(vote.to_string())));
     if may_have_signed && invitation.seats.iter().all(|descriptor| Some(descriptor.vote) == vote) {
         // No other node has its blocks, and a newly created ledger would block restoring the backup.
@@ -165,6 +168,7 @@ pub fn join(
         local_store.put(NAMESPACE, PROFILE_KEY, &json!(profile))?;
     }
     let is_newcomer = matches!(join_as, JoinAs::New(_)) && offered.is_none();
+    // A full node is a validator already, and an open network takes any new firm that offers no validator.
     let needs_no_vote = is_full || (invitation.open && is_newcomer);
     if !needs_no_vote {
         let application = first_application(join_as, offered, tickets::proof(invitation, &root));
@@ -189,6 +193,7 @@ pub fn join(
     Ok(party)
 }
 
+/// An existing firm applies for a device's mandate; a new one for admission, or as a validator if it offers one.
 fn first_application(
     join_as: JoinAs<'_>,
     offered: Option<ValidatorDescriptor>,
@@ -247,6 +252,7 @@ fn check_profile_for(profile: &Profile, invitation: &Invitation) -> Result<()> {
     compose::check_profile(profile)?;
     let rules = invitation.trusted_state()?.header().map(|header| header.rules);
     identifiers::check_new(profile, &[])?;
+    // The first rule set knows no unlisted profiles.
     if profile.is_unlisted() && rules == Some(systems::RuleSet::One.hash()) {
         Err(ErrorCode::UnlistedTooEarly.at("profile.visibility"))
     } else {

@@ -65,5 +65,6 @@ fn quorum_needs_new_validators(workspace: &Workspace, changes: &[ValidatorChange
         change.map_or(one.weight, |change| change.weight)
     };
     let remaining: u64 = set.validators().iter().map(weight).sum();
+    // A quorum is more than two thirds of the weight.
     Ok(remaining * 3 <= (remaining + new) * 2)
 }

@@ -1,4 +1,6 @@
-//! Says where the votes on members and validators stand, and which proposals have lapsed.
+//! Says where the votes on members and validators stand (their *tallies*), and which proposals have *lapsed*: they
+//! expired, or another passed first. A lapsed proposal's changes are *outstanding* until they are made or proposed
+//! again, and Home reminds its supporters of them.
 
 use super::joining_types::DecisionKind;
 use super::page::{party_name, validator_name};
@@ -53,6 +55,7 @@ pub(super) fn describe_changes(
         let name = display_name(workspace, &change.party, known_as.or(proposed_as))?;
         let name = any_language(&name);
         let is_new = set.get(&change.key).is_none();
+        // Weight 0 removes a validator. A new one's weight is shown only if it is not the ordinary 1.
         parts.push(match (change.weight, is_new) {
             (0, _) => format!("− {name}"),
             (1, true) => format!("+ {name}"),
@@ -107,6 +110,7 @@ fn member_tally(workspace: &Workspace, vote: &MemberVoted) -> Result<VoteTally> 
         Some(State::Member(member)) => member.clone(),
         _ => MemberState::default(),
     };
+    // A vote on a member never fails: it stays open until the member has the standing voted for.
     let is_open = member.standing != MemberStatus::from(vote.standing);
     let weight = weight_of(&set, |operator| member.vote_of(operator) == Some(vote.standing));
     let applied_as = applicant_name(workspace, &vote.party)?;

@@ -45,6 +45,7 @@ pub(crate) fn proof_in(contact: &str) -> Option<[u8; 64]> {
     hex::decode(contact).ok()?.try_into().ok()
 }
 
+/// Whether the applicant's proof was signed with this ticket's secret, for the applicant's own key.
 pub(crate) fn is_held_by(workspace: &Workspace, ticket: &PublicKey, applicant: &Applicant) -> bool {
     let bytes = signed_bytes(&workspace.node.network(), &applicant.key);
     proof_in(&applicant.application.contact).is_some_and(|proof| ledger::verify_zip215(ticket, &bytes, &proof))

@@ -47,6 +47,7 @@ pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
     Ok(())
 }
 
+/// Whether this computer validates blocks, and so has a say in the rules. A solo firm is its own validator.
 fn runs_validator(workspace: &Workspace) -> Result<bool> {
     if !workspace.is_alliance() {
         return Ok(true);

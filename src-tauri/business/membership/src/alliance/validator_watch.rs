@@ -1,5 +1,6 @@
 //! Follows changes of the validator set on the ledger: connects to new validators without a restart, and stops a
-//! desktop from querying removed ones.
+//! desktop from querying removed ones. The set holds only keys and weights, so each validator's name and addresses (its
+//! *descriptor*) are kept in the `seats` of the stored invitation. A change to weight 0 is a removal.
 
 use super::candidacy;
 use super::connect::{NodeOptions, add_local_validator, ensure_listening};
@@ -105,6 +106,7 @@ fn accepted_changes(workspace: &Workspace) -> Result<Vec<Vec<ValidatorChange>>> 
             break;
         }
     }
+    // Votes on the stamps' difficulty share this subject, and could follow the deciding record in its block.
     records.retain(|stored| stored.record.kind().as_str() != KindId::DifficultyVoted.text());
     let mut accepted = Vec::new();
     for (at, stored) in records.iter().enumerate() {

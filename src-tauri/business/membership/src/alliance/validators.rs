@@ -1,4 +1,5 @@
-//! The current validator set, which of its members are reachable, and whether we have caught up with them.
+//! The current validator set, which of its members are reachable, and whether we have caught up with them. Votes count
+//! by *weight*. A block needs a *quorum* of more than two thirds of it, so a third can stop the ledger.
 
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -26,6 +27,7 @@ pub fn is_synced(workspace: &Workspace) -> Result<bool> {
     };
     let height = workspace.height();
     let set = current_validators(&workspace.node)?;
+    // If we run the only validator, no other firm has blocks to wait for.
     let is_only_validator = matches!(set.validators(), [only] if only.party == workspace.party());
     Ok(is_only_validator || (peers.reporting > 0 && height >= peers.highest))
 }
@@ -153,9 +155,11 @@ pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCer
     match presence.unwrap_or(Presence::Untried) {
         // A validator that responds but lags far behind cannot vote.
         Presence::Online => is_signing || !is_behind,
+        // We have not tried to connect yet, so its signature in the latest block is all that we know.
         Presence::Untried => is_signing || (signed && !is_behind),
         // If only our own connection to it is down, it is still signing blocks.
         Presence::Offline(since) => {
+            // The block must be younger than the outage, even if its time is ahead of our clock.
             let since = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);
             let lost = workspace
                 .clock
@@ -169,6 +173,7 @@ pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCer
 /// Whether no other firm is on our ledger, however many of our own computers are.
 pub fn works_alone(workspace: &Workspace) -> Result<bool> {
     if !workspace.is_alliance() {
+        // The sample company's ledger is solo, but has other firms on it.
         return Ok(!workspace.is_sample());
     }
     let set = current_validators(&workspace.node)?;

@@ -1,4 +1,4 @@
-//! Says on a member's page which operators vouch for it.
+//! Says on a member's page which operators, the firms that run validators, vouch for it as a trader or an inspector.
 
 use super::page::party_name;
 use base::error::{ErrorCode, Result};
@@ -43,6 +43,7 @@ pub(super) fn party_vouching(workspace: &Workspace, party: &str) -> Result<Party
     })
 }
 
+/// Those who vouch for the member in this role; `None` while a light node waits for the answer.
 fn operators(workspace: &Workspace, member: &Party, role: VouchedRole) -> Result<Option<Vec<VouchingOperator>>> {
     let Some(parties) = vouchers(workspace, member, role)? else {
         return Ok(None);

@@ -1,4 +1,6 @@
-//! Invitations that admit one colleague's computer without a further step (`docs/protocol.md`, section 28).
+//! Invitations that admit one colleague's computer without a further step (`docs/protocol.md`, section 28). The file
+//! holds a secret, its *ticket*. A computer that applies with proof of it gets a *mandate*: the right to sign, for our
+//! firm, the record kinds of the colleague's role.
 
 use crate::alliance::page::current_invitation;
 use crate::alliance::tickets::{self, LIFETIME_MILLIS};
@@ -78,6 +80,7 @@ pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Resul
     let mut changes = Vec::from_iter(open(workspace)?.iter().map(|other| other.grant(other.ticket)));
     changes.extend(stored.changes(workspace, stored.ticket)?);
     if let Some(mut problem) = review::review_changes(workspace, changes)?.problems.pop() {
+        // The user has not seen the dry run's records, so the error points to none.
         problem.values.remove("record");
         return Err(problem);
     }

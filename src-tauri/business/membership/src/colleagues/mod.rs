@@ -1,4 +1,5 @@
-//! Colleagues' computers: their invitations, roles and names (decision 0089).
+//! Colleagues' computers: their invitations, roles and names (decision 0089). Each signs with its own key under a
+//! *mandate* from the firm's root key. A *role* is a set of record kinds that a mandate allows.
 
 pub mod calls;
 pub mod invitations;
@@ -31,9 +32,11 @@ fn save(workspace: &Workspace, key: &str, name: &str, role: Option<ColleagueRole
     let name = checked_text(name, MAX_LABEL_CHARS, "name")?;
     let unknown = || UserError::relayed("parties.key-unknown").at("key");
     let key: PublicKey = key.parse().map_err(|_| unknown())?;
+    // A key may have had several mandates; the newest counts.
     let mandate = firm.keys.iter().rfind(|one| one.key == key).ok_or_else(unknown)?;
     let mut changes = Vec::from_iter(clerks::rename(workspace, key, &name)?);
     if let Some(kinds) = role.map(ColleagueRole::kinds).filter(|kinds| *kinds != mandate.kinds) {
+        // Only a root key has no holder, and it cannot be limited to a role.
         let holder = mandate.holder.ok_or_else(|| UserError::relayed("parties.root-stays"))?;
         // The rules give a key another scope only after a revocation.
         let revoked = Payload::MandateRevoked(MandateRevoked {

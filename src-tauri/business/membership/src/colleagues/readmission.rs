@@ -58,6 +58,7 @@ pub fn apply_if_needed(workspace: &Workspace) -> Result<()> {
     }
     let store = &workspace.local_store;
     let proof: String = store.get_as(NAMESPACE, PROOF_KEY)?.unwrap_or_default();
+    // An application that is under way is replaced only to add a proof that it lacks.
     if application::load(store)?.is_some_and(|own| proof.is_empty() || own.application.contact == proof) {
         return Ok(());
     }

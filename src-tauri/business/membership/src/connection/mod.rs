@@ -50,6 +50,7 @@ pub(crate) fn test_connection(workspace: &Workspace) -> Result<Vec<ConnectionRes
     }))
 }
 
+/// The outcome to show. An answer under another key means that something on the way has opened the connection.
 fn failure(error: &RequestError) -> &'static str {
     match error {
         RequestError::WrongKey => "intercepted",

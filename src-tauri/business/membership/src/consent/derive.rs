@@ -1,4 +1,6 @@
-//! Puts requests for consent on Home, and indexes our own requests by the voids that they ask for.
+//! Puts requests for consent on Home. A firm that corrects a record *voids* it, which may need another firm's consent.
+//! Our own requests are indexed by the voids that they ask for, and the records of a pending or agreed request as being
+//! under correction.
 
 use super::request::Request;
 use super::types::VoidRequestStatus::{Agreed, Asked, Declined, Expired};
@@ -22,6 +24,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let is_ours = derivation.is_ours();
     let request = Request::read(derivation.pending, derivation.subject)?;
     let state = &request.state;
+    // `state.party` is the firm that is asked. A request concerns only it and the asker, and only until it is old news.
     if !(is_ours || state.party == workspace.party()) || derivation.is_past(state.until.plus_millis(NEWS_MILLIS)) {
         return Ok(());
     }
@@ -41,6 +44,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         (true, Asked) => (Waiting, "consent-awaited"),
         (true, Agreed) => (Now, "consent-given"),
         (true, Declined) => (Now, "consent-declined"),
+        // A declined request was reported as such, so its expiry is no news.
         (true, Expired) if state.stage != ConsentStage::Declined => (Watch, "consent-expired"),
         _ => return Ok(()),
     };

@@ -1,4 +1,6 @@
-//! Asks other firms to agree to a correction, and answers their requests (protocol section 44).
+//! Asks other firms to agree to a correction, and answers their requests (protocol section 44). A correction *voids*
+//! records, and a firm that would lose by a void must agree to it. A request lists the voids, each with the *figures*
+//! of a loan, financing or contract clause that it sets back (`overwritten`).
 
 pub mod calls;
 mod derive;
@@ -49,6 +51,7 @@ impl SigningHooks for Consents {
         for asked in Request::read(&workspace.pending(), request)?.asked.voids {
             let figures_match = match workspace.node.known_record(&asked.record)? {
                 Some(original) => void_with_figures(workspace, &original)?.overwritten == asked.overwritten,
+                // Without the record we cannot check figures, so we agree only if there are none.
                 None => asked.overwritten.is_empty(),
             };
             if !figures_match {
@@ -120,6 +123,7 @@ fn request_for_all(
     Ok(requests.and_then(|requests| requests.into_iter().next()))
 }
 
+/// The firms whose consent to the correction of this record is missing, with our open or declined request to each.
 fn needed(workspace: &Workspace, record: String) -> Result<Vec<NeededConsent>> {
     let mut firms = Vec::new();
     for (party, voids) in consent::missing(workspace, &Correcting { record, reason: None })? {

@@ -1,4 +1,5 @@
-//! Reads a request for consent, and what its voids would change.
+//! Reads a request for consent, in which one firm asks another to agree that some of its records become void. The page
+//! shows these records, and how contract penalties would change without them.
 
 use super::types::{PenaltyChange, VoidRequestPage, VoidRequestStatus};
 use base::convert::saturating_u32;
@@ -78,6 +79,7 @@ pub(super) fn page(workspace: &Workspace, subject: &Subject) -> Result<VoidReque
     let mut records = Vec::new();
     for void in &request.asked.voids {
         let original = workspace.node.known_record(&void.record)?;
+        // A firm can void only its own records, so any other counts as unknown.
         if let Some(original) = original.filter(|original| *original.party() == request.asker) {
             let payload = Payload::parse(original.kind(), original.body_json())?;
             let entry = timeline::unconfirmed_entry(workspace, &original, payload)?;
@@ -98,6 +100,7 @@ pub(super) fn page(workspace: &Workspace, subject: &Subject) -> Result<VoidReque
         unknown: saturating_u32((request.asked.voids.len() - records.len()) as u64),
         records,
         penalties: match status {
+            // The contracts already reflect the voids.
             VoidRequestStatus::Corrected => Vec::new(),
             _ => penalty_changes(workspace, &originals)?,
         },
@@ -131,6 +134,7 @@ fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<Pe
         time,
         alliance,
     };
+    // What has accrued under a clause and is not met yet, as a share of the contract's value.
     let unmet = |contract: &ContractState, term: &Term| {
         Bps(clause_outcome(term, contract, time).share.0.saturating_sub(term.met.0))
     };

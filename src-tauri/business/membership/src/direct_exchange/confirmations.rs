@@ -1,4 +1,5 @@
-//! Builds the confirmations of records that others entered on our behalf.
+//! Builds the confirmations of records that another firm entered on our behalf, naming us either as a member or as one
+//! of its partners.
 
 use base::error::Result;
 use ledger::Hash;
@@ -25,6 +26,7 @@ fn confirmation_payload(record: Hash, awaited: AwaitedConfirmation) -> Payload {
     };
     let is_shipment = about.is_a(SubjectType::Shipment);
     let is_order = about.is_a(SubjectType::Order);
+    // An order's confirmation must name a partner. Whatever fits neither it nor a shipment's is confirmed as goods.
     match partner {
         partner if is_shipment => Payload::ShipmentConfirmed(logistics::records::Confirmed {
             shipment: about,

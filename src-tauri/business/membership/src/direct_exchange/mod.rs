@@ -1,4 +1,7 @@
-//! Direct exchange between desktops: contacts, pending records, bilateral agreement and conflict resolution.
+//! Lets two firms' desktops exchange records before the validators have confirmed them, and builds the page that shows
+//! this. A *contact* is another firm's desktop, added from its *card* of keys and addresses. A record is *shared* once
+//! both firms hold it, and *agreed* once both also hold its acceptance. If our record and a peer's cannot both be
+//! confirmed, they *conflict*, and the user chooses.
 
 pub mod calls;
 mod confirmations;
@@ -113,6 +116,7 @@ pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<()> {
         return Err(ErrorCode::DeskOwnCard.at("card"));
     }
     let known = contact_cards(workspace)?;
+    // A known contact's card can be replaced even when the list is full.
     if known.len() >= MAX_CONTACTS && known.iter().all(|one| one.node != card.node) {
         return Err(ErrorCode::DeskTooMany.with("expected", MAX_CONTACTS));
     }
@@ -214,6 +218,7 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
             .cmp(any_language(&other.name))
             .then(one.node.cmp(&other.node))
     });
+    // A large record is signed in parts, which get no lines of their own.
     let whole_records = context
         .outbox
         .iter()
@@ -222,6 +227,7 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
     let own: Vec<Hash> = whole_records.clone().filter(is_own).map(Record::id).collect();
     let shown: BTreeSet<&Hash> = page_of(&own, pages.map(|pages| pages.waiting)).iter().collect();
     let rejected = workspace.node.rejected_records()?;
+    // Only our own records are paged, since those of peers may need an answer.
     let waiting = whole_records
         .filter(|record| !is_own(record) || shown.contains(&record.id()))
         .map(|record| context.pending_line(record));
@@ -328,6 +334,7 @@ impl<'a> PageContext<'a> {
         if !is_acceptance(payload) {
             return Ok(false);
         }
+        // The other firm wrote the acceptance, so it holds both records, and we have received it.
         if *answer.party() != self.own_party {
             return Ok(true);
         }
@@ -453,6 +460,7 @@ impl<'a> PageContext<'a> {
             .iter()
             .map(|line| topic(&line.record))
             .collect::<Result<BTreeSet<_>>>()?;
+        // The subjects that the rejected records would have created.
         let uncreated: BTreeSet<Subject> = rejected
             .iter()
             .map(|line| &line.record)

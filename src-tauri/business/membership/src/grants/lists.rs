@@ -65,6 +65,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         if shared.status != GrantStatus::InForce {
             continue;
         }
+        // A grant of a credit file shares only its score.
         let is_score = shared.row.is_a(SubjectType::Credit);
         let code = if is_score { "score-shared" } else { "subject-shared" };
         let mut announcement = entry_with_party(code, &shared.row, Some(shared.grant.given), shared.other);
@@ -108,6 +109,7 @@ pub fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox: &[Rec
         grants.extend(grants_in(workspace, &pair, outbox)?);
     }
     grants.retain(|(grant, _)| grant.subject == *subject);
+    // An ended grant is shown only to tell its reader why the subject is no longer updated.
     if is_party || outlasts_grants(workspace, subject, &grants)? {
         grants.retain(|(_, status)| *status != GrantStatus::Ended);
     }
@@ -173,6 +175,7 @@ fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result
         .map(|grant| (grant.subject.clone(), grant))
         .collect();
     records.extend(timeline::pending_records(workspace, outbox, pair)?);
+    // A grant that the confirmed records alone show differently has a change waiting in the outbox.
     let with_status = |grant: GrantView| {
         let has_ended = grant.ended.is_some();
         let is_confirmed = confirmed.get(&grant.subject) == Some(&grant);
@@ -187,7 +190,7 @@ fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result
     Ok(fold(&records).into_iter().map(with_status).collect())
 }
 
-/// Sorts grants and adds names.
+/// Adds names, and sorts: ended grants last, and otherwise the latest change first.
 fn into_lines(workspace: &Workspace, mut grants: Vec<(GrantView, GrantStatus)>) -> Result<Vec<GrantLine>> {
     let changed = |grant: &GrantView| grant.ended.clone().unwrap_or_else(|| grant.given.clone());
     grants.sort_by_cached_key(|(grant, status)| (*status == GrantStatus::Ended, std::cmp::Reverse(changed(grant))));
@@ -195,6 +198,7 @@ fn into_lines(workspace: &Workspace, mut grants: Vec<(GrantView, GrantStatus)>) 
     lines.map(|(grant, status)| line(workspace, grant, status)).collect()
 }
 
+/// A grant to us counts as in force only while the validators do serve us its subject. A *sink* is a credit file.
 fn line(workspace: &Workspace, grant: GrantView, mut status: GrantStatus) -> Result<GrantLine> {
     let subject = &grant.subject;
     let is_ours = grant.owner == workspace.party().to_string();

@@ -43,6 +43,7 @@ impl SigningHooks for Grants {
         let Payload::GrantGiven(grant) = payload else {
             return Ok(None);
         };
+        // A subject that an earlier record of the same signing writes may have no state yet to name its parties.
         let is_new = earlier.iter().any(|record| record.subjects().contains(&grant.subject));
         let may_grant = is_new || parties_to(workspace, &grant.subject)?.contains(&workspace.party());
         Ok((!may_grant).then(|| ErrorCode::GrantNotAParty.at("subject").with("value", &grant.subject)))

@@ -46,6 +46,7 @@ fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static s
     let (topic, named, owner) = match view {
         View::Order(order) => (ORDER_TOPIC, vec![&order.buyer, &order.seller], None),
         View::Shipment(shipment) => {
+            // Its two ends, its forwarder, and whoever holds, has held or is offered the goods.
             let mut named = vec![&shipment.consignor, &shipment.consignee, &shipment.holder];
             named.extend(shipment.plan.iter().flat_map(|plan| &plan.forwarder));
             named.extend(shipment.offer.iter().map(|offer| &offer.to));
@@ -56,6 +57,7 @@ fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static s
     };
     let mut parties = BTreeSet::from_iter(owner);
     for who in named {
+        // Only members have mailboxes, so a partner that is not linked to one is left out.
         if let PartyRef::Party(party) = names::resolve(workspace, who)? {
             parties.insert(party);
         }
@@ -109,6 +111,7 @@ pub fn conversation(workspace: &Workspace, subject: &Subject, view: &View) -> Re
     let mut known = parties.clone();
     known.extend(messages.iter().filter(|one| one.mail.from == us).map(|one| one.other));
     messages.retain(|message| known.contains(&message.other));
+    // A colleague's mandate decides which topics its computer reads.
     if known.is_empty() || !device::may_read(workspace, scope_of(topic))? {
         return Ok(None);
     }

@@ -1,4 +1,6 @@
-//! Connects a workspace to the validators' mailboxes, reports how they serve it, and sets a validator's quota.
+//! Connects a workspace to the validators' mailboxes, reports how they serve it, and sets a validator's quota. A
+//! *mailbox* holds encrypted mail, such as the values of private fields, until its recipient collects it. The *quota*
+//! limits what one firm may store there.
 
 pub mod calls;
 pub mod messages;
@@ -36,6 +38,7 @@ fn problem(code: &str, validator: &str) -> UserError {
     let known = [ErrorCode::MailboxQuota, ErrorCode::MailboxNotAMember];
     let code = match known.into_iter().find(|known| known.as_str() == code) {
         Some(known) => known,
+        // The validator runs a version that has no mailbox.
         None if code == "net.unknown-path" => ErrorCode::MailboxOutdated,
         None => ErrorCode::MailboxUnavailable,
     };

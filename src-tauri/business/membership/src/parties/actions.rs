@@ -1,4 +1,5 @@
-//! The available actions on parties and partners.
+//! The available actions on parties and partners, each with the reason, if any, for which the viewer cannot take it. A
+//! *partner* is a firm's own entry for another firm. Only that owner may merge it, or link it, once, to a member.
 
 use systems::KindId;
 use workspace::hooks::system::{AvailableAction, Viewer};

@@ -32,6 +32,7 @@ pub struct SimilarPartner {
     pub same_identifier: bool,
 }
 
+/// An identifier's key in [`KNOWN_AS`], however it is spelled. The `#` keeps it apart from the keys of names.
 pub fn identifier_key(value: &str) -> String {
     format!("#{}", spelling_key(value))
 }
@@ -72,6 +73,7 @@ pub fn find(model: ReadModel<'_>, name: &LocalText, identifiers: &[String]) -> R
     let mut found = BTreeMap::new();
     for name in name.texts().map(FirmName::new) {
         for key in name.search_keys() {
+            // A shared key only finds candidates; the whole names decide.
             let mut rows = model.related(KNOWN_AS.name, &key, 0, u32::MAX)?.rows;
             rows.retain(|row| {
                 row.data

@@ -1,4 +1,5 @@
-//! Home page entries for keys that expire or run out, and for open recovery kit tasks.
+//! Home's entries about the firm's keys. A *mandate* lets a key sign for the firm, and may expire. The *recovery kit*
+//! is a printed secret that replaces a lost root key: it must exist and be tested, and its file must be deleted.
 
 use super::types::KeyAuthority;
 use super::{invited, kit, mandates};
@@ -19,6 +20,7 @@ pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> R
         return Ok(());
     };
     let warning_millis = i64::from(mandates::EXPIRY_WARNING_DAYS) * DAY_MILLIS;
+    // It ran out within the warning period, and nobody has dealt with it by revoking or renewing it.
     let has_just_expired = |mandate: &&Mandate| {
         let ended = mandate
             .until

@@ -9,7 +9,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::records::compose::profile_error;
 
-/// Why a well-formed identifier cannot be entered.
+/// Why a well-formed identifier cannot be entered: an EORI (customs) number has the wrong country. `None` if it can.
 pub fn refusal(identifier: &Identifier) -> Option<ErrorCode> {
     (identifier.scheme == IdentifierScheme::Eori && !is_eori(&identifier.value)).then_some(ErrorCode::EoriCountry)
 }

@@ -1,4 +1,7 @@
-//! Creates and tests the printed recovery kit, and deletes its file.
+//! Creates and tests the printed recovery kit, and deletes its file. A *kit* is a key that can replace the firm's root
+//! key; its secret exists only as a *phrase* of 24 words on the recovery *sheet*. It is created, tested by typing the
+//! phrase, and then registered (*named*) on the ledger. The *escrow* holds the keys that a restore needs and cannot
+//! make anew, sealed to a kit.
 
 use super::mandates::{self, fingerprint, require_root};
 use super::types::{CreatedKit, KeysPage, KitLine, KitTestResult};
@@ -126,6 +129,7 @@ pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language
     let path = output_path(workspace, to, &key)?;
     let now = workspace.clock.now().to_string();
     let page = recovery_sheet::render(workspace, &seed, &key, language)?;
+    // The new kit supersedes any that was never registered.
     prune_escrow(workspace, &[state.kit_key().copied()])?;
     write_new_file(&path, page.as_bytes())?;
     let info = KitInfo {
@@ -166,6 +170,7 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
     info.tried = Some(workspace.clock.now().to_string());
     save(workspace, &key, &info)?;
     workspace.local_store.admit_kit(&key)?;
+    // The existing daily backups lack what was just sealed to this kit.
     if escrow::seal_to(workspace, &key)? && daily::has_written(workspace) {
         daily::ask_for_backup(workspace)?;
     }

@@ -1,4 +1,6 @@
-//! A firm's keys: their mandates and expiry, the key this installation signs with, and the next root key.
+//! A firm's keys: their mandates and expiry, the key this installation signs with, and the next root key. A *mandate*
+//! lets a key sign certain record kinds for the firm. Its *holder* is a clerk, a device or the recovery kit; the *root
+//! key*, which may sign everything, has no holder.
 
 use super::types::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
 use super::{invited, kit};
@@ -108,6 +110,7 @@ impl KeyHistory {
     }
 
     fn is_suspect(&self, mandate: &Mandate) -> bool {
+        // A suspect record from before the mandate began belongs to an earlier mandate of the same key.
         let matches_mandate = |(key, height): &(PublicKey, u64)| *key == mandate.key && mandate.from <= *height;
         mandate.revoked.is_none() && self.suspect.iter().any(matches_mandate)
     }
@@ -160,6 +163,7 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
     };
     let root = state.as_ref().and_then(PartyState::root_key);
     let is_root = |mandate: &&Mandate| mandate.holder.is_none() && root == Some(&mandate.key);
+    // The kit and the current root key have their own places on the page.
     let listed = |mandate: &&Mandate| mandate.holder != Some(Holder::Kit) && !is_root(mandate);
     let kits = kit::load_all(workspace)?;
     Ok(KeysPage {

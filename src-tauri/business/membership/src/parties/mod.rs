@@ -1,4 +1,5 @@
-//! Party use cases: profiles, partners, keys and the printed recovery kit.
+//! Profiles, partners, keys and the printed recovery kit. A *party* is a firm on the ledger, and a *partner* is our own
+//! entry for a customer or supplier. An *unlisted* profile is sealed: the ledger holds only its hash.
 
 mod actions;
 pub mod calls;

@@ -41,7 +41,7 @@ pub fn roles_of(workspace: &Workspace, firm: &Subject) -> Result<Vec<Role>> {
     })
 }
 
-/// The rules cannot see a sealed number, so its uniqueness is checked here.
+/// Refuses a number that one of our partners has in the same series. The rules cannot, since the number is sealed.
 pub(super) fn require_free(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
     let query = RowQuery {
         type_filter: vec![SubjectType::Partner],

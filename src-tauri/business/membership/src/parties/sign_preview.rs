@@ -43,6 +43,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     }])
 }
 
+/// A VAT number that fails an unofficial check digit may still be right, so it gets only a warning.
 fn vat_warnings(payload: &Payload) -> impl Iterator<Item = SigningEffect> {
     let identifiers = profile_of(payload).into_iter().flat_map(|profile| &profile.identifiers);
     let doubtful = identifiers.filter(|identifier| vat::is_doubtful(identifier));
@@ -52,6 +53,7 @@ fn vat_warnings(payload: &Payload) -> impl Iterator<Item = SigningEffect> {
 /// Says who will read a profile.
 fn profile_effects(payload: &Payload) -> Vec<SigningEffect> {
     let visibility = profile_of(payload).and_then(|profile| profile.visibility);
+    // A payload without a partner changes our own firm's profile.
     let code = match (payload.partner(), visibility) {
         (Some(_), Some(Visibility::Unlisted)) => "consequence.partner-sealed",
         (None, Some(Visibility::Unlisted)) => "consequence.unlisted",

@@ -1,4 +1,5 @@
-//! Lets an erasure outlast the restore of an older backup.
+//! Lets an erasure outlast the restore of an older backup, which would bring the person's data back. Each signed
+//! request to erase is also written beside the backups, and is carried out again if the restored data lacks it.
 
 use super::destroy::{self, REQUESTS_NAMESPACE};
 use super::statements::{Request, Signed};

@@ -1,4 +1,6 @@
-//! Carries out requests to erase: saves each, destroys its fields on this device, passes it on and signs a receipt.
+//! Carries out requests to erase a person: saves each, destroys its fields on this device, passes it on and signs a
+//! receipt. The ledger holds only the hash of a private field, so destroying its *opening*, the value with its salt,
+//! erases it. Another firm's request does not reach our business documents: those are *retained*.
 
 use super::mentions::PersonalValues;
 use super::statements::{Receipt, Request, Signed};
@@ -120,6 +122,7 @@ pub(super) fn personal_values(
             }
         }
     }
+    // A listed partner's details are in its records, and not in private fields.
     if !is_contact {
         for (_, payload) in profiles::confirmed_versions(&workspace.node, subject)? {
             values.add(&json!(profile_of(&payload)));
@@ -195,6 +198,7 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
     }
     warn_on_error("withdraw the mail of redacted values", firm_data::catch_up(workspace));
     warn_on_error("note erasures for the backups", backups::note_requests(workspace));
+    // A receipt says that the values are gone, so their traces are removed before it is signed.
     store.scrub()?;
     workspace::read_model::remove_erased(workspace)?;
     warn_on_error("replace the copies of erased data", daily::forget_erased(workspace));
@@ -272,6 +276,7 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
     }
     // A row that is being written may still show the name.
     workspace.node.wait_for_views();
+    // A consumer's order has no profile whose name could be shown.
     if !request.subject.is_a(SubjectType::Order) {
         profiles::refresh_names(workspace, &BTreeSet::from([request.subject.clone()]), &[])?;
     }
@@ -286,6 +291,7 @@ fn acknowledge(workspace: &Workspace, unfinished: Unfinished, retained: u32) -> 
         is_new,
     } = unfinished;
     let us = workspace.party();
+    // Mail to our own firm reaches our other devices.
     let to: Vec<Party> = holders.iter().copied().chain(is_new.then_some(us)).collect();
     if let Some(network) = workspace.network().filter(|_| !to.is_empty()) {
         network.send_mail(&to, TOPIC, json!(request))?;

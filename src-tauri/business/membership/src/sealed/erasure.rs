@@ -1,4 +1,7 @@
-//! Finds what erasing a person destroys, shows it, and starts the erasure.
+//! Finds what erasing a person destroys, shows it, and starts the erasure. The person is a partner as a whole
+//! (`contact` is `None`), or a contact person of a partner or of our firm. Their fields are destroyed in every
+//! *version* of the profile. A *mention* is another private field or document that names them, and is destroyed only if
+//! the user chooses it.
 
 use super::mentions::PersonalValues;
 use super::statements::{MAX_FIELDS, Request, Signed};
@@ -93,6 +96,7 @@ fn find_person(
     if subject.owner() != Some(workspace.party()) || !names_a_person {
         return Err(ErrorCode::ErasureNoPerson.at("subject").with("value", subject));
     }
+    // Names match however they are spelled. One that has no spelling key must match exactly.
     let key = |name: &str| {
         Some(spelling_key(name))
             .filter(|key| !key.is_empty())
@@ -136,6 +140,7 @@ fn find_person(
         return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
     }
     if contact.is_none() {
+        // Other systems hold private fields about the partner too.
         for system in workspace.systems.storage {
             let held = system.personal_fields(workspace, subject)?.into_iter();
             fields.extend(held.map(|(record, name)| FieldId {
@@ -190,6 +195,7 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
         mentions.push(Mention {
             row: about.map(|about| names::row(workspace, &about)).transpose()?,
             text: text.chars().take(MAX_EXCERPT_CHARS).collect(),
+            // Other readers erase contact persons and plain texts, but keep business documents.
             retained: record.is_some() && !field.name.starts_with(CONTACT_PREFIX) && !destroy::is_text(&opening),
             readers: party_names(workspace, holders.into_iter().chain(readers).collect::<BTreeSet<_>>())?,
             field,
@@ -204,6 +210,7 @@ pub fn backups_here(workspace: &Workspace) -> Result<u32> {
     match list_folder(&own) {
         Err(error) if error.code == ErrorCode::FileNotFound => Ok(0),
         listed => {
+            // Neither the folder of requests to erase nor the automatic backups count.
             let all = listed?.into_iter().filter(|(name, _)| name != erasures::FOLDER).count();
             Ok(saturating_u32(
                 all.saturating_sub(rotation::made_unasked(&own)?.len()) as u64
@@ -212,6 +219,7 @@ pub fn backups_here(workspace: &Workspace) -> Result<u32> {
     }
 }
 
+/// The numbers of the business that still needs the address of the partner or its merged duplicates, by kind.
 fn unfinished_business(workspace: &Workspace, partner: &Subject) -> Result<BTreeMap<String, Vec<String>>> {
     let mut found = BTreeSet::new();
     for alias in parties::with_duplicates(workspace, vec![partner.clone()])? {
@@ -307,6 +315,7 @@ pub(crate) fn erase(
         .cloned()
         .chain(BTreeSet::from_iter(chosen))
         .collect();
+    // Signing and archiving may be refused, so both come before anything is destroyed.
     let requests = sign_requests(workspace, &person.subject, contact.is_some(), &fields)?;
     if contact.is_none() {
         signed_from_receipts(submit_with_timeout(workspace, archiving_record(workspace, &person)?)?)?;
@@ -336,6 +345,7 @@ fn sign_requests(
             time: workspace.clock.now(),
         };
         let request = Signed::new(workspace, request)?;
+        // Others would ignore a request that this key's mandate does not cover.
         if request.verify(workspace)? != Some(true) {
             return Err(UserError::relayed("shared.mandate"));
         }

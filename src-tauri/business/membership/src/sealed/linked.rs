@@ -1,5 +1,6 @@
-//! Shows a linked partner what the waybills of its shipments say: shipper, consignee and the transport numbers. On a
-//! shipment with a forwarder, all firms get each other's freight numbers and free time.
+//! Mails other firms the private fields of a shipment that they need, as *openings*: values with their salts. A member
+//! to which we have *linked* the consignor or consignee gets what the waybills say: shipper, consignee and the
+//! transport numbers. On a shipment with a forwarder, all firms get each other's freight numbers and free time.
 
 use super::sharing;
 use base::error::Result;
@@ -42,6 +43,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
                 numbers.entry(reader).or_default().extend(openings);
             }
         }
+        // Only the shipment's owner shares the waybill's details.
         if shipment.owner() != Some(workspace.party()) {
             continue;
         }
@@ -68,6 +70,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     let size = |opening: &Opening| json!(opening).to_string().len();
     for (reader, mut openings) in numbers {
         openings.retain(|opening| size(opening) <= MAX_MAIL_BYTES);
+        // Dividing by the largest opening keeps every mail within the limit.
         let largest = openings.iter().map(size).max().unwrap_or(1);
         for part in openings.chunks(MAX_MAIL_BYTES / largest) {
             network.send_mail(&[reader], TOPIC, json!(part))?;

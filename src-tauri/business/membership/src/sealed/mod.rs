@@ -96,6 +96,7 @@ fn scan_ledger(workspace: &Workspace, progress: &mut Progress) -> Result<()> {
         }
     };
     let us = workspace.party();
+    // The scan matches text: our party's id, or the start of a record kind of `parties`.
     let (records, next) = workspace.node.scan_records(cursor, &[&us.to_string(), "\"parties."])?;
     let mut changed = BTreeSet::new();
     for subject in records.iter().filter_map(profiles::sealed_subject) {

@@ -1,4 +1,5 @@
-//! Sends and collects the receipts of erasures, and lists who has returned one and who has not.
+//! Sends and collects the receipts of erasures, and lists who has returned one and who has not. A *receipt* is a
+//! device's signed statement that it has carried out a request to erase a person, and to whom it has passed that on.
 
 use super::destroy;
 use super::statements::{Receipt, Signed};

@@ -1,4 +1,6 @@
-//! Sends the openings of sealed profiles to the firms that need them, and stores those that other firms send us.
+//! Sends sealed profiles to the firms that need them, and stores those that other firms send us. The ledger holds only
+//! hashes of such a profile and of each contact person; an *opening* is the value with its salt. An *introduction* says
+//! that a record makes a firm need a profile, as a carrier needs the consignee's.
 
 use super::destroy::{self, OwnedFields};
 use super::types::FieldId;
@@ -61,6 +63,7 @@ fn load_readers(workspace: &Workspace, subject: &Subject) -> Result<Readers> {
 
 /// The firms to which this device has sent a field of this name of any version of a profile.
 pub(super) fn recipients(workspace: &Workspace, subject: &Subject, name: &str) -> Result<BTreeSet<Party>> {
+    // Every reader gets the profile itself, but only some get the contact persons.
     let was_sent = |reader: &Reader| {
         reader
             .sent
@@ -92,6 +95,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
                 .or_default()
                 .push(introduction);
         }
+        // A new version introduces nobody, but is due to the earlier readers.
         if let Some(subject) = profiles::sealed_subject(record) {
             needs.entry(subject.clone()).or_default();
         }
@@ -140,6 +144,7 @@ pub(super) fn send_all(
 fn mark_as_sent(workspace: &Workspace, record: &Record, readers: &mut Readers) -> Result<Vec<(Opening, Vec<Party>)>> {
     let id = record.id();
     let is_ours = *record.party() == workspace.party();
+    // A reader was sent nothing yet, or our own profile or its need of the contact persons has changed since.
     let is_due = |reader: &Reader| reader.sent.is_none_or(|sent| is_ours && sent != (id, reader.contacts));
     let mut due = Vec::new();
     for opening in profiles::held_openings(workspace, record)? {
@@ -191,6 +196,7 @@ pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BT
     }
     workspace.request_subjects(wanted.into_iter().collect())?;
     profiles::refresh_names(workspace, &changed, &[])?;
+    // Besides our screens, the firms to which we have introduced these profiles may be waiting for them.
     if !changed.is_empty() {
         workspace.listeners.emit_session_changed();
     }

@@ -87,6 +87,7 @@ impl Statement for Receipt {
     }
 
     fn allows(&self, state: &PartyState, key: &PublicKey) -> bool {
+        // Any key of the firm may sign until it is revoked, except the recovery kit, which is no device.
         let holds = |mandate: &Mandate| mandate.revoked.is_none_or(|revoked| self.height <= revoked);
         let mut mandates = state.keys.iter().filter(|mandate| mandate.holder != Some(Holder::Kit));
         mandates.any(|mandate| mandate.key == *key && holds(mandate))

@@ -73,6 +73,7 @@ fn send(workspace: &Workspace, network: &Network, record: &Record, readers: &BTr
     }
     let key = record.id().to_string();
     let mut sent = parties_in(workspace, SENT_NAMESPACE, &key)?;
+    // A record's author has its texts already.
     let due = readers.difference(&sent).filter(|reader| *reader != record.party());
     let due: Vec<Party> = due.copied().collect();
     if !due.is_empty()
