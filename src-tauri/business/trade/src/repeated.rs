@@ -73,6 +73,7 @@ impl Work {
     }
 }
 
+/// Whether our firm has signed a record lately. Outside an alliance, a shared ledger, nothing is compared.
 fn is_recent(derivation: &Derivation<'_>, record: &Record) -> bool {
     derivation.workspace.is_alliance()
         && *record.party() == derivation.workspace.party()
@@ -118,6 +119,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> 
     for decoded in records {
         let record = &decoded.stored.record;
         match &decoded.payload {
+            // Cancelling a duplicate ends its warning. Orders of a web shop are not compared.
             Payload::OrderEntered(order)
                 if is_open_order && !is_shop(&names::subject_of(&order.buyer)) && is_recent(derivation, record) =>
             {

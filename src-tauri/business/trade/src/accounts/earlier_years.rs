@@ -36,6 +36,7 @@ impl Changes {
             for entry in rows.sales {
                 *self.sales.entry((entry.sales.month, entry.currency)).or_default() += sign * entry.sales.net;
             }
+            // What is only ordered is no part of a firm's balance.
             for entry in rows.money.into_iter().filter(|entry| entry.account != UNINVOICED) {
                 let Some(amount) = entry.amount else { continue };
                 let firm = names::subject_of(&names::resolve(workspace, &firm_of(&entry.party)?)?);
@@ -94,6 +95,7 @@ pub fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
         }
     }
     for ((firm, currency), years) in changes.balances {
+        // A balance is carried forward, so a year's closing balance includes the changes of all years before it.
         let mut closing = 0;
         for (year, change) in years {
             closing += change;

@@ -18,7 +18,7 @@ use workspace::query::names;
 use workspace::{device, read_model};
 
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    // A warehouse's computer is not meant to know the amounts.
+    // These entries report missing or wrong amounts, which a warehouse's computer is not meant to know.
     if device::may_read(workspace, PRICES_SCOPE)? {
         for invoice in OVERDUE_UNREAD.subjects(workspace, "")? {
             let row = names::row(workspace, &invoice)?;
@@ -40,6 +40,7 @@ fn warn_of_overdrawn_accounts(workspace: &Workspace, account: &str, home: &mut H
         let customer = names::subject_of(&names::resolve(workspace, &firm_of(&total.party)?)?);
         *sums.entry((customer, total.currency)).or_default() += total.amount;
     }
+    // Money on account is booked as negative, so a positive sum is overdrawn.
     for ((customer, currency), amount) in sums.into_iter().filter(|(_, amount)| *amount > 0) {
         let mut entry = home_entry("money-used-twice", Some(names::row(workspace, &customer)?), None, &[]);
         entry

@@ -1,5 +1,6 @@
 //! Reviews changes to the money on a supplier's account. A payment is corrected by its id and not by a void, because
-//! the supplier may have confirmed its record.
+//! the supplier may have confirmed its record. One payment has a line on each *item* that it pays: a supplier's
+//! invoice, a purchase (as a deposit) or the supplier's account.
 
 use super::earlier_years;
 use crate::billing::payment;
@@ -130,6 +131,7 @@ impl PaymentPlan {
             return Err(ErrorCode::BillingAmount.at("amount"));
         }
         for (item, currency) in &self.changed {
+            // Only a correction takes money back, so only it can leave a later refund without cover.
             if self.is_correction {
                 require_covered(self.correction.after(), item, currency)?;
             }
@@ -150,6 +152,7 @@ impl PaymentPlan {
 
 /// A payment is one movement at the bank, so the void of one of its records takes all its parts along.
 pub fn take_along(correction: &mut Plan, original: &Step) -> Result<()> {
+    // Only the record that the user has chosen takes the others along, and not if a replacement follows.
     if correction.target != Some(original.record.id()) || correction.is_replaced {
         return Ok(());
     }
@@ -183,6 +186,7 @@ fn cover(workspace: &Workspace, item: &str, currency: &str) -> Result<i64> {
         return Ok(0);
     };
     Ok(match &found.invoice {
+        // A negative total is a credit in our favour, which can be refunded although nothing was paid.
         Some(invoice) => invoice.paid + invoice.deposit - invoice.total.min(0),
         None => {
             let advances = found.advances.iter().filter(|advance| advance.currency == currency);
@@ -207,6 +211,7 @@ fn outcome(workspace: &Workspace, found: &payables::Item, currency: &str) -> Res
         Some(0) => ("consequence.account-settled", 0),
         Some(open @ 1..) => ("consequence.supplier-open", open),
         Some(open) => ("consequence.supplier-overpaid", -open),
+        // No invoice: a purchase has a number, and the supplier's account has none.
         None if number.is_some() => ("consequence.account-deposit", found.free_in(currency)),
         None => ("consequence.supplier-held", found.free_in(currency)),
     };
@@ -259,7 +264,8 @@ pub(crate) fn review_refund(
     let usual = found.payable_item().map(|item| item.currency);
     let no_currency = || ErrorCode::SalesCurrency.at("currency").with("value", "");
     let currency = input.currency.clone().or(usual).ok_or_else(no_currency)?;
-    // A refund may come before its credit note.
+    // A refund may come before its credit note, so all that was paid on an invoice can be refunded. So can what only
+    // the supplier has booked as refunded, which is deducted already but still to be recorded by us.
     let invoice = found.invoice.as_ref().filter(|invoice| invoice.currency == currency);
     let most = invoice.map_or(0, |invoice| invoice.paid).max(found.free_in(&currency)) + found.unrecorded_refunds;
     let mut sources = vec![(input.about.clone(), most)];

@@ -32,9 +32,11 @@ fn is_like_iban(number: &str) -> bool {
     match number.as_bytes() {
         [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] => true,
         short if short.len() < MIN_MISTYPED_IBAN => false,
+        // Three letters: an offshore account, unless it is an IBAN with a stray letter after or before its country.
         [b'A'..=b'Z', b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9' | b'-', ..] => {
             has_country || Iban::parse(&number[1..]).is_ok()
         }
+        // A letter in either of the first two places suggests a mistyped country code.
         long => long.iter().take(2).any(u8::is_ascii_alphabetic),
     }
 }
@@ -82,6 +84,7 @@ pub(crate) fn review_account(
     let (withdrawn, kept): (Vec<_>, Vec<_>) = bank_accounts(workspace)?
         .into_iter()
         .partition(|own| Some(own.id.as_str()) == withdraws);
+    // The account to withdraw is not in use, or there is nothing to add or withdraw.
     if withdrawn.is_empty() && (withdraws.is_some() || account.is_none()) {
         return Err(ErrorCode::BillingAccountUnknown.at("withdraws"));
     }

@@ -1,4 +1,7 @@
-//! Reads what an invoice or credit note bills by order and by shipment, whichever version has written it.
+//! Reads what an invoice or credit note bills, by order and by shipment. A document has one *part* for each of its
+//! orders, which may name the shipments that carry its goods. A simple document stores only *plain lines* (product,
+//! quantity, price), from which its part is rebuilt. The *adjustment* is an amount beside goods and freight, such as a
+//! penalty.
 
 use super::types::{Billed, BilledLine, BilledPart, BilledShipment, MAX_BILLED};
 use crate::pricing::unit_price::UnitPrice;
@@ -107,6 +110,8 @@ impl BilledPart {
         }
     }
 
+    /// A shipment's share of the amounts; all of them if the part does not name it. The shares are calculated in order,
+    /// because each takes the rounding of those before it into account.
     fn calculation_in(&self, shipment: &Subject) -> Result<Calculation> {
         let mut shares: Vec<Calculation> = Vec::new();
         for share in &self.shipments {
@@ -145,6 +150,7 @@ impl Billed {
         let whole = Calculation::joined(parts.iter().map(|part| &part.calculation))?;
         let prices = whole.to_prices();
         let products = whole.by_product();
+        // Plain lines have one price for each product. Where that is not the agreed one, they show the average.
         let is_plain = whole.is_plain() && products.len() == whole.lines.len();
         let lines = products
             .into_iter()

@@ -85,6 +85,7 @@ pub(crate) struct Entry {
 /// The three entries of a payment, deposit or refund: the money, its exchange difference and the bank charges.
 /// `kind` applies to an ordinary receipt.
 pub(crate) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
+    // A payment that the bank took back (`returned`) has two lines: the receipt, and its negative reversal.
     let is_outgoing = line.amount < 0;
     let is_returned = line.transfer.returned.is_some();
     let kind = if line.transfer.moved == Some(true) {
@@ -100,11 +101,13 @@ pub(crate) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
     } else {
         kind
     };
+    // A reversal also takes the bank charges back.
     let charge = if matches!(kind, EntryKind::Reversal) {
         kind
     } else {
         EntryKind::BankCharge
     };
+    // The amount includes the exchange difference, which is no money and so gets its own entry.
     let difference = line.transfer.difference.unwrap_or_default();
     [
         kind.entry(&line.record, &line.transfer.day, difference - line.amount),

@@ -76,6 +76,8 @@ impl OpeningInvoice {
             payment_period: None,
         };
         let mut changes = vec![(Payload::Invoiced(record), fields)];
+        // The ledger holds an old credit note as an invoice with a negative total. Nobody owes us anything on it, so it
+        // is settled at once.
         if self.paid > 0 || self.total < 0 {
             let day = self.paid_on.map_or(self.day, |paid_on| paid_on.max(self.day));
             let confirmed = PaymentConfirmed {

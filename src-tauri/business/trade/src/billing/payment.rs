@@ -1,4 +1,6 @@
-//! Records deposits, payments and refunds, each with its amount, day, bank charges and reference.
+//! Records deposits, payments and refunds, each with its amount, day, bank charges and reference. Throughout, `gross`
+//! is the money plus the bank charges, since both count as paid: 980 received with 20 of charges pay 1,000. It is
+//! negative for a refund.
 
 use super::query::book::OrderBook;
 use super::query::invoice::{TRANSFER_FIELD, read_invoice};
@@ -44,7 +46,8 @@ type Parts = Vec<(Payload, i64)>;
 /// deposit, so money beyond the uninvoiced rest of the order pays the open invoices instead, oldest first.
 fn deposit(pending: &PendingView<'_>, order: &Subject, gross: i64, day: NaiveDate) -> Result<(Parts, String)> {
     let book = OrderBook::read(pending, order)?;
-    // A pro forma invoice of a quotation is often paid before anybody enters the order.
+    // Any order that still stands takes a deposit, since a quotation's pro forma invoice is often paid before anybody
+    // enters the order. One that is called off can only be refunded.
     let is_open = gross < 0 || !matches!(book.view.stage, OrderStage::Declined | OrderStage::Cancelled);
     if book.view.seller != PartyRef::Party(pending.workspace.party()) || !is_open {
         return Err(ErrorCode::BillingNotSeller.with("value", &book.view.number));
@@ -53,9 +56,11 @@ fn deposit(pending: &PendingView<'_>, order: &Subject, gross: i64, day: NaiveDat
     let balance = order_balance(pending, &book)?.ok_or_else(no_prices)?;
     let unused = balance.deposit_received - balance.deposit_used;
     let currency = balance.currency;
+    // What is neither invoiced nor paid in advance.
     let uncovered = (balance.total - balance.invoiced - unused).max(0);
     let mut parts = Parts::new();
     let mut rest = gross;
+    // A pledged invoice is paid to its lender.
     for sheet in book.invoices.iter().filter(|sheet| sheet.lender.is_none()) {
         let Some(sums) = sheet.balance.as_ref().filter(|sums| sums.currency == currency) else {
             continue;
@@ -73,6 +78,7 @@ fn deposit(pending: &PendingView<'_>, order: &Subject, gross: i64, day: NaiveDat
             rest -= part;
         }
     }
+    // The money must fit the order and its invoices, and a sum beyond the uncovered rest must fit the open deposit.
     let most = (uncovered + gross - rest).min(uncovered.max(balance.deposit_open));
     match gross.cmp(&0) {
         Ordering::Less => require_at_most(-gross, unused, ErrorCode::BillingRefundTooMuch, &currency)?,
@@ -115,6 +121,7 @@ fn payment(
     if gross == 0 && !closes_without_money {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
+    // A buyer cannot report again what awaits the seller's confirmation.
     let most = balance.open - if is_buyer { balance.reported } else { 0 };
     require_at_most(gross, most, ErrorCode::BillingPaymentTooMuch, &currency)?;
     if is_buyer {
@@ -135,6 +142,7 @@ fn payment(
     Ok((Payload::PaymentConfirmed(confirmed), currency))
 }
 
+/// The record that pays back money which is allocated to no invoice or order, and its currency.
 fn refund_from_account(
     pending: &PendingView<'_>,
     customer: &Subject,
@@ -191,6 +199,7 @@ pub fn payment_changes(workspace: &Workspace, input: &PaymentInput) -> Result<Ve
         (vec![(payload, gross)], currency)
     };
     let mut changes = Vec::new();
+    // The first records carry the bank charges, each at most its own part.
     let mut charges_left = transfer.charges;
     for (payload, part) in parts {
         let charges = charges_left.min(part.abs());

@@ -1,4 +1,6 @@
-//! The relations of billing in the read model. Unless it says otherwise, a role's target is the buyer.
+//! The relations of billing in the read model. A *role* files a subject under a *target*, with a rank to sort by and
+//! optional data, so that a screen finds a customer's overdue invoices without reading them all. Unless a role says
+//! otherwise, its target is the buyer. A *chip* is a filter button above a list.
 
 use systems::SubjectType;
 use workspace::read_model::Role;

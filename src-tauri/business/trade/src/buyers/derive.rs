@@ -1,5 +1,6 @@
 //! Derives the tasks of flags, tenders and pledges, and lists the orders that answer a tender or entitle us to an
-//! opinion of their seller.
+//! opinion of their seller. A *tender* is a buyer's request for quotations or, if it names a seller, a *group order*,
+//! which buyers join by a *pledge* (an enquiry). A *flag* is a buyer's complaint about a firm or listing.
 
 use base::error::Result;
 use ledger::{DAY_MILLIS, Party, Subject};
@@ -49,6 +50,7 @@ pub(crate) fn order(derivation: &Derivation<'_>, view: &OrderView, reference: Op
     if is_quotation && let Some(reference) = reference {
         derivation.relate(QUOTED_FOR, &request_key(buyer, reference));
     }
+    // Only goods that we have received entitle us to an opinion.
     if us == *buyer && found.entry.state.order().is_some_and(|order| order.received) {
         for line in view.lines.iter().filter(|line| line.received.value > 0) {
             derivation.relate(PURCHASE, &purchase_key(seller, None));
@@ -110,6 +112,7 @@ pub(crate) fn tender(derivation: &Derivation<'_>, tender: &TenderState) -> Resul
     if tender.seller() == Some(workspace.party()) {
         let totals = PledgeTotals::new(subject, tender, &workspace.node.pledges(subject)?);
         let count = [("count", totals.buyers.to_string())];
+        // The seller watches the pledges gather, and prices them once the goal is reached or the time is over.
         if is_running && !totals.reached {
             derivation.add_task(Watch, home_entry("group-gathering", None, until, &count));
         } else if totals.buyers > 0 {
@@ -118,6 +121,7 @@ pub(crate) fn tender(derivation: &Derivation<'_>, tender: &TenderState) -> Resul
     } else if is_running {
         derivation.add_task(Waiting, home_entry("tender-open", None, until, &[]));
     } else if tender.seller().is_none() && !derivation.is_dormant() {
+        // Our lapsed request awaits a decision, for half a year. A group order awaits its seller instead.
         derivation.add_task(Now, home_entry("tender-over", None, until, &[]));
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! Gets the tally of opinions and the totals of a group order, and keeps the last of each for use offline.
+//! Gets the tally of buyers' opinions and the totals of a group order. A member does not read other buyers' records, so
+//! it asks the validators for a *statement* of these sums, and keeps the last of each for use offline.
 
 use super::derive::{PURCHASE, purchase_key};
 use super::tenders;
@@ -27,6 +28,7 @@ fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketSta
     let is_empty =
         matches!(&fresh, MarketStatement::Opinions(tally) if tally.flags.total + tally.endorsements.total == 0);
     let is_news = stored.map_or(!is_empty, |stored| stored != fresh);
+    // Only a light node depends on others for the answer, so only it needs a copy.
     if is_news && workspace.node.is_light()? {
         store.put(NAMESPACE, about.as_str(), &json!(fresh))?;
     }
@@ -62,6 +64,7 @@ pub(crate) fn opinions(workspace: &Workspace, about: &Subject) -> Result<Opinion
 
 /// The totals of a group order: the last known ones if the validators give none now.
 pub(crate) fn pledge_totals(workspace: &Workspace, subject: &Subject) -> Result<Option<PledgeTotals>> {
+    // Refuses a subject that is no tender.
     tenders::load(workspace, subject)?;
     Ok(match statement(workspace, subject)?.0 {
         Some(MarketStatement::Pledges(totals)) => Some(totals),

@@ -1,4 +1,6 @@
-//! Finds the orders that answer a tender, and builds the records of its steps.
+//! Finds the orders that answer a tender, and builds the records of its steps. A *tender* is a buyer's request, which
+//! sellers answer with quotations, or a *group order* of one seller's product, which buyers join by a *pledge* (an
+//! enquiry) and which the seller then prices for all.
 
 use super::derive::{PLEDGED_TO, QUOTED_FOR, request_key};
 use super::types::{TenderOrder, TenderStep};
@@ -50,6 +52,7 @@ pub(crate) fn orders(workspace: &Workspace, tender: &Subject) -> Result<Vec<Tend
     let view = load(workspace, tender)?;
     let us = workspace.party();
     let group = group_of(workspace, tender)?;
+    // The seller of a group order sees all pledges. Anybody else sees the quotations or pledges that it is a side of.
     let subjects: Vec<Subject> = match &group {
         Some((seller, _)) if *seller == us => {
             let pledges = workspace.node.pledges(tender)?;
@@ -81,6 +84,7 @@ pub(crate) fn orders(workspace: &Workspace, tender: &Subject) -> Result<Vec<Tend
             sheet,
         });
     }
+    // Quotations compete, so the cheapest of each currency comes first.
     if group.is_none() {
         found.order_by_key(|answer| net_total(&answer.sheet).map(|total| (total.currency, total.amount)));
     }
@@ -126,6 +130,7 @@ pub(crate) fn review(workspace: &Workspace, tender: &Subject, step: TenderStep) 
             _,
         ) => {
             let mut changes = quotations(workspace, &view, &price, price_per.unwrap_or(1), days, until)?;
+            // Pricing ends the pledging.
             if !view.closed {
                 changes.push(close);
             }

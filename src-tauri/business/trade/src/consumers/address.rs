@@ -100,6 +100,7 @@ pub fn readdress_further(
     person: &Consumer,
     country: &str,
 ) -> Result<Vec<Change>> {
+    // Only the first order passes changes on, and not once its consumer is erased.
     let Some(before) = known.consumer.as_ref().filter(|_| known.sale.follows.is_none()) else {
         return Ok(Vec::new());
     };
@@ -120,6 +121,7 @@ pub fn readdress_further(
             }
         }
         let mut sale = further.sale.clone();
+        // A different address was given to this parcel on purpose, and stays.
         if further.latest_address() == known.latest_address() {
             if further.shipment.is_some() {
                 let has_moved = !address.is_like(&recipient.address_in(&sale.country));

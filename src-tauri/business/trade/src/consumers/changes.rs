@@ -134,6 +134,7 @@ pub fn enter(
         sent_ahead: explained(sale),
         ..sale.clone()
     };
+    // Entering a void order again must not bring back a person who was erased.
     let nobody = Consumer::default();
     let consumer = if was_erased(pending, &super::order_subject(pending.workspace, shop, &sale.number)?)? {
         &nobody
@@ -165,6 +166,7 @@ pub fn update(
     consumer: Option<&Consumer>,
 ) -> Result<Vec<Change>> {
     let sale = ShopSale {
+        // These two are ours, and no export states them.
         page_token: known.sale.page_token.clone(),
         refunded_here: known.sale.refunded_here,
         shipped_on: sale.shipped_on.clone().filter(|_| sale.is_shipped_elsewhere),
@@ -221,6 +223,7 @@ pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
     let Some(known) = read(&correction.after().pending(), order)? else {
         return Ok(());
     };
+    // The first order's cancellation holds for the further parcels of its sale, each of which is an order too.
     let is_first_parcel = known.sale.follows.is_none();
     if is_first_parcel {
         for further in known.related() {
@@ -241,6 +244,7 @@ pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
         if was_cancelled {
             changes.push(OrderChange::Reopen {});
         }
+        // The ledger's order holds only this parcel's goods. It needs a line, so it keeps the old ones if none is left.
         let parcel = ShopSale {
             lines: known.parcel_lines(),
             ..known.sale.clone()

@@ -19,6 +19,8 @@ const SETTLES: &str = "settles";
 /// The part with a parcel's numbers and carriers.
 pub(super) const TRACKING: &str = "tracking";
 
+/// Refunds never conflict, and have rules of their own. A rule gets `[before, edit, current]`, each as the list of the
+/// part's values. Any other part conflicts if both sides have changed it differently.
 const PARTS: Shape = Shape::Group(&[
     ("refunded_in_shop", Shape::Computed(greater_refund)),
     ("refunds", Shape::Computed(later_refunds)),
@@ -108,6 +110,7 @@ fn apply(current: &mut Value, edit: &Value, conflicts: &mut Vec<ParcelConflict>)
         }
     }
     for conflict in merger.conflicts {
+        // Of dropped goods the user is shown the lines, without the sums.
         let shown = if conflict.name == "goods" {
             &edit["lines"]
         } else {

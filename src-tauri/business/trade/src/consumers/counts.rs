@@ -50,7 +50,8 @@ fn history_of(index: usize, line: &ShopLine, versions: &[ShopSale]) -> LineHisto
         .filter_map(|version| version.lines.get(index))
         .filter(|old| old.sku == line.sku)
         .collect();
-    // A line that is wholly refunded has lost its product, so only its amount can be compared.
+    // A line that is wholly refunded has lost its product, so only its amount can be compared. A free line's amount is
+    // the same for any quantity, so it shows no refund.
     let is_wholly_refunded = line.quantity == 0;
     let as_paid = earlier.iter().rfind(|old| {
         let is_same_paid_product = old.product == line.product && line.net > 0;
@@ -95,6 +96,7 @@ impl ConsumerOrder {
 
     /// The likely product of a line that an earlier release stored without one, perhaps because the shop had sent it.
     fn unexplained_product(&self, line: &ShopLine, history: &LineHistory) -> Option<Subject> {
+        // A sale with the list `sent_ahead` explains its lines itself, and the shop sends nothing of a further parcel.
         if self.sale.sent_ahead.is_some() || self.sale.follows.is_some() {
             return None;
         }
@@ -112,7 +114,8 @@ impl ConsumerOrder {
             }
         }
         let products = Vec::from_iter(lines.iter().map(|line| line.product.clone()));
-        // What the shop calls sent may be a part that we have split off.
+        // What the shop calls sent may be a part that we have split off. Parts are matched by product, which is why the
+        // products were put back above, and copied before a line that is used up loses its product.
         self.deduct_parts(&mut lines);
         let mut counts = Vec::new();
         for (index, (line, history)) in self.sale.lines.iter().zip(&self.histories).enumerate() {
@@ -133,6 +136,7 @@ impl ConsumerOrder {
 
     /// The count that takes the pieces of a line that are neither refunded nor split off.
     fn count_for_rest<'a>(&self, line: &ShopLine, count: &'a mut ShopLineCount) -> &'a mut u32 {
+        // `line.product` is set only while the line is ours to ship; `count.product` also if the shop has sent it.
         let is_ours_to_ship = line.product.is_some();
         if is_ours_to_ship {
             if self.shipment.is_some() {

@@ -23,7 +23,7 @@ const FIELD: &str = "parcel_elsewhere";
 pub struct Booked {
     /// The millionths of each product in each shipment.
     pub shipments: BTreeMap<Subject, BTreeMap<Subject, i64>>,
-    /// By product: whether the stock was entered without these goods.
+    /// By product: whether somebody has said that the stock already lacks these goods, so they need no booking.
     pub deducted: BTreeMap<Subject, bool>,
 }
 
@@ -57,6 +57,8 @@ pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Booked> {
     Ok(all)
 }
 
+/// Relates an order to the shipments that booked its goods out. Only an order that the shop has shipped, or that has a
+/// line without a product (which the shop may have sent ahead), can have any.
 pub(crate) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder) -> Result<()> {
     if order.sale.is_shipped_elsewhere || order.sale.lines.iter().any(|line| line.product.is_none()) {
         for shipment in read(derivation.pending, &order.order)?.shipments.keys() {

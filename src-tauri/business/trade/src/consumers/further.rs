@@ -1,5 +1,6 @@
-//! Further parcels of an order: a part that is sent apart, or a replacement. Each is an order without amounts, whose
-//! lines keep their value for customs. The first order keeps the whole sale, as the shop's exports state it.
+//! Relates the parcels of one sale. A *further parcel* is a part that is sent apart, or a replacement. Each is an order
+//! without amounts, whose lines keep their value for customs and whose `follows` names the order that it comes from.
+//! The first order keeps the whole sale, as the shop's exports state it.
 
 use super::query::read_alone;
 use super::types::{ConsumerOrder, FurtherParcel, ParcelStage, ShopLine, ShopSale};
@@ -89,6 +90,7 @@ impl ConsumerOrder {
     /// whole. A replacement has the share of what it replaces, since its transport belongs to its customs value too.
     pub fn freight(&self) -> i64 {
         let whole = self.paid_sale();
+        // If all goods are free, there is no value to divide by, so pieces count.
         let is_free = whole.lines.iter().all(|line| line.product.is_none() || line.net <= 0);
         let weight = |line: &ShopLine| match line.product {
             None => 0,
@@ -98,6 +100,7 @@ impl ConsumerOrder {
         let paid = i128::from(whole.amounts.shipping);
         let total = whole.lines.iter().map(weight).sum::<i128>();
         let share = |line: &ShopLine| paid * weight(line) / total.max(1);
+        // The first order starts with all the freight, a further parcel with that of its goods.
         let own = (self.sale.follows.as_ref()).map_or(paid, |follows| follows.lines.iter().map(share).sum());
         let left = own - self.split_off().map(share).sum::<i128>();
         i64::try_from(left.max(0).min(paid)).unwrap_or(whole.amounts.shipping)

@@ -1,4 +1,6 @@
-//! Derives the net sales of a consumer's order, and finds the lines on which each refund falls.
+//! Derives the net sales of a consumer's order by month and product. A sale counts in the month of the order, and each
+//! refund lowers the month in which it was made. Shops often report a refund as a bare amount, so this file infers the
+//! *charges* (lines, delivery, fees) on which it falls.
 
 use super::refunds::{self, Refund};
 use super::types::{ConsumerOrder, ParcelStage, ShopLine, ShopSale};
@@ -86,19 +88,21 @@ fn charges_of(sale: &ShopSale) -> Vec<Charge> {
 /// What the consumer has paid for, including the pieces that were refunded before shipping.
 fn paid_charges(order: &ConsumerOrder, history: &[(NaiveDate, ShopSale)]) -> Vec<Charge> {
     let sale = &order.sale;
-    // Some exports stop listing refunded pieces.
+    // Some exports stop listing refunded pieces. Once a refund is assigned to pieces (`refund_assigned`), the last
+    // version without a refund therefore says what was paid for, if its goods are worth more.
     let unrefunded = history
         .iter()
         .map(|(_, one)| one)
         .rfind(|one| one.refunded_in_shop == 0);
     let fuller = unrefunded.filter(|one| sale.refund_assigned.is_some() && one.amounts.net > sale.amounts.net);
     let mut charges = fuller.map_or_else(|| charges_of(&order.sale_before_refunds()), charges_of);
+    // What was paid for a line beyond the pieces that are kept awaits a refund.
     let mut kept = order.valued_lines();
     for charge in charges.iter_mut().filter(|charge| charge.is_goods) {
         let same = kept.iter().position(|line| charge.is_for(line));
         charge.due = gross(&charge.line) - same.map_or(0, |at| gross(&kept.remove(at)));
     }
-    // If the first export lacked them already, they are in the rest of its total.
+    // If even the first export lacked the refunded pieces, their price is in the rest of its total, the last charge.
     if sale.refund_assigned.is_some()
         && charges.iter().all(|charge| charge.due == 0)
         && let Some(rest) = charges.last_mut()
@@ -114,6 +118,7 @@ fn only_combination(charges: &[Charge], amount: i64) -> Option<Vec<i64>> {
     let mut combinations = vec![(0_i64, Vec::<i64>::new())];
     for charge in charges {
         let mut longer = Vec::new();
+        // A charge of which only a rounding difference is left has no pieces to refund.
         let most = if charge.left() > ROUNDING {
             charge.line.quantity
         } else {
@@ -159,6 +164,7 @@ fn take(charges: &mut [Charge], amount: i64, limit: impl Fn(usize, &Charge) -> i
 /// that await a refund; the only pieces that cost exactly the rest; and finally all charges in proportion.
 fn assign(charges: &mut [Charge], refund: &Refund) {
     let mut rest = refund.amount;
+    // The value that came back, by the index of its charge. Of like lines, the one with the most left takes it.
     let mut returned = BTreeMap::<usize, i64>::new();
     for line in &refund.returned {
         let alike = charges.iter().enumerate().filter(|(_, charge)| charge.is_for(line));
@@ -223,6 +229,7 @@ fn dated(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate)
     // Nothing is left of a sale that is cancelled or wholly refunded.
     let paid = history.iter().map(|(_, one)| one.amounts.total).max();
     if order.stage == ParcelStage::Cancelled || Some(order.sale.refunded()) >= paid {
+        // The rest goes on the day of the cancellation that still holds, but not before the last refund.
         let cancelled = history.iter().rev().take_while(|(_, one)| one.is_cancelled).last();
         let day = cancelled.map_or(last_day, |(day, _)| last_day.max(*day));
         add(&mut sales, day, &charges, |charge| -charge.net_left());
@@ -233,7 +240,9 @@ fn dated(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate)
 pub(crate) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered: NaiveDate) -> Result<()> {
     let sale = &order.sale;
     let is_cancelled = order.stage == ParcelStage::Cancelled;
+    // A refund shows that a cancelled order had been paid, whatever the export says.
     let was_paid = sale.is_paid || (is_cancelled && sale.refunded() > 0);
+    // A further parcel has no money of its own: the first order counts the whole sale.
     if sale.follows.is_some() || !was_paid {
         return Ok(());
     }

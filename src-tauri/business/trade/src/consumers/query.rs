@@ -1,4 +1,6 @@
-//! Reads and finds consumers' orders.
+//! Reads and finds consumers' orders. The record that enters an order holds the shop's sale and the consumer in private
+//! fields. Each later change is a *note* (an annotation) with a new *version* of a field, so an order is read by
+//! merging its versions. Its stage is derived from the sale, its parcels and its returns.
 
 use super::concurrent::merged;
 use super::counts::histories;
@@ -41,7 +43,8 @@ impl ParcelStage {
 }
 
 impl ShopLine {
-    /// The SKU and quantity of the shop's line that this one stands for, if any.
+    /// The SKU and quantity of the shop's line that this one stands for. A set is divided into several lines, of which
+    /// the first stands for it. `None` for the others, and for a line that we have added.
     pub fn as_sold(&self) -> Option<(&str, u32)> {
         match &self.set {
             Some(set) => set
@@ -280,11 +283,13 @@ pub(super) fn read_alone(
         }
     }
     let parcels = parcels_of(pending, found, &state.buyer)?;
+    // What happened to the goods outranks what the shop says: a shipped order stays shipped if it is cancelled later.
     let stage = match parcels.first() {
         _ if returns.iter().any(|back| back.is_whole) => ParcelStage::Returned,
         Some(parcel) => parcel.stage,
         None if sale.is_called_off() => ParcelStage::Cancelled,
         None if sale.is_shipped_elsewhere => ParcelStage::ShippedElsewhere,
+        // A further parcel takes its hold from the first order, in `further::join`.
         None if sale.is_paid && sale.is_on_hold.is_some() && sale.follows.is_none() => ParcelStage::OnHold,
         None if sale.is_paid => ParcelStage::ToShip,
         None => ParcelStage::Unpaid,
@@ -313,6 +318,7 @@ pub(super) fn read_alone(
 /// Whether a parcel without packages has left all the same. A parcel is planned only together with its packing, but an
 /// alliance may accept the plan and reject the packing, because a colleague took the same goods.
 fn has_lost_packing(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
+    // After a void, the packing may have been taken back on purpose, so only an open dispatch shows that it has left.
     Ok(pending.workspace.is_alliance()
         && (pending.find(shipment)?.is_some_and(|found| !found.has_voids)
             || dispatch::open(pending, shipment)?.is_some()))

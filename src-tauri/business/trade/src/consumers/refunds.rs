@@ -56,6 +56,7 @@ fn in_shop(sale: &ShopSale, history: &[(NaiveDate, ShopSale)]) -> Vec<Refund> {
     let mut counted = 0_i64;
     let mut known = Vec::<&ShopRefund>::new();
     for (imported, version) in history {
+        // The present total is the limit, since a later export may have corrected an earlier one.
         let total = version.refunded_in_shop.min(sale.refunded_in_shop);
         let listed = Vec::from_iter(version.refunds.iter().flatten());
         for &stated in &listed {
@@ -71,6 +72,7 @@ fn in_shop(sale: &ShopSale, history: &[(NaiveDate, ShopSale)]) -> Vec<Refund> {
             }
         }
         known = listed;
+        // What the export's total has beyond the listed refunds is one more refund.
         if total > counted {
             refunds.push(Refund::of_amount(*imported, total - counted));
             counted = total;
@@ -117,6 +119,7 @@ pub(super) fn all(
         if let Some(at) = reported.iter().position(|one| one.amount == refund.amount) {
             let same = reported.remove(at);
             refund.sku = same.sku;
+            // A day that a person has entered stands. Otherwise the money had gone back by the earlier of the two.
             if !is_day_entered {
                 refund.day = refund.day.min(same.day);
             }

@@ -70,6 +70,7 @@ pub fn recipient_terms(query: &str) -> Vec<String> {
     }
     let words = plain_words(query);
     let term = |word: &String| {
+        // Chinese is written without spaces, so it matches anywhere in a word.
         if word.starts_with(is_han) {
             word.clone()
         } else if words.len() == 1 && word.len() < MIN_PREFIX {

@@ -1,4 +1,6 @@
-//! Finds, adds and changes shops.
+//! Finds, adds and changes our web shops. On the ledger a shop is one partner that stands for all its consumers, so
+//! that no person is named there. The partner's number is a prefix and the shop's code, and its private details hold
+//! the settings.
 
 use super::types::Shop;
 use crate::checks::{check_currency, check_text, out_of_bounds};
@@ -23,6 +25,7 @@ const MAX_CODE: usize = 20;
 impl Details for Shop {
     const NAME: &'static str = "shop";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    // Each setting merges by itself, so two colleagues can change different ones at the same time.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
@@ -106,7 +109,7 @@ pub fn save_shop(workspace: &Workspace, shop: &Shop) -> Result<(Subject, Vec<Cha
             },
             brought: None,
         })),
-        // Undoing a shop's first import archives its partner.
+        // An existing partner takes the shop's name and is made active, since undoing a first import archives it.
         Some(found) => match next_amendment(&found)? {
             Payload::PartnerAmended(mut next)
                 if next.lifecycle != Lifecycle::Active || next.details.profile.name != name =>
@@ -139,6 +142,7 @@ fn check(shop: &Shop) -> Result<()> {
     if let Some(number) = shop.ioss.as_ref().filter(|number| !is_ioss_number(number)) {
         return Err(ErrorCode::ConsumerIoss.at("ioss").with("value", number));
     }
+    // Consumers have at least 14 days to withdraw (Directive 2011/83/EU, Article 9).
     match shop.withdrawal_days {
         None | Some(14..=100) => Ok(()),
         Some(_) => Err(out_of_bounds("shared.range", "withdrawal_days", 14, 100)),

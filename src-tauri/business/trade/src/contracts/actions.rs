@@ -1,4 +1,7 @@
-//! The available actions on contracts, the answers they await, and reminders of claims.
+//! The available actions on contracts, the answers they await, and reminders of claims. Under a clause, one side (the
+//! debtor) may owe the other a share of the contract's value. The creditor claims it, and the claim is open until the
+//! debtor disputes it or it falls due. An available action is a record kind with the rule that refuses it at present,
+//! if any.
 
 use ledger::Party;
 use systems::KindId;
@@ -15,6 +18,7 @@ use workspace::hooks::system::{AvailableAction, HomeColumn, PendingAction};
 pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction> {
     let sides = [&view.buyer, &view.seller];
     let is_side = sides.contains(&&PartyRef::Party(*us));
+    // A partner has no key, and so cannot sign a contract.
     let can_both_sign = sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
     let is_open = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed);
     if is_side && can_both_sign && is_open && view.contract.is_none() {
@@ -37,6 +41,8 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
         return actions;
     }
     if view.stage == ContractStage::Offered {
+        // The owner made the offer. It is outdated if it lacks what has happened since shipping began, and the owner
+        // must then state those facts before the other side can accept.
         let first = match (view.owner == us, view.outdated) {
             (true, Some(_)) => (KindId::FactsStated, None),
             (true, None) => (KindId::ContractAccepted, Some("contracts.own-offer")),
@@ -112,11 +118,13 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
         actions.push((KindId::SettlementAccepted, own));
     }
     if owes {
+        // A claim that is due by a settlement was agreed, so no dispute is offered for it at all.
         match open.map(|claim| (claim.stage, claim.settled)) {
             Some((ClaimStage::Open, _)) => actions.push((KindId::ClaimDisputed, None)),
             Some((ClaimStage::Due, false)) => actions.push((KindId::ClaimDisputed, Some("contracts.dispute-late"))),
             _ => {}
         }
+        // No penalty and no running deadline: there is no certificate left to present.
         let shown = clause.now.outcome.share == Bps(0) && open_deadline(clause).is_none();
         if matches!(clause.clause.when, Condition::Uncertified { .. }) && !shown {
             let late = open_deadline(clause).is_none().then_some("contracts.shown-late");
@@ -125,6 +133,7 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
     } else {
         let nothing = claimable_outcome(clause).is_none().then_some("contracts.nothing-due");
         actions.push((KindId::ContractClaimed, nothing));
+        // An agreed payment can be confirmed without a claim, unless an amendment ended it before anything accrued.
         let obligation = matches!(clause.clause.when, Condition::Due { .. })
             && clause.met == Bps(0)
             && (clause.ended.is_none() || clause.now.outcome.share > Bps(0));
@@ -140,6 +149,7 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
 
 /// The answers that are awaited on a contract.
 pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
+    // `to` waits for the answer, and the other side owes it.
     let answer = |kind, to: &str, until: Option<String>| {
         let by = if to == view.buyer { &view.seller } else { &view.buyer };
         PendingAction::between(kind, by, to, until.as_ref())
@@ -203,6 +213,7 @@ pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote>
         });
     }
     match (&clause.clause.owes, open_deadline(clause), more) {
+        // An agreed payment is announced before its deadline, although nothing can be claimed yet.
         (ClauseAmount::Once { share }, Some(by), _) if matches!(clause.clause.when, Condition::Due { .. }) => {
             let (code, column, share, _) = due_note(*share, owes);
             Some((code, column, share, Some(by)))

@@ -1,4 +1,5 @@
-//! Previews what an amendment changes, and what naming a third party means.
+//! Previews what an amendment changes, and what naming a third party means. The third party is a mediator or arbitrator
+//! to whom either side can refer a disputed claim.
 
 use super::sign_preview::ContractPerspective;
 use base::error::Result;

@@ -45,6 +45,7 @@ fn dismissed_records(workspace: &Workspace, order: &Subject) -> Result<BTreeSet<
 /// Adds a task for each order with a recent delay that is neither contested nor dismissed.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let mut delays = recent_delays(workspace)?;
+    // Only a contested entry has a stage.
     delays.retain(|delay| delay.stage.is_none());
     delays.sort_by_key(|delay| delay.time);
     let mut listed = BTreeSet::new();
@@ -92,6 +93,7 @@ pub(super) fn signing_effect(signing: &SigningContext<'_>) -> Result<Option<Sign
     let amount = (signing.private).and_then(|fields| fields.get(AMOUNT_FIELD)?["amount"].as_i64());
     let now = workspace.clock.now();
     let is_late = workspace.node.read_credit_file(signing.us, |file, model| {
+        // The two earlier scoring models belong to frozen rule sets, and get no warning.
         model >= Model::Three && file.would_be_paid_late(&order, record, amount, now)
     })?;
     if !is_late {

@@ -1,4 +1,7 @@
-//! Use cases of disputes: the entries that can be contested, what is forwarded to a third party, and whose turn it is.
+//! Use cases of disputes. A dispute is about a claim that was referred to the contract's third party (a mediator or
+//! arbitrator), or about an entry in a credit file that its firm contests. `by` has opened it and `against` is the
+//! other side. This file lists the entries that can be contested, chooses the private values that the third party gets,
+//! and says whose turn it is.
 
 use super::types::ContestableEntry;
 use base::convert::parse_party;
@@ -72,6 +75,7 @@ pub(super) fn forwarded_fields(workspace: &Workspace, payload: &Payload) -> Resu
         Payload::EntryContested(record) => (record.contract.as_ref(), record.against),
         _ => return Ok(PrivateValues::new()),
     };
+    // An opening is a private value with the salt that proves it against its record's hash.
     let mut openings = Vec::new();
     let mut seen = BTreeSet::new();
     let order = match contract {
@@ -118,6 +122,7 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
     let subject = view.subject.clone();
     let us = workspace.party();
     let is_third = view.referral.is_some_and(|referral| referral.party == us);
+    // The third party may answer only while the case is referred to it.
     if let Some(State::Dispute(dispute)) = workspace.pending().state(&subject)?.as_deref()
         && view.is_open()
         && (view.is_referred || !is_third)
@@ -166,9 +171,11 @@ pub(super) fn home_note(view: &DisputeView, us: &Party) -> Option<HomeNote> {
     let must_reply = own == view.against && !view.replied;
     // `view.share` is set once the third party has proposed a settlement.
     let (code, column, party) = match (view.stage, view.share) {
+        // We are the third party.
         (_, None) if is_deciding(view, us) => ("dispute-to-decide", Now, by),
         (_, Some(_)) if is_deciding(view, us) => ("dispute-proposed", Waiting, by),
         _ if !is_side(view, us) => return None,
+        // We are a side. A proposal that we have not accepted comes before a reply that we owe.
         (DisputeStage::Referred, Some(_)) if view.accepted_by.as_ref() != Some(&own) => {
             ("dispute-proposal", Now, third?)
         }

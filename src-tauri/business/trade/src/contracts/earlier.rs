@@ -34,6 +34,7 @@ fn replay_order(
     let Some(order) = order.filter(|order| order.planned && order.contract.is_none()) else {
         return Ok(None);
     };
+    // A large order keeps its lines in further subjects, its parts.
     let in_parts = found.entry.state.order().is_some_and(|order| order.parts.is_some());
     // The statement counts void records too.
     let signed = pending.signed_history(&offer.order)?;

@@ -1,4 +1,5 @@
-//! Puts claims and disputes on Home, as money for those who know the prices.
+//! Puts claims and disputes on Home, as money for those who know the prices. A claim is a share of the contract's
+//! value. A set-off pays it by deduction from an invoice, so what a set-off covers is not asked for again.
 
 use super::{actions, disputes};
 use crate::billing::query::book::OrderBook;
@@ -96,6 +97,7 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
                 && covered > 0
             {
                 covered -= share.of(penalty.value.amount);
+                // The set-off covers this note in full. Otherwise the note shows only the uncovered rest.
                 if covered >= 0 {
                     continue;
                 }
@@ -117,6 +119,8 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
     Ok(notes)
 }
 
+/// The most urgent note about a penalty's set-off: too much is set off, we must confirm it, or it covers the claim and
+/// we wait for the other side.
 fn set_off_note(penalty: &Penalty<'_>, party: &PartyRef) -> Option<HomeNote> {
     let shown = penalty.describe(None);
     let (code, column, amount) = if shown.excess > 0 {

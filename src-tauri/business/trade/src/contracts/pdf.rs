@@ -15,6 +15,7 @@ use workspace::records::private::PRINTED_NOTE_FIELDS;
 
 /// The statement of penalties as of now.
 pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfData<Penalties>> {
+    // A contract whose order was cancelled keeps what had accrued by then.
     let bound = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
     let claims: Vec<Claim> = view.clauses.iter().enumerate().flat_map(clause_claims).collect();
     if !bound || claims.is_empty() {
@@ -24,6 +25,7 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
     let order = OrderHistory::read(&pending, &view.order)?;
     let deal = consignment::of_order(&pending, &order, order.issued())?;
     let value = order_total(workspace, &order.view)?;
+    // The records that the statement cites, each with the private fields that it uses. It prints no notes.
     let mut sources = deal.sources;
     for (_, fields) in &mut sources {
         fields.retain(|field| !PRINTED_NOTE_FIELDS.contains(field));

@@ -30,6 +30,7 @@ pub(crate) fn replay(workspace: &Workspace, contract: &Subject, height: Option<u
     voided::remove(contract, &mut decoded);
     let committed: Vec<CommittedRecord<'_>> = decoded.iter().map(DecodedRecord::as_committed).collect();
 
+    // The audit: folding all records must give the state that the ledger holds, whichever height is shown.
     let state = Hash::of(&latest_state.to_canonical()).to_string();
     let ledger = Hash::of(&entry.state.to_canonical()).to_string();
     let entry_at_height = Entry {

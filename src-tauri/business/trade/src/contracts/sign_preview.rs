@@ -1,4 +1,5 @@
-//! Previews what signing a contract, or a record under it, can cost or earn.
+//! Previews what signing a contract, or a record under it, can cost or earn. A clause states a share of the contract's
+//! value, which is shown as money if we can read the order's prices. Line weights are explained in `weights`.
 
 use super::weights;
 use crate::marketplace::unread_amount::prices_record;
@@ -131,6 +132,7 @@ fn clause_effects(signing: &SigningContext<'_>, subject: &Subject) -> Result<Vec
             _ => None,
         },
         _ => {
+            // Only the acceptance of the contract is left, which binds us to all clauses.
             let mut lines = perspective.obligations(clauses(), contract.by);
             let priced = weights::order_prices(workspace, order)?;
             let counts = weights::contract_weights(workspace, contract)?;
@@ -223,6 +225,7 @@ impl ContractPerspective {
         let effect = |code: &str, is_ours: bool| {
             let terms = (terms.iter()).filter(|term| (term.clause.debtor() == self.own_side) == is_ours);
             let by = |term, trust| evaluate_clause(term, contract, now, trust).share.0;
+            // The creditor may claim by all reports or by the independent ones alone, so the higher share counts.
             let share: u32 = terms
                 .map(|term| by(term, TrustLevel::All).max(by(term, TrustLevel::Independent)))
                 .sum();

@@ -41,6 +41,7 @@ pub(super) fn weight_effect<'a>(
     weights: &[u32],
     prices: Option<Prices>,
 ) -> Option<SigningEffect> {
+    // A single line has the whole value, whatever its weight.
     if weights.len() < 2 || !clauses.any(|clause| matches!(clause.owes, ClauseAmount::InProportion { .. })) {
         return None;
     }

@@ -31,6 +31,7 @@ impl DerivationHooks for Packings {
         {
             derivation.relate(SHIPPED_TO, subject_of(shipment.consignee).as_str());
             derivation.relate(SHIPPED_TO, ANYBODY);
+            // A goods issue books goods that are sold already, so its shipment needs no invoice of its own.
             if is_issue_number(&number_of(derivation.subject)) {
                 derivation.relate(INVOICED, derivation.subject.as_str());
             }

@@ -36,11 +36,13 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, order: &OrderView) -> Re
     let shipped = shipped_of(derivation.workspace, order)?;
     let has_excess = order.lines.iter().enumerate().any(|(at, line)| {
         let unit = line.ordered.unit;
+        // What has gone is what the buyer has counted, plus the packings that are neither counted nor lost.
         let parts = shipped.shipments.iter().filter(|part| part.is_expected);
         let gone = parts
             .filter_map(|part| part.quantities.get(at))
             .map(|quantity| quantity.millionths_in(unit))
             .fold(line.received.millionths_in(unit), i64::saturating_add);
+        // Rejected goods may also have been returned, so the two are not added.
         let replaced = line.rejected.millionths_in(unit).max(line.returned.millionths_in(unit));
         gone - replaced > line.ordered.millionths_in(unit)
     });

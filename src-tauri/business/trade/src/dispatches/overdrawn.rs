@@ -1,4 +1,6 @@
-//! Finds the packings that took more of a stock than was usable. The lot of the excess goods is unknown.
+//! Finds the packings that took more of a stock than was usable. The lot of the excess goods is unknown. This happens
+//! in an alliance, for example when we pack received goods that are then counted as missing or rejected. A stock is one
+//! lot, either our own or as received in one shipment.
 
 use crate::shipments::return_numbers::is_return_number;
 use base::error::Result;

@@ -1,5 +1,6 @@
 //! Goods that were shipped from an unknown lot: books them as stock moves without a lot, and lists them for recalls.
-//! [`UnknownLotCause`] has the ways in which this happens.
+//! [`UnknownLotCause`] has the ways in which this happens. A *certain* move is of goods that are known to have left. A
+//! *possible* move is the most that a customer can have got, which a recall must assume.
 
 use super::overdrawn;
 use super::unpacked::UnpackedSale;
@@ -30,6 +31,7 @@ use workspace::read_model::{Derivation, Role};
 /// Shipments whose packing was rejected, under [`ALL`].
 const DISPATCHED: Role = Role::new("lot-unknown-shipment", &[SubjectType::Shipment]);
 const ALL: &str = "all";
+/// One piece in millionths. A consumer's order counts whole pieces.
 const PIECE: i64 = 1_000_000;
 
 /// Why a lot is unknown.
@@ -90,6 +92,7 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         return Ok(Vec::new());
     };
     let is_parcel = matches!(&state.consignee, PartyRef::Partner(partner) if is_shop(partner));
+    // A packed parcel names its lots.
     if is_parcel && state.packages > 0 {
         return Ok(Vec::new());
     }
@@ -108,6 +111,7 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         is_deducted: false,
         ordered_on: None,
     };
+    // The dispatch tells what was picked, although the ledger has no packing for it.
     if let Some(dispatch) = crate::shipments::dispatch::open(pending, shipment)? {
         let goods = dispatch.goods().into_iter().map(|(product, quantity)| {
             let lots = dispatch.products.iter().filter(|(_, of)| **of == product);
@@ -227,6 +231,7 @@ fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
 
 /// Adds a move to the customer, of goods whose lot is unknown. `details` describe them to their lists.
 fn add_move(derivation: &Derivation<'_>, stated: &Subject, details: &impl Serialize, moved: StockMove) -> Result<()> {
+    // A move out of stock is negative, so this skips moves of nothing.
     if moved.millionths < 0 {
         let product = our_product(derivation.pending, stated)?;
         derivation.add_stock(StockMove {
@@ -246,6 +251,7 @@ fn direct_customer(subject: &Subject, holder: &PartyRef) -> Option<Subject> {
 }
 
 fn add_departure(derivation: &Derivation<'_>, goods: &UnknownGoods) -> Result<()> {
+    // Goods that our books do not hold start at `Origin`, which leaves the stock on hand as it is.
     let place = if goods.is_from_stock() { OnHand } else { Origin };
     let moved = StockMove {
         unit: goods.unit,
@@ -256,6 +262,7 @@ fn add_departure(derivation: &Derivation<'_>, goods: &UnknownGoods) -> Result<()
 }
 
 pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
+    // Only in an alliance can a signed packing be rejected afterwards.
     if derivation.workspace.is_alliance() {
         for goods in of_shipment(derivation.pending, derivation.subject)? {
             add_departure(derivation, &goods)?;

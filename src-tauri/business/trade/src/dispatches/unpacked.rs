@@ -1,7 +1,8 @@
 //! Says what was sold without a packing list: as described cargo, on a closed order, or by an invoice alone.
 //!
 //! Recalls list all that may have left. The stock deducts what a departure or an invoice shows, unless somebody has
-//! said whether those goods have left.
+//! said whether those goods have left. *Described cargo* is a shipment that says in words what it carries, and names no
+//! lots.
 
 use super::{issued, unknown};
 use crate::billing::billed::{Goods, add_goods, millionths};
@@ -94,7 +95,8 @@ fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
     }
 }
 
-/// When each of an order's shipments of described cargo left. None if it has no such shipment.
+/// When each of an order's shipments of described cargo left; `None` if it has no such shipment. One that has departed
+/// without packages counts as such a shipment, but gives no time.
 fn cargo_departures(pending: &PendingView<'_>, order: &OrderView) -> Result<Option<Vec<Time>>> {
     let mut found = None::<Vec<Time>>;
     for tracked in &order.shipments {
@@ -194,15 +196,19 @@ impl Sale {
         if view.void || (!may_all_be_sent && (invoices.is_empty() || is_fulfilled)) {
             return Ok(sale);
         }
+        // Every invoice has lines, so their sum says what was sold.
         let is_itemised = !invoices.is_empty() && invoices.iter().all(|(_, goods)| goods.is_some());
         let is_counted = sale.has_cargo && view.shipments.iter().all(|sent| sent.counted);
         let (departures, answered, credited) = match cargo {
+            // Cargo leaves when it departs, whatever was answered or credited.
             Some(departures) => (departures, Goods::new(), Goods::new()),
+            // Closing says that the invoiced goods have left, unless an invoice without lines may bill packed ones.
             None if is_closed && (is_itemised || view.shipments.is_empty()) => (
                 invoices.iter().map(|(supplied, _)| *supplied).collect(),
                 issued::answered(pending, &book.subject)?,
                 credited_before_closing(pending, book)?,
             ),
+            // Nothing shows that goods have left, so the sale is only a possible one.
             None => (Vec::new(), Goods::new(), Goods::new()),
         };
         for (shipped, line) in shipped_of(pending.workspace, view)?.lines.iter().zip(&view.lines) {

@@ -1,4 +1,6 @@
-//! Takes an invoice's credit notes along when it is corrected, and says what a correction does to both.
+//! Takes an invoice's credit notes along when it is corrected, and says what a correction does to both. The notes are
+//! voided before the invoice, and issued again on its replacement. The *target* is the record that the user corrects;
+//! other documents are voided only along with it.
 
 use super::lines::same_fee;
 use super::replaced::Replaced;
@@ -34,6 +36,7 @@ impl CorrectionHooks for InvoiceCorrections {
             return Ok(());
         };
         let pending = correction.after().pending();
+        // A pledged invoice secures a loan, so the seller cannot take it back.
         if read_invoice(&pending, &document.invoice)?.lender.is_some() {
             return Err(UserError::relayed("marketplace.invoice-pledged"));
         }
@@ -127,6 +130,8 @@ fn credit_again(correction: &mut Plan, note: &Replaced, invoice: &Subject) -> Re
         Ok((draft, changes)) if draft.problems.is_empty() && currency == Some(&draft.billed.currency) => {
             correction.add(changes).map(drop)
         }
+        // An error without a field is not about the note's contents. Any other outcome means that the note does not fit
+        // the invoice, and the user must deal with it first.
         Err(error) if error.field.is_none() => Err(error),
         _ => {
             let error = ErrorCode::BillingCreditInTheWay.with("value", &note.number);

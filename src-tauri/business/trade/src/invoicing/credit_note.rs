@@ -1,6 +1,8 @@
 //! Makes a credit note on an invoice, for some of its lines and fees or for an amount, with their discounts and VAT.
 //!
 //! A credit first reduces what the invoice asks to be paid for an order. Any more frees the deposit that was set off.
+//! For example, on an invoice of 100 with a deposit of 30, a credit of 80 clears the payable 70 and frees 10 of the
+//! deposit. A note has one *part* for each order of the invoice, and quantities are in millionths.
 
 use super::lines::{Whole, assign, fee_key};
 use super::numbers;
@@ -87,6 +89,7 @@ impl Creditable {
             calculation,
             ..BilledPart::default()
         };
+        // The credited goods are assigned to the invoice's shipments, up to what earlier notes have left of each.
         let room = self.billed.shipments.iter().map(|share| {
             let mut left = self.billed.goods_in(&share.shipment);
             add_goods(
@@ -142,6 +145,7 @@ impl Creditable {
                     groups.filter(|group| group.rate == rate).map(member).sum()
                 };
                 let left = self.left(sum) - sum(part);
+                // The last credit takes all that is left, so that no rounding remains.
                 if amount == rest {
                     left
                 } else {
@@ -236,6 +240,7 @@ fn credit(
         .map(|lines| lines.quantities)
         .zip(entered_fees(orders, input, currency, draft)?);
     let mut parts = Vec::new();
+    // For each order: what stays uncredited after the goods and fees, and whether this note takes that rest too.
     let mut rests = Vec::new();
     let mut closes = Vec::new();
     for (order, entered) in orders.iter().zip(entered) {
@@ -246,6 +251,8 @@ fn credit(
         order.apply_prices(&mut part, new_prices)?;
         // With the last goods, all earlier reductions are taken back anyway.
         let is_last = cancels || (entered == all && part.total() > 0 && amount == 0);
+        // A lump sum that was granted earlier has credited a share of these goods already. That share is deducted,
+        // unless the seller lets the customer keep it.
         let (share, taxes) = order.share_of_reductions(&part)?;
         if share > 0 && !is_last {
             *draft.deductible.get_or_insert(0) += share;
@@ -262,6 +269,7 @@ fn credit(
     for (at, share) in apportion(amount, &rests).into_iter().enumerate() {
         orders[at].add_amount(&mut parts[at], if closes[at] { rests[at] } else { share });
     }
+    // A note that credits nothing keeps its parts, so that the form still gets a draft.
     if !parts.iter().all(BilledPart::is_empty) {
         parts.retain(|part| !part.is_empty());
     }
@@ -286,6 +294,7 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
         input.keeps_discount.get_or_insert(former.keeps_discount);
         input.keeps_reductions.get_or_insert(former.deducted() == 0);
     }
+    // The user asks for new proposals, so no lines or amounts are carried over.
     if input.afresh == Some(true) {
         return Ok(input);
     }
@@ -399,6 +408,7 @@ pub(super) fn prepare(
         &balance.currency,
         &mut draft,
     )?;
+    // A partial credit on an invoice with a waived amount raises a question; see `open_questions`.
     draft.waived = (balance.written_off > 0 && draft.total < draft.available).then_some(balance.written_off);
     let billed = &mut draft.billed;
     billed.reason = check_text(input.reason.as_deref().unwrap_or_default(), 0, 200, "reason")?;
@@ -421,6 +431,7 @@ pub(super) fn prepare(
         number: draft.number.clone(),
     };
     let mut changes: Vec<Change> = vec![(Payload::Credited(record), billed_fields(CREDITED_FIELD, &draft.billed))];
+    // Validators see no amounts, so a further record settles the invoice. On a pledged one only the lender may sign it.
     let leaves_nothing_to_pay = draft.billed.payable() >= balance.open;
     if sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() && leaves_nothing_to_pay {
         changes.push(settlement(workspace, invoice, &sheet.payments)?);

@@ -1,4 +1,8 @@
-//! Derives the list facts, money entries, relations and reminders of invoices and of the money side of orders.
+//! Derives the money side of invoices, orders and customers' accounts for the read model: the figures in lists, the
+//! entries on a customer's account, and the reminders on Home. A *relation* files the subject under a role of
+//! `billing::roles`, sorted by a *rank*. Amounts are private, so this device may lack one: the subject is then
+//! *incomplete*, and gets no reminder that would state a wrong sum. A *pledged* invoice is payable to a lender, and a
+//! *dormant* order has been finished for half a year.
 
 use super::{repacked, repeated};
 use crate::billing::entries::{self, DEPOSITS, Entry, EntryKind, ON_ACCOUNT, RECEIVABLE, UNINVOICED};
@@ -209,6 +213,7 @@ impl Sale<'_> {
         } else if let Some(balance) = balance {
             self.warn_of_excess("invoice-overpaid", balance.paid - balance.amount.max(0), currency);
             if sheet.standing == InvoiceStatus::Settled {
+                // The ledger calls it settled, yet its payments do not cover it.
                 self.warn_of_excess("money-used-twice", balance.open, currency);
             }
         }
@@ -245,6 +250,7 @@ impl Sale<'_> {
             derivation.relate_ranked(OVERDUE_FROM, buyer, sheet.late_after.num_days_from_ce().into(), None);
             if sheet.is_incomplete.is_none() {
                 let open = money(balance.open, currency);
+                // Goods that left later than planned move the due date, and the reminder counts from the later day.
                 let is_moved = sheet.late_after > days::day_of_text(&view.due);
                 let moved = days::end_of(sheet.late_after).ok().filter(|_| is_moved);
                 let since = moved.map_or_else(|| view.due.clone(), |time| time.to_string());
@@ -279,6 +285,7 @@ impl Sale<'_> {
             .filter(|line| line.confirmed)
             .map(PaymentLine::gross);
         let is_held = |amount: &i64| *amount <= held && lines.iter().any(|(_, line)| line.gross() == *amount);
+        // The money may be on the account as one payment, as all payments together, or as the invoice's amount.
         if let Some(amount) = confirmed.chain([balance.paid, balance.amount]).find(is_held) {
             self.warn_of_excess("pledged-paid-twice", amount, &balance.currency);
         }
@@ -310,11 +317,13 @@ impl Sale<'_> {
             derivation.relate_ranked(SOLD_IN, &format!("{}\n{currency}", self.buyer), 0, None);
         }
         let Some(balance) = balance else {
+            // An order without prices has no balance. One with prices lacks it because we cannot read them.
             return Ok(view.prices.is_none() && book.invoices.iter().all(|sheet| sheet.is_incomplete.is_none()));
         };
         self.post(DEPOSITS, &balance.currency, None, &of_deposits(&balance, &book));
         self.relate_receipts(balance.deposits.iter().map(|line| (balance.currency.as_str(), line)));
         self.offer_for_payment(Some(PayableItem::of_order(view, &balance)));
+        // Only an order that has become binding can have something to invoice.
         if matches!(view.stage, OrderStage::Agreed | OrderStage::Cancelled) {
             let left = EntryKind::Order.summary(Some(balance.uninvoiced));
             self.post(UNINVOICED, &balance.currency, None, &[left]);
@@ -340,6 +349,7 @@ impl Sale<'_> {
         Ok(balance.is_incomplete.is_none())
     }
 
+    /// Waits for the agreed deposit of an order in force. Once all its invoices are settled, none is asked for.
     fn remind_of_deposit(&self, book: &OrderBook, balance: &OrderBalance) -> Result<()> {
         let row = self.derivation.row;
         let is_in_force = row.has_status(OrderStage::Agreed) || row.has_status(RowStatus::Delivered);
@@ -403,6 +413,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<bool> {
                 derivation.or_mark_unreadable(sale.warn_of_forwarded(sheet))?;
             }
             Err(_) => {
+                // An entry without an amount marks the customer's account as incomplete.
                 sale.post(RECEIVABLE, "", None, &[EntryKind::Invoice.summary(None)]);
                 derivation.relate_ranked(UNREAD_INVOICE, "", 0, None);
             }

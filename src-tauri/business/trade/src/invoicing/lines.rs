@@ -1,4 +1,6 @@
-//! Lists the lines and fees of a draft under stable keys, and matches the entries of an input to them.
+//! Lists the lines and fees of a draft under stable keys, and matches the entries of an input to them. A key names the
+//! order, the product or kind of fee, and an ordinal that tells equal ones apart. An entry without a key, such as "12
+//! of product A", is spread over all lines of that product.
 
 use crate::billing::billed::{millionths, same_line};
 use crate::billing::types::{BillableLine, Billed, BillingDraft, BillingFee, BillingQuantity};
@@ -108,6 +110,7 @@ pub(super) fn assign<'a>(entered: &'a [BillingQuantity], wholes: &[Whole<'_>]) -
         meant.retain(|&(part, _, at)| {
             let order = wholes[part].order;
             let line = &wholes[part].calculation.lines[at];
+            // A line takes only one entry, in its own unit. An order or key that the entry names must match.
             assigned[part].entries[at].is_none()
                 && line.quantity.unit == entry.quantity.unit
                 && entry.order.as_deref().is_none_or(|named| named == order)

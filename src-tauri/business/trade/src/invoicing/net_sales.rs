@@ -1,4 +1,6 @@
-//! Derives what an invoice, its credit notes and its waivers add to net sales, each in its own month.
+//! Derives what an invoice, its credit notes and its waivers add to net sales, each in its own month. A waiver is an
+//! open amount that the seller has written off. An opening invoice, issued before the firm used Sealroad, is summed
+//! apart.
 
 use crate::billing::entries::EntryKind;
 use crate::billing::types::{Billed, InvoiceSheet};
@@ -79,6 +81,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Resul
     let mut left = billed.map_or_else(|| Revenue::lump_sum(balance.total), Revenue::of);
     post(sheet.day.parse().unwrap_or_default(), 1, &left);
     let mut waived = Revenue::default();
+    // The entries list the credit notes in the same order.
     let mut notes = sheet.credit_notes.iter();
     for entry in &sheet.entries {
         let Some((day, amount)) = entry.day.zip(entry.amount) else {

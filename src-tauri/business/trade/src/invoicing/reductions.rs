@@ -1,7 +1,8 @@
 //! Calculates a credit note's changes of price, and what earlier reductions take off the goods that it credits.
 //!
-//! A part's `calculation` keeps the invoice's prices and only the goods that are taken back, since quantities are counted
-//! from it. The difference from what the note states is in its `adjustment`.
+//! A part's `calculation` keeps the invoice's prices and only the goods that are taken back, since quantities are
+//! counted from it. The difference from what the note states is in its `adjustment`. For example, lowering the price of
+//! ten lamps from 5 to 4 takes back no goods: `stated` has ten lamps at 1, and the adjustment is 10.
 
 use super::lines::line_key;
 use crate::billing::billed::millionths;
@@ -217,6 +218,7 @@ impl Creditable {
 
     /// The share of earlier lump-sum reductions that falls on the note's goods, and the VAT in it.
     pub(super) fn share_of_reductions(&self, note: &BilledPart) -> Result<(i64, Vec<TaxGroup>)> {
+        // The lump sums so far: the invoice's own reduction, which is a negative adjustment, and those of its notes.
         let mut granted = BilledPart::default();
         granted.adjust(-1, self.billed.adjustment.min(0), &[]);
         for (_, earlier) in &self.earlier {

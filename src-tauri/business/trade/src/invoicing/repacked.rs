@@ -59,6 +59,7 @@ fn is_billed(book: &OrderBook, shipment: &Subject, packed: &Goods) -> bool {
         if packed.is_empty() && part.shipments.is_empty() {
             continue;
         }
+        // The sign is 1 for an invoice and −1 for a credit note, so `gross` leaves the notes out.
         add_goods(&mut gross, sign.max(0), billed_in(&part, shipment));
         add_goods(&mut net, sign, billed_in(&part, shipment));
     }
@@ -103,6 +104,7 @@ fn outdated(correction: &Plan) -> Result<BTreeMap<Subject, Vec<Repacked>>> {
             .unwrap_or(shipment);
         for (book, before) in invoiced_sales(correction.before(), shipment)? {
             let after = packed_goods(&shipped(correction.after(), &book.subject)?, successor);
+            // The invoices stay right if the goods are unchanged, or if they bill the corrected goods already.
             if successor == shipment && (before == after || is_billed(&book, shipment, &after)) {
                 continue;
             }
@@ -164,6 +166,7 @@ fn restated(
             add_goods(&mut goods, -1, change.before.clone());
             add_goods(&mut goods, 1, change.after.clone());
         }
+        // The correction has taken all goods of this order off the invoice.
         if goods.is_empty() && own().next().is_some() {
             continue;
         }
@@ -186,6 +189,7 @@ fn restated(
         orders: Some(orders),
         shipments: Some(shipments),
         lines: Some(lines),
+        // The invoice follows the packing even beyond the order, since nobody can be asked to confirm that.
         exceed: Some(true),
         ..BillingInput::default()
     }))
@@ -264,6 +268,7 @@ pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()
         .filter_map(|sheet| sheet.billed.as_ref())
         .flat_map(Billed::shipments)
         .filter_map(|shipment| shipment.parse().ok());
+    // An invoice may name no shipment, so the order's first one is always checked.
     let first = book.view.shipments.first().map(|tracked| tracked.subject.clone());
     for shipment in named.chain(first).collect::<BTreeSet<_>>() {
         let last = book.invoices_of(&shipment).last();

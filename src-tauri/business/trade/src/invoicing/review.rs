@@ -83,6 +83,7 @@ pub(crate) fn review(
     let plan = Plan::replacing(workspace, corrects)?;
     let (draft, changes) = prepare(plan.after(), input, corrects)?;
     let warnings = draft.vat.as_ref().map(vat::warnings).unwrap_or_default();
+    // Goods that neither an order nor a shipment accounts for: the seller must say whether they have left.
     let is_unshipped = draft.billed.shipment.is_none() && !draft.billed.lines.is_empty();
     let changes = records_of((draft, changes))?;
     let mut review = match changes.first() {

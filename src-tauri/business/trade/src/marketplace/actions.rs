@@ -1,5 +1,7 @@
 //! The available and pending actions on listings, certificates, reviews, orders and invoices. Actions that a side can
-//! never take are omitted. An available action is a record kind with the rule that refuses it at present, if any.
+//! never take are omitted. An available action is a record kind with the rule that refuses it at present, if any. A
+//! pending action is a record that one side (`by`) owes the other (`to`). A *keyless* side is a partner outside the
+//! ledger, whose steps the other side records.
 
 use super::derive::RECEIVED_PRODUCT;
 use super::unbilled::millionths;
@@ -43,6 +45,7 @@ fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<Availab
     let expired = view.over.then_some("marketplace.offer-over");
     let mut actions = Vec::new();
     match view.stage {
+        // The seller enters the order that such a buyer has sent by other means.
         OrderStage::Quoted if is_keyless(&view.buyer) => actions.push((KindId::OrderEntered, None)),
         OrderStage::Quoted if buys => actions.push((KindId::Ordered, expired)),
         OrderStage::Ordered if sells => actions.push((KindId::OrderAccepted, expired)),
@@ -55,7 +58,7 @@ fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<Availab
     actions
 }
 
-/// The proposal that can still be answered.
+/// The proposal that can still be answered. On a cancelled order that is only one to reopen it.
 fn open_change(view: &OrderView) -> Option<&OpenChangeView> {
     let applies = |open: &&OpenChangeView| view.stage == OrderStage::Agreed || matches!(open.change, Change::Reopen {});
     view.change.as_ref().filter(applies)
@@ -87,6 +90,7 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
             actions.push((KindId::ReturnAsked, None));
         }
     }
+    // The buyer may withdraw any open return, and the seller answers one that is only requested.
     if has_open_return && (buys || return_requested) {
         actions.push((KindId::ReturnAnswered, None));
     }
@@ -101,6 +105,7 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
     if view.seller == PartyRef::Party(*us) {
         actions.push((KindId::Invoiced, None));
     }
+    // The ledger counts rejected goods as received, but we must be able to record a keyless seller's replacement.
     let awaits_goods = !view.complete || (is_keyless(&view.seller) && crate::sales::facts::lacks_rejected_goods(view));
     if (agreed && awaits_goods && !view.closed) || has_open_return {
         actions.push((KindId::ShipmentPlanned, None));
@@ -113,6 +118,7 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
             .any(|sent| sent.arrived.is_some() && !sent.counted);
         // One side alone may cancel a binding order only if nothing was received long after the deadline.
         let bound = (!view.in_vain).then_some("marketplace.bound");
+        // Nor may the buyer cancel over goods that have arrived and that it has not counted.
         let uncounted = (we_buy && has_uncounted_arrival).then_some("marketplace.uncounted");
         actions.push((KindId::OrderDeclined, bound.or(uncounted)));
     }
@@ -131,6 +137,7 @@ pub(crate) fn invoice_actions(viewer: &Viewer<'_>, view: &InvoiceView) -> Vec<Av
         actions.push((KindId::InvoicePaid, None));
     }
     if view.seller == our_id && !settled {
+        // A pledged invoice is payable to the lender, who confirms payments once its advance has been paid out.
         let pledged = view.lender.as_ref().map(|_| "marketplace.not-payee");
         actions.push((KindId::PaymentConfirmed, pledged));
     } else if view.lender.as_ref() == Some(&our_id) && !settled {
@@ -250,6 +257,7 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     if view.shipments.iter().any(|sent| sent.to_count) && matches!(buyer, PartyRef::Party(_)) {
         pending.push(pending_action(KindId::GoodsReceived, buyer, seller, None));
     }
+    // Only the first invoice is a pending action; `derive` reminds of goods that earlier invoices leave unbilled.
     if view.unbilled && view.invoices.is_empty() {
         pending.push(pending_action(KindId::Invoiced, seller, buyer, None));
     }
@@ -298,6 +306,7 @@ pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<Av
         workspace, us, lookups, ..
     } = viewer;
     if view.seller == us.to_string() {
+        // A recall also takes a listing off offer, but the seller can still end it.
         let ended = !view.on_offer && !view.recalled;
         return vec![
             (KindId::ListingChanged, None),
@@ -308,6 +317,7 @@ pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<Av
     if view.on_offer {
         actions.extend([(KindId::Ordered, None), (KindId::Enquired, None)]);
     }
+    // Only a firm that has received the product may review it.
     if lookups
         .value(RECEIVED_PRODUCT.first(workspace, view.product.as_str()))
         .is_some()

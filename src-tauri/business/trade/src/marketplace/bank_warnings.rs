@@ -1,4 +1,5 @@
-//! Warns in a review that the seller's bank account is new, withdrawn or not signed by its root key.
+//! Warns in a review that the seller's bank account is new, withdrawn or not signed by its root key. Each may be a sign
+//! of a false invoice, since only the root key, the firm's main key, may state an account.
 
 use crate::billing::query::bank::bank_of_order;
 use crate::billing::query::invoice_sheet;

@@ -1,4 +1,6 @@
-//! The actions on a tender, and what signing an opinion, a tender or a pledge to join a group order makes public.
+//! The actions on a tender, and what signing an opinion, a tender or a pledge to join a group order makes public. A
+//! tender is a buyer's public request for quotations. A group order is a tender on one seller's listing, which other
+//! buyers join by pledging a quantity.
 
 use base::error::Result;
 use ledger::{Party, Subject};
@@ -13,6 +15,7 @@ use workspace::signing::types::SigningEffect;
 /// The actions available to `us` on a tender. Pledging and pricing are steps of `tender-review`.
 pub(super) fn tender_actions(view: &TenderView, us: &Party) -> Vec<AvailableAction> {
     let us = us.to_string();
+    // Only a group order has a seller. Any other tender is open to quotations from all.
     let takes_part = view.buyer == us || view.seller.as_ref() == Some(&us);
     if takes_part && !view.closed {
         vec![(KindId::TenderClosed, None)]

@@ -44,6 +44,7 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     let mut effects = Vec::new();
     for (claim, view) in page.claims.iter().zip(views) {
         let code = match view.standing {
+            // Only evidence that fails is worth a warning. Giving none, or one's own word, is the seller's choice.
             ClaimStatus::Backed | ClaimStatus::OwnWord | ClaimStatus::Unbacked => continue,
             ClaimStatus::NotCovered | ClaimStatus::Contradicted => "consequence.evidence-mismatch",
             ClaimStatus::Early | ClaimStatus::Expired | ClaimStatus::Revoked => "consequence.evidence-invalid",

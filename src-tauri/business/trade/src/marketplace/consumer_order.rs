@@ -1,4 +1,5 @@
-//! Lists a consumer's order in the read model, with its total, its net sales and its tasks on Home.
+//! Lists a consumer's order in the read model, with its total, its net sales and its tasks on Home. Each relation files
+//! the order for one list or search: by stage, shop, tracking page, tracking number, words and day of shipping.
 
 use crate::consumers::derive::{UNREADABLE, derived_order, facts_of};
 use crate::consumers::roles::{
@@ -24,6 +25,7 @@ const RETURNABLE_MILLIS: i64 = 60 * DAY_MILLIS;
 pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
     let relate = |role, target: &str, rank| derivation.relate_ranked(role, target, rank, None);
     relate(ORDER_KIND, CONSUMER, 0);
+    // An order that cannot be read is still listed, so that it is not overlooked.
     let read = derived_order(derivation).inspect_err(|_| {
         relate(PARCEL_STAGE, "all", 0);
         relate(PARCEL_STAGE, UNREADABLE, 0);
@@ -51,6 +53,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
         if is_open && order.new_address().is_some() && !derivation.is_past(at.plus_millis(RETURNABLE_MILLIS)) {
             derivation.add_task(HomeColumn::Now, home_entry("parcel-new-address", None, None, &[]));
         }
+        // The consumer has cancelled after the parcel left, and no return is booked yet.
         let is_unwanted = order.stage == ParcelStage::Shipped && paid.is_called_off() && paid.refunded_here == 0;
         if is_unwanted && !derivation.is_past(at.plus_millis(STOPPABLE_MILLIS)) {
             derivation.add_task(HomeColumn::Now, home_entry("parcel-cancelled", None, None, &[]));

@@ -56,6 +56,7 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     if consumers::derive::is_consumer_order(derivation) {
         return consumer_order::order(derivation);
     }
+    // The list of business orders leaves out consumers' orders, and vacant numbers that hold no order.
     if derivation.row.vacant.is_none() {
         derivation.relate_ranked(ORDER_KIND, BUSINESS, 0, None);
     }
@@ -122,6 +123,7 @@ fn remind_of_count(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> 
 /// Delivered goods without an invoice are a task for the seller, and something that the buyer waits for.
 fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
     let us = PartyRef::Party(derivation.workspace.party());
+    // An order on which nobody can act needs no first invoice. One that is invoiced in part may still have a rest.
     if view.invoices.is_empty() && !derivation.is_open() {
         return Ok(());
     }
@@ -151,6 +153,7 @@ fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()
 
 /// Warns around the expiry of a certificate that another firm has issued to us.
 fn certificate(derivation: &Derivation<'_>, state: &CertificateState) {
+    // The links are the products and lots that it covers, so their owner holds it.
     let holder = state.links.first().and_then(Subject::owner);
     let end = state.valid_until;
     if holder == Some(derivation.workspace.party())

@@ -1,4 +1,5 @@
-//! Marketplace use cases: listings, certificates and reviews, orders and invoices.
+//! The hooks by which the workspace calls the marketplace: listings, certificates and reviews, orders and invoices.
+//! They derive the read model, offer actions on pages, and complete and explain records before these are signed.
 
 mod actions;
 mod bank_warnings;
@@ -87,6 +88,7 @@ impl PageHooks for Marketplace {
         let us = &viewer.us;
         match view {
             View::Product(view) => Vec::from_iter(actions::product_action(view, viewer.is_owner)),
+            // We can quote to a partner in our own address book, and to any member but ourselves.
             View::Partner(_) if viewer.is_owner => vec![(KindId::QuotationIssued, None)],
             View::Party(_) if !viewer.is_owner => vec![(KindId::QuotationIssued, None)],
             View::Listing(view) => actions::listing_actions(viewer, view),
@@ -148,6 +150,7 @@ impl SigningHooks for Marketplace {
 }
 
 impl ReviewHooks for Marketplace {
+    /// Tells the signer that a mistake in these records is mended by replacing or ending them.
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => {

@@ -2,6 +2,8 @@
 //!
 //! Fake orders and firms cost next to nothing. So only each buyer's latest review counts, and the buyers for whom an
 //! operator vouches are averaged apart from the others.
+//!
+//! An operator is a firm that runs a validator. It vouches for a buyer by signing that it knows the firm.
 
 use base::error::{Result, UserError};
 use ledger::{Party, Subject, ValidatorSet};
@@ -62,6 +64,7 @@ impl BuyerRatings {
     }
 }
 
+/// Stores each buyer's latest stars in the read model. Who is vouched for is looked up only when they are read.
 pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Result<()> {
     if listing.stars.iter().all(|reviews| *reviews == 0) {
         return Ok(());
@@ -81,7 +84,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Res
     Ok(())
 }
 
-/// A buyer's second review of the same purchase replaces its first.
+/// A buyer's second review of a purchase replaces its first, so it states the stars to take off the listing's count.
 pub(super) fn name_replaced(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     if let Payload::Reviewed(review) = payload {
         review.replaces = match workspace

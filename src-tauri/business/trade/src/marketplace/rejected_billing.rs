@@ -1,4 +1,6 @@
 //! Warns before an invoice or payment is signed that may repeat a rejected one.
+//!
+//! A record that the validators rejected is in no balance, so a clerk may enter the same invoice or payment again.
 
 use crate::billing::query::invoice::TRANSFER_FIELD;
 use crate::billing::query::rejected;
@@ -12,6 +14,7 @@ use workspace::query::view_types::View;
 use workspace::signing::types::SigningEffect;
 
 pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
+    // Of all annotations, only one with this private field enters money.
     let is_transfer = signing
         .private
         .is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));

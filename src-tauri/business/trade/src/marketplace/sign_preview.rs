@@ -1,4 +1,6 @@
 //! Previews the effects of signing a record about listings, certificates, orders or invoices.
+//!
+//! An effect is a sentence that the review shows before signing, such as what an order binds the buyer to pay.
 
 use super::unread_amount::prices_record;
 use base::convert::parse_party;
@@ -81,6 +83,7 @@ fn preview_order(
     Ok(binds.into_iter().chain(late).collect())
 }
 
+/// Tells the seller where and by when it must deliver, what it earns, and whether that day has passed.
 fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
     let Some(order) = load_order(workspace, subject)? else {
         return Ok(Vec::new());
@@ -122,7 +125,9 @@ fn preview_further_invoice(workspace: &Workspace, record: &Invoiced) -> Result<V
 
 /// Within China only a fapiao from the tax authority's system counts as a tax invoice.
 fn fapiao_notice(workspace: &Workspace, record: &Invoiced) -> Result<Option<SigningEffect>> {
+    // An invoice that names no buyer is for the firm that placed its order.
     let orderer = record.order.as_ref().and_then(Subject::owner).map(PartyRef::Party);
+    // An opening invoice was issued before the firm used this ledger, so the notice would come too late.
     let Some(buyer) = record.buyer.clone().or(orderer).filter(|_| record.opening.is_none()) else {
         return Ok(None);
     };
@@ -134,6 +139,7 @@ fn fapiao_notice(workspace: &Workspace, record: &Invoiced) -> Result<Option<Sign
     Ok(Some(effect_message("consequence.fapiao", [])))
 }
 
+/// Tells the buyer what it admits to owe, by when and to whom: the lender if the invoice has one, or else the seller.
 fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswered) -> Result<Vec<SigningEffect>> {
     let Some(View::Invoice(invoice)) = workspace.pending().view(&record.invoice)? else {
         return Ok(Vec::new());

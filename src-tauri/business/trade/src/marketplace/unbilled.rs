@@ -1,4 +1,7 @@
 //! Finds goods that the buyer has and that no invoice bills, unless the seller has decided not to bill them.
+//!
+//! The seller gets a reminder to invoice them. Quantities are in millionths of their unit. An order is dormant once it
+//! has been finished or lapsed for half a year.
 
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::returned::unbilled_returns;
@@ -88,6 +91,7 @@ pub(super) fn awaits_invoice(
     book: impl FnOnce() -> Result<Rc<OrderBook>>,
     is_dormant: impl FnOnce() -> bool,
 ) -> Result<bool> {
+    // A seller without a key cannot sign an invoice here, so none is awaited from it.
     let PartyRef::Party(seller) = view.seller else {
         return Ok(false);
     };
@@ -124,6 +128,7 @@ pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
 /// Whether more is delivered than is invoiced or has come back.
 fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
     let view = &book.view;
+    // By product, what no further invoice may bill. `sign` is negative for a part that is deducted.
     let mut settled = unbilled_returns(book);
     for (sign, part) in book.settled_parts() {
         for (product, quantity) in part.goods() {
@@ -144,9 +149,10 @@ fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
     })
 }
 
-/// Whether the invoices of an order leave out delivered goods. One that states no lines may cover anything.
+/// Whether the invoices of an order leave out delivered goods. The checks that need no packing list come first.
 fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: impl FnOnce() -> bool) -> Result<bool> {
     let view = &book.view;
+    // `back` is set if goods have come back, which may leave nothing to bill.
     if book
         .back
         .as_ref()
@@ -156,11 +162,13 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
     } else if view.invoices.is_empty() {
         return Ok(true);
     }
+    // The shipments that some invoice names, even a withdrawn one.
     let mut named = BTreeSet::new();
     // An invoice that names no shipment may be for any of them.
     let mut covers_any_shipment = false;
     let mut quantities = BTreeMap::<Subject, i64>::new();
     for sheet in &book.invoices {
+        // An invoice that states no lines may cover anything.
         let Some(billed) = &sheet.billed else { return Ok(false) };
         let Some(part) = billed.part_of(&view.subject) else {
             continue;
@@ -194,6 +202,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
     if book.invoices.iter().all(InvoiceSheet::is_withdrawn) {
         return Ok(true);
     }
+    // Delivered is what the buyer has counted and kept, plus what was packed in shipments that it has yet to count.
     let mut delivered: Vec<i64> = view.lines.iter().map(retained).collect();
     let parts = view
         .shipments

@@ -1,5 +1,5 @@
 //! Stops a user from agreeing to a private amount that this desktop cannot read. No rule can do so, because validators
-//! see only its commitment.
+//! see only its commitment, the salted hash in the record. The value travels apart and may arrive later.
 
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::invoice::read_invoice;
@@ -31,6 +31,7 @@ pub fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Result<Opt
     let lacks_terms =
         commits(TERMS_FIELD) && read_private_field::<OrderTerms>(workspace, &theirs.id(), TERMS_FIELD)?.is_none();
     let lacks_prices = commits("prices") && read_private_field::<Prices>(workspace, &theirs.id(), "prices")?.is_none();
+    // Prices are agreed together with their terms, so both must be here. Terms without prices hold nobody up.
     let code = if lacks_prices || (commits("prices") && lacks_terms) {
         ErrorCode::PriceNotReceived
     } else if commits("amount") && read_private_field::<Money>(workspace, &theirs.id(), "amount")?.is_none() {
@@ -48,6 +49,7 @@ pub fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Result<Opt
 /// Warns if an invoice, payment or credit note rests on a balance of which this desktop lacks an amount.
 pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payload) -> Result<Option<SigningEffect>> {
     let pending = workspace.pending();
+    // `Some` marks an incomplete balance, here and below; the `bool` in it is not read.
     let of_invoice = |invoice: &Subject| -> Result<Option<bool>> {
         // A lender is never sent the invoice's balance.
         let us = Some(workspace.party().to_string());
@@ -66,6 +68,7 @@ pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payloa
         }
         Payload::InvoicePaid(record) => of_invoice(&record.invoice)?,
         Payload::PaymentConfirmed(record) => {
+            // Confirming a part payment agrees to the amount in the payer's report. Confirming the whole does not.
             let report = record.payment.filter(|_| !record.whole);
             let report = report.map_or(Ok(None), |id| private::find_record(workspace, &id))?;
             let unread = report.map_or(Ok(None), |report| unread_amount_error(workspace, &report))?;

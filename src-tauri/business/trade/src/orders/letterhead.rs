@@ -12,8 +12,8 @@ use workspace::query::view_types::View;
 use workspace::query::{amendment, names};
 use workspace::reads::if_on_this_device;
 
-/// A firm's letterhead as of the time a document was issued, or as it is now. An address or VAT number
-/// that was added since is shown.
+/// A firm's letterhead at the time `issued`, or its present one. A reprint keeps the name and address of its issue, but
+/// an address or VAT number that was missing then is filled in from the present profile.
 pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -> Result<Letterhead> {
     let subject = names::subject_of(who);
     let profile = |view: Option<View>| match view {

@@ -38,7 +38,7 @@ impl Details for OpeningQuantities {
 }
 
 impl OpeningQuantities {
-    /// Empty for most orders.
+    /// Empty for most orders. Only an order with a partner outside the network has any, so the others are not read.
     pub(crate) fn of(workspace: &Workspace, order: &OrderView) -> Result<Self> {
         if matches!((&order.buyer, &order.seller), (PartyRef::Party(_), PartyRef::Party(_))) {
             return Ok(Self::default());

@@ -1,4 +1,6 @@
 //! Reads a quotation or order with its prices and terms, customers' terms and price lists.
+//!
+//! A sheet joins the order's signed quantities with its private prices and terms, as pages and documents show them.
 
 use super::payment_terms::schedule::{instalments_wording, is_valid_schedule, schedule_wording};
 use super::payment_terms::{self, PaymentTerms};
@@ -37,12 +39,14 @@ pub const MAX_LIST_PRICES: usize = 5_000;
 impl Details for CustomerTerms {
     const NAME: &'static str = "customer_terms";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    // Edits made on two devices are merged field by field.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 impl Details for PriceLists {
     const NAME: &'static str = "price_lists";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    // Edits made on two devices are merged by a list's name, then by a price's article number and `from`.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[("lists", Shape::Rows(&PRICE_LISTS))]));
 }
 
@@ -79,6 +83,7 @@ pub fn order_sheet(workspace: &Workspace, order: &Subject) -> Result<OrderSheet>
 
 /// The sheet of a view and of the records that it was built from, which may be those up to an earlier time.
 pub fn sheet_of(workspace: &Workspace, view: OrderView, records: &[DecodedRecord]) -> Result<OrderSheet> {
+    // The latest enquiry, quotation or order gives the date and note, unless the terms' own record does.
     let mut newest_first = records.iter().rev();
     let dated = newest_first.find(|record| {
         matches!(
@@ -105,6 +110,7 @@ pub fn sheet_of(workspace: &Workspace, view: OrderView, records: &[DecodedRecord
         currency: prices.currency.clone(),
     });
     let instalments = terms.schedule.clone().unwrap_or_default();
+    // Without a schedule or text, the terms are the whole price within the order's payment period.
     let period = view.periods.map(|periods| Instalment {
         share: Bps::WHOLE,
         due: PaymentTrigger::Net,
@@ -233,6 +239,7 @@ fn sheet_lines(
         let amount = prices.and_then(|prices| prices.lines.get(index).copied());
         let price = prices.zip(amount).and_then(|(prices, amount)| {
             let stated = unit_prices.get(index).copied();
+            // The amount is what binds, so a stated unit price counts only if it gives that amount.
             let stated = stated.filter(|price| price.times(&line.ordered, &prices.currency) == Some(amount));
             stated.or_else(|| UnitPrice::from_amount(amount, &line.ordered, &prices.currency))
         });

@@ -1,4 +1,6 @@
 //! Lists, filters and sorts an order by what is left of it, which `sales::outstanding` calculates.
+//!
+//! The list offers a filter chip for each kind of rest: goods to ship, goods to receive and an amount to invoice.
 
 use super::roles::{DUE_TO_SHIP, ORDER_KIND, UNINVOICED, UNRECEIVED, UNSHIPPED};
 use chrono::Days;
@@ -36,6 +38,7 @@ fn awaits_goods(view: &OrderView) -> bool {
 /// Whether delivery is late or due within a week. The list row cannot tell, because it loses its due date once a part
 /// of the goods has arrived.
 fn is_due_soon(derivation: &Derivation<'_>, view: &OrderView) -> bool {
+    // "Soon" begins seven days before the due day, which is when the day before that has ended.
     let eve = days::day_of_text(&view.by)
         .checked_sub_days(SOON)
         .and_then(|first| first.pred_opt());
@@ -91,6 +94,7 @@ impl Outstanding {
         if self.uninvoiced.is_some() {
             derivation.relate_ranked(ORDER_KIND, UNINVOICED, 0, None);
         }
+        // Keys are compared as text, so amounts are padded to the 19 digits of an `i64`.
         let goods_key = goods
             .first()
             .map(|open| format!("{:?} {:019}", open.unit, open.millionths_in(open.unit)));

@@ -1,4 +1,7 @@
 //! Builds the records that answer, change, cancel, close or reopen an order.
+//!
+//! An agreed order changes only by one side's proposal and the other's answer. A partner without a key cannot sign, so
+//! we sign the answer for it. Each function adds its records to the plan `correction`.
 
 use super::types::OrderStep;
 use base::error::Result;
@@ -19,7 +22,7 @@ fn reason_note(correction: &Plan) -> PrivateValues {
     PrivateValues::from_iter(correction.reason().map(|reason| ("note".to_owned(), reason.into())))
 }
 
-/// Agrees to a proposal, or ends it.
+/// Agrees to the proposal `offer` by repeating its change in `agreed`, or ends it with `None`.
 pub(crate) fn answer(correction: &mut Plan, order: Subject, offer: Hash, agreed: Option<Change>) -> Result<()> {
     let answer = Payload::ChangeAnswered(ChangeAnswered {
         order,

@@ -59,6 +59,7 @@ fn check_schedule(schedule: Option<&[Instalment]>) -> Result<()> {
 
 fn check_language(language: Option<&str>) -> Result<()> {
     let Some(language) = language else { return Ok(()) };
+    // `en+zh` asks for bilingual documents.
     if language.splitn(2, '+').all(|tag| LANGUAGES.contains(&tag)) {
         return Ok(());
     }

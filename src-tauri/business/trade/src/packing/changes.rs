@@ -1,4 +1,8 @@
 //! Builds the records of a packing: the plan or its amendment, missing lots, the packages and the sealed details.
+//!
+//! Records are only added here; `repack` first voids the packings that a sheet contradicts. Sealed details are the
+//! masses, sizes and marks, which validators cannot read. If stock is short, a new lot is made for the missing
+//! quantity.
 
 use super::checks::{Packing, trimmed};
 use super::matching::{Matched, match_cartons};
@@ -133,6 +137,7 @@ fn plan_record(
         }
         return Ok((shipment, Some(public(Payload::ShipmentPlanned(plan)))));
     };
+    // A shipment's orders are fixed by its plan, and only the firm that planned it may amend the rest.
     if target.is_moved {
         return Err(ErrorCode::PackingFixed.at("orders"));
     }
@@ -334,6 +339,7 @@ pub(super) fn pack(
     };
     let pending = workspace.pending();
 
+    // Load the stock, and adjust it for what this signature frees or has taken already.
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
     check_recalled(workspace, target, cartons, &mut stock)?;
     planned.doubtful = stock.doubtful();
@@ -341,6 +347,7 @@ pub(super) fn pack(
     let taken = target.has_left.iter().flat_map(|left| &left.taken);
     stock.prefer_freed(&target.catalogue, freed, kept.values().chain(taken), at.time);
     stock.add_items(&pending, &mut target.catalogue, cartons, made_by)?;
+    // Rows that name a lot are served first, so that picking cannot use up their lots.
     let unreserved = stock.clone();
     stock.reserve(&pending, cartons)?;
     planned.draws = stock_draws(&unreserved, &stock, cartons);
@@ -357,6 +364,7 @@ pub(super) fn pack(
             None => Err(ErrorCode::PackingOrigin.at("origin").with("value", number_of(product))),
         }
     };
+    // Make lots for what is still short, then fill the cartons.
     for (lot, made) in stock.cover(workspace, demand(cartons), (&prefix, &mut origin_of, at.time))? {
         planned.changes.extend(lot_records(workspace, &made, &place, &at)?);
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
@@ -370,6 +378,7 @@ pub(super) fn pack(
         target.catalogue.add_carton_number(&pending, lot)?;
         planned.changes.extend(stock.redating(workspace, lot, &at)?);
     }
+    // Goods cannot be packed before they were made.
     at.time = stock.youngest().map_or(at.time, |made| made.max(at.time));
     planned.changes.push(public(Payload::Packed(Packed {
         shipment: planned.shipment.clone(),
@@ -422,6 +431,7 @@ pub(super) fn packed_as_record(
     shared_record(workspace, target, shipment, &stated).map(Some)
 }
 
+/// A record of sealed details about the shipment, for its parties to read.
 fn shared_record(workspace: &Workspace, target: &Target, shipment: &Subject, details: &impl Details) -> Result<Change> {
     // A new shipment has no parties yet; they will be those of its order.
     let order = target.order_subjects().pop().filter(|_| target.existing.is_none());
@@ -447,6 +457,7 @@ pub(super) fn plan(
     let mut planned = Planned::of(shipment);
     planned.changes.extend(plan);
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
+    // A signed package can be changed or dropped only by a correction.
     if !is_whole {
         return Err(ErrorCode::PackingFixed.at("rows"));
     }
@@ -459,13 +470,14 @@ pub(super) fn plan(
             .changes
             .extend(packed_as_record(workspace, target, &planned.shipment, &packages)?);
     }
-    // A shipment on its way cannot be amended while it is empty.
+    // A shipment on its way cannot be amended while it is empty, so the amendment moves behind the packing.
     if matches!(planned.changes.first(), Some((Payload::ShipmentAmended(_), _)))
         && target.existing.as_ref().is_some_and(Existing::has_departed)
     {
         planned.changes.rotate_left(1);
     }
     let mut measures = packing.details.clone();
+    // Packages with marks such as `A1` are numbered by position, so their details must be numbered without gaps too.
     if target.former.is_some() && packages.iter().any(|package| package.mark.parse::<u32>().is_err()) {
         measures.close_gaps();
     }

@@ -1,4 +1,8 @@
 //! Validates a packing as it is entered, because validators cannot read its sealed details.
+//!
+//! The form is a sheet whose rows each describe a range of like cartons, such as "1–10, 24 kettles each". Problems are
+//! collected with their field (`rows.3.pallet`), so that the form shows all at once. Only an oversized sheet fails
+//! whole.
 
 use super::numbering::number_through;
 use super::rows::{CartonReader, Cartons};
@@ -56,12 +60,14 @@ fn short_text(text: Option<&String>, most: usize, field: &str, problems: &mut Ve
     if text.chars().count() > most {
         problems.push(ErrorCode::PackingTextLong.at(field).with("expected", most));
     }
+    // Each line must be fit for a signed record, which allows no control characters.
     if let Some(error) = text.lines().find_map(|line| ledger::canonical::to_bytes(&line).err()) {
         problems.push(ErrorCode::BadText.at(field).with("what", error));
     }
     Some(text)
 }
 
+/// Normalises the containers. A number that is invalid or repeated is a problem, and is left out.
 fn read_containers(entered: &[Container], problems: &mut Vec<UserError>) -> Vec<Container> {
     let mut seen = BTreeSet::new();
     let read = |(at, container): (usize, &Container)| {
@@ -115,6 +121,8 @@ fn check_order(target: &Target, row: &PackingRow) -> Result<()> {
     }
 }
 
+/// A stated count of pallets (0 means none is stated) must match the pallets that rows name, and may not exceed the
+/// number of cartons, since no pallet is empty.
 fn check_pallets(input: &PackingInput, cartons: &[Cartons], problems: &mut Vec<UserError>) {
     let count = input.pallets.map_or(0, |pallets| pallets.count);
     if let Some(pallets) = input.pallets {
@@ -195,11 +203,13 @@ pub(super) fn read_packing(pending: &PendingView<'_>, target: &Target, input: &P
         }
     }
     let mut cartons = reader.finish(&mut problems);
+    // A missing gross mass comes from the products' data, unless that would be less than the carton's net mass.
     for range in cartons.iter_mut().filter(|range| range.details.gross_grams.is_none()) {
         let is_plausible = |gross: &i64| reader.net_grams(range).is_none_or(|net| net <= *gross);
         let gross = stated::gross_grams(pending, range)?.filter(is_plausible);
         range.details.gross_grams = gross;
     }
+    // Rows may have named further containers.
     if reader.containers.len() > MAX_CONTAINERS {
         return Err((ErrorCode::PackingListLong.at("containers")).with("expected", MAX_CONTAINERS));
     }

@@ -40,6 +40,7 @@ fn statement(pending: &PendingView<'_>, product: &Subject) -> Result<Statement> 
     };
     let stored = private_fields(pending.workspace, &found.records)?;
     let values = FIELDS.map(|field| stored.get(field).and_then(|value| value.as_str()));
+    // A field may hold the marker `NOT_DANGEROUS` in place of a value. A UN number or class elsewhere overrules it.
     let [number, name, class, group] = values.map(|value| value.filter(|text| *text != NOT_DANGEROUS));
     if number.is_none() && class.is_none() {
         if values.contains(&Some(NOT_DANGEROUS)) {
@@ -140,6 +141,7 @@ impl SigningHooks for DangerousGoods {
 impl ReviewHooks for DangerousGoods {
     fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
         let mut found = Vec::new();
+        // A warning that cannot be computed is logged, and must not stop the review.
         let read = warnings(workspace, records).map(|effects| found = effects);
         base::logging::warn_on_error("look for dangerous goods", read);
         found

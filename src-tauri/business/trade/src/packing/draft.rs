@@ -1,4 +1,7 @@
 //! Prefills a packing: from the order, the usual packing of its products and the last shipment, or from what is packed.
+//!
+//! Shipping marks are the lines written on each carton, such as `ACME / PO 7 / HAMBURG / C/NO. 1-UP`. Those of the last
+//! shipment to the customer are reused with the new order, destination and carton numbers.
 
 use super::open_rows::open_rows;
 use super::roles::{ANYBODY, SHIPPED_TO};
@@ -44,6 +47,7 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
         ..PackingDetails::default()
     };
     let list = build_list(target.packages(), &cartons, &target.catalogue, None);
+    // If any mark is not a plain number, such as `A1`, the cartons are counted from 1 instead.
     let is_numbered = list.ranges.iter().all(|range| range.first.parse::<u32>().is_ok());
     let mut rows = Vec::new();
     let mut next = 1;
@@ -60,7 +64,9 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
                 product: product.clone(),
                 quantity: None,
                 per_carton: Some(decimal(&content.per_carton)),
+                // A net mass that follows from the product stays blank, so that it follows a changed quantity.
                 net_grams: content.net_grams.filter(|net| Some(*net) != derived),
+                // Gross mass and size belong to the whole carton, so only its first row has them.
                 gross_grams: range.each.gross_grams.filter(|_| at == 0),
                 size: range.size.filter(|_| at == 0),
                 pallet: range.pallet,
@@ -69,6 +75,7 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
                 order: details.order_of(from, product).cloned(),
                 mark: range.written.as_ref().map(|(first, _)| first.clone()),
                 net_total_grams: content.net_total_grams,
+                // The total is needed only if it does not divide evenly among the cartons.
                 gross_total_grams: range
                     .totals
                     .gross_grams
@@ -116,12 +123,13 @@ fn propose_route(
     draft.to = last.last().filter(|_| is_same_customer).map(|leg| leg.to.clone());
     let last_mode = last.first().map_or(Mode::Vessel, |leg| leg.mode);
     let mut mode = if is_by_road { Mode::Truck } else { last_mode };
-    let mut fits = is_same_customer;
+    let mut last_route_fits = is_same_customer;
     if let Some(Delivery { incoterm, place, .. }) = delivery {
+        // The Incoterm's place is where carriage starts (FOB Ningbo) or where it ends (DAP Hamburg).
         let starts = names_origin(*incoterm);
-        fits &= (last.iter()).any(|leg| is_same_place(if starts { &leg.from } else { &leg.to }, place));
+        last_route_fits &= (last.iter()).any(|leg| is_same_place(if starts { &leg.from } else { &leg.to }, place));
         let end = if starts { &mut draft.from } else { &mut draft.to };
-        if !fits {
+        if !last_route_fits {
             *end = Some(place.clone());
         }
         if is_by_sea(*incoterm) {
@@ -136,7 +144,7 @@ fn propose_route(
         departs: None,
         arrives: None,
     };
-    draft.input.legs = match (fits, &draft.from, &draft.to) {
+    draft.input.legs = match (last_route_fits, &draft.from, &draft.to) {
         (true, ..) => last.iter().map(|leg| undated(&leg.from, &leg.to, leg.mode)).collect(),
         (false, Some(from), Some(to)) => vec![undated(from, to, mode)],
         _ => Vec::new(),
@@ -242,7 +250,8 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
     };
     let earlier = orders_of(workspace, shipment)?;
     let inherited: Option<InheritedMarks> = if_on_this_device(read_details(workspace, shipment))?.flatten();
-    // Such marks may name another customer or order, and nothing says in which words, so the standard marks stay.
+    // The standard marks stay if the last ones may name an order while this shipment has none, or were inherited from a
+    // shipment that a correction replaced. Nothing says which of their words name the other order or customer.
     let has_no_order_to_name = order.is_none() && !earlier.is_empty();
     let is_inherited = inherited.is_some_and(|inherited| inherited.0 == details.marks);
     if has_no_order_to_name || is_inherited {
@@ -322,6 +331,7 @@ pub(super) fn prefill(workspace: &Workspace, subject: &Subject, orders: Option<&
         Some(existing) => fill_from_shipment(workspace, &target, existing, &mut draft)?,
         None => draft.input.number = series::next_number(workspace, SeriesKind::Shipment, days::today(workspace))?,
     }
+    // Rows are proposed only if nothing is packed yet and the plan does not describe the cargo in words instead.
     if target.packages().is_empty() && target.cargo().is_none() {
         draft.input.rows = open_rows(workspace, &target, &draft.goods)?;
         if draft.input.marks.is_none() {

@@ -1,4 +1,6 @@
 //! Adds a task to Home for each shipment that is still addressed to the former customer of its order.
+//!
+//! Changing an order's customer leaves its shipments as they are, so the user has to correct each one's consignee.
 
 use base::error::Result;
 use systems::marketplace::records::Change;

@@ -1,4 +1,6 @@
 //! Packs goods that have left without a packing list. Lots are taken as for any packing, in one package for each line.
+//!
+//! Such a goods issue states only products and quantities, but the ledger takes goods out of stock by packing them.
 
 use super::changes::{self, Planned};
 use super::checks;
@@ -43,7 +45,8 @@ pub(crate) struct LoosePacking {
     pub(crate) warnings: Vec<SigningEffect>,
 }
 
-/// Chooses lots for the goods by planning a packing with one carton for each line.
+/// Chooses lots for the goods by planning a packing with one carton for each line. With `is_proposal` nothing will be
+/// signed, so a new lot needs no origin.
 fn allocate(
     workspace: &Workspace,
     shipment: &Subject,
@@ -122,6 +125,7 @@ pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goo
 
 /// The lots that [`pack`] would take, by the numbers on their cartons. A lot that it would make has none.
 pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueLine>> {
+    // Allocation needs a shipment and a place. These placeholders are never signed.
     let unplanned = own_subject(workspace, SubjectType::Shipment, "proposal")?;
     let (target, mut planned) = allocate(workspace, &unplanned, &country_place(""), goods, true)?;
     let pending = workspace.pending();

@@ -1,4 +1,6 @@
 //! Compares the cartons of a packing sheet with the signed packages, so that unchanged cartons keep their lots.
+//!
+//! A package on the ledger stands for a run of like cartons, and a range on the sheet may cover any part of such runs.
 
 use super::rows::Cartons;
 use crate::shipments::catalogue::Catalogue;
@@ -53,7 +55,9 @@ pub(super) fn match_cartons(packages: &[Package], catalogue: &Catalogue, cartons
                 added.push(part);
             }
         };
+        // The first carton of the range that is neither kept nor added yet.
         let mut next = range.details.from;
+        // The package that holds that carton may begin before it.
         let start = signed.range(..=next).next_back().map_or(0, |(first, _)| *first);
         for (first, package) in signed.range(start..=range.details.to) {
             let from = next.max(*first);

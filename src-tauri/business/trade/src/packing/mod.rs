@@ -1,5 +1,9 @@
 //! Ships an order: plans the shipment, allocates lots and packs them with one signature. The same input corrects a
 //! shipment afterwards.
+//!
+//! The input is a sheet of carton ranges. `draft` prefills it, `preview` checks it on each edit, and `review` turns it
+//! into records. Where stock is short, a new lot is made for the missing quantity, so that packing never waits for the
+//! books.
 
 pub mod calls;
 mod changes;
@@ -56,6 +60,7 @@ pub fn draft(workspace: &Workspace, subject: &Subject) -> Result<PackingDraft> {
 fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let mut target = Target::load(workspace, &input.subject, input.orders.as_deref())?;
     let pending = workspace.pending();
+    // Without an order any product may be packed, so the rows say which ones the catalogue must know.
     if target.orders.is_empty() {
         for row in input.rows.iter().take(checks::MAX_ROWS) {
             target.catalogue.add_product(&pending, &row.product)?;
@@ -65,6 +70,8 @@ fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)
     Ok((target, packing))
 }
 
+/// Like [`read`], but fails on any problem. An order gets no new shipment while goods have left under a packing that
+/// the ledger rejected, and no new packing names their lots.
 fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let (target, packing) = read(workspace, input)?;
     if target.existing.is_none() {
@@ -145,9 +152,12 @@ pub(crate) fn review(
     corrects: Option<&Correcting>,
 ) -> Result<PackingReview> {
     let (mut target, packing) = read_valid(workspace, input)?;
+    // The list before the correction shows whether a product's usual packing is being corrected too.
     if corrects.is_some() && target.existing.is_some() {
         target.corrected = if_on_this_device(shipments::packing_list(workspace, &target.subject))?;
     }
+    // Signed packings are voided only if the sheet contradicts them. Otherwise records are added. A correction that
+    // would add none can only mean to readdress the shipment to its orders' customer.
     let (planned, mut review) = match corrects {
         Some(corrects) if repack::is_needed(workspace, &target, input, &packing)? => {
             repack::review(workspace, target, (input, &packing), corrects)?

@@ -15,7 +15,8 @@ struct Series<'a> {
     pallet: Option<u32>,
 }
 
-/// The first and last carton of a row that has numbers.
+/// The first and last carton of a row; `None` without a first. A missing last one follows from the number of cartons,
+/// or else from the quantity and what each carton holds.
 fn span(row: &PackingRow) -> Option<(u32, u32)> {
     let needed = || {
         let each = row.per_carton?.to_minor(6)?;
@@ -43,6 +44,7 @@ fn series_of(rows: &[PackingRow]) -> Vec<Series<'_>> {
     }
     let starts = all.iter().zip(rows).filter(|(_, row)| row.from == Some(1));
     let starts = Vec::from_iter(BTreeSet::from_iter(starts.map(|(series, _)| series.clone())));
+    // Two series with one prefix both begin at 1: in different containers, or else on different pallets.
     let restarts = || starts.windows(2).filter(|pair| pair[0].prefix == pair[1].prefix);
     let by_container = restarts().any(|pair| pair[0].container != pair[1].container);
     let by_pallet = restarts().any(|pair| pair[0].container == pair[1].container);
@@ -65,11 +67,13 @@ pub(super) fn number_through(rows: &[PackingRow]) -> Vec<PackingRow> {
     if !series_overlap {
         return numbered;
     }
+    // The lowest and highest number of each series.
     let mut extents = BTreeMap::new();
     for ((from, to), series) in spans {
         let (_, last) = extents.entry(series).or_insert((from, to));
         *last = to.max(*last);
     }
+    // What is added to the numbers of each series. Series follow each other in the order of their first rows.
     let mut shifts = BTreeMap::new();
     let mut next = 0_u32;
     for (row, series) in numbered.iter_mut().zip(&series) {

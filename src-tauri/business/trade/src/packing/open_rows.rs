@@ -43,6 +43,7 @@ fn shares(lines: &[CommercialLine], product: &Subject, open: &Quantity) -> Vec<S
         add(quantity, carton.map(|carton| carton.content.millionths_in(open.unit)));
         left -= quantity;
     }
+    // What no readable line accounts for was not sold by the carton, as far as we know.
     add(left, None);
     shares.retain(|share| share.quantity > 0);
     shares
@@ -78,6 +79,7 @@ pub(super) fn open_rows(workspace: &Workspace, target: &Target, goods: &[GoodsTo
             let Some(known) = goods.iter().find(|known| known.product == line.product) else {
                 continue;
             };
+            // The packing that we remember for the product goes before the one that an import stated.
             let usual = match if_on_this_device(reader.read::<UsualPacking>(&line.product))?.flatten() {
                 None => stated::carton(&pending, &line.product)?,
                 usual => usual,

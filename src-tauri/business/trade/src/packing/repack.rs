@@ -28,6 +28,7 @@ pub(super) fn is_needed(
         return Ok(false);
     };
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
+    // A packing's time is part of its record, and cartons added after departure belong in the packing before it.
     let is_repacked = existing.last_packing().is_some_and(|last| {
         if added.is_empty() {
             input.at.as_ref().is_some_and(|at| at.time != last.at.time)
@@ -35,7 +36,7 @@ pub(super) fn is_needed(
             existing.has_departed()
         }
     });
-    // Only a correction takes the invoice along.
+    // More cartons outdate an invoice for the shipment, and only a correction revises the invoice with them.
     let outdates_invoice = !added.is_empty()
         && existing.last_packing().is_some()
         && !invoices_of_shipment(workspace, &target.subject)?.is_empty();
@@ -50,6 +51,7 @@ pub(super) fn review(
     corrects: &Correcting,
 ) -> Result<(Planned, Review)> {
     let existing = target.existing.take().ok_or(ErrorCode::PackingUnchanged)?;
+    // The user corrects the shipment's plan or one of its packings. Any other record is taken to be void already.
     let known = [&existing.packings[..], &[existing.plan]].concat();
     let chosen = known.iter().find(|id| id.to_string() == corrects.record.trim());
     let former_marks = read_packing(workspace, &target.subject, &existing.view)?.marks;
@@ -59,6 +61,7 @@ pub(super) fn review(
     let mut input = input.clone();
     if target.is_moved {
         correction.take_back(&existing.plan)?;
+        // The cancelled shipment keeps its number.
         if input.number.trim() == existing.view.number {
             input.number = super::next_number(correction.after())?;
         }
@@ -68,12 +71,14 @@ pub(super) fn review(
         }
         target.existing = Target::load(correction.after(), &target.subject, None)?.existing;
     }
+    // The packages that the voids set free. The new packing prefers their lots.
     let mut packages = existing.view.packages.clone();
     packages.retain(|package| !target.packages().contains(package));
     target.former = Some(Former {
         shipment: existing,
         packages,
     });
+    // Plan the new packing. A new shipment then takes over the serial numbers and notes the marks that it inherits.
     let mut planned = changes::plan(correction.after(), &mut target, &input, packing)?;
     if target.is_moved
         && let Some(serials) = details::read::<ShippedSerials>(correction.after(), &target.subject)?

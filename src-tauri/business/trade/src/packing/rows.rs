@@ -1,4 +1,7 @@
 //! Turns the rows of a packing sheet into numbered ranges of cartons.
+//!
+//! 250 pieces at 24 a carton become cartons 1–10 and a part-filled carton 11, the remainder. Rows with the same carton
+//! numbers describe a mixed carton. Quantities are in millionths of the product's unit.
 
 use super::checks::{check_mass, check_size, trimmed};
 use super::types::PackingRow;
@@ -140,6 +143,7 @@ fn apply_totals(row: &PackingRow, division: &Division, ranges: &mut [Cartons]) -
         let Some(total) = total.filter(is_current) else {
             continue;
         };
+        // The full cartons weigh what the row states of each, if that leaves some for the last; else their share.
         let by_quantity = pro_rata(total, full * division.each, full * division.each + division.remainder);
         let in_full = each
             .map(|each| each * full)
@@ -155,6 +159,7 @@ fn apply_totals(row: &PackingRow, division: &Division, ranges: &mut [Cartons]) -
             let details = &mut range.details;
             let each = pro_rata(grams, 1, count);
             check_mass(Some(each.min(grams)), field)?;
+            // The total is stored only if the rounded mass of each carton does not give it back.
             let exact = Some(grams).filter(|grams| *grams != each * count);
             if field == "net_grams" {
                 details.net_grams = vec![(row.product.clone(), each)];
@@ -237,6 +242,7 @@ impl<'a> CartonReader<'a> {
         match (shared, ranges.len()) {
             (None, _) => ranges.into_iter().try_for_each(|range| self.push(range)),
             (Some(_), 1) => self.mix(ranges.remove(0)),
+            // A product that is added to mixed cartons must fill all of them alike.
             (Some(_), _) => Err(ErrorCode::PackingMixed.at("quantity").with("expected", MAX_MIXED)),
         }
     }

@@ -32,6 +32,7 @@ pub fn gross_kg(pending: &PendingView<'_>, product: &Subject) -> Result<Option<D
 pub(super) fn gross_grams(pending: &PendingView<'_>, cartons: &Cartons) -> Result<Option<i64>> {
     Lookups::run(|lookups| {
         cartons.contents.iter().try_fold(0_i64, |sum, (product, quantity)| {
+            // Millionths of a unit times milligrams for each unit give nanograms.
             let milligrams = lookups.value(gross_kg(pending, product))?.to_minor(6)?;
             let nanograms = i128::from(quantity.millionths()?) * i128::from(milligrams);
             let grams = i64::try_from((nanograms + NANOGRAMS_PER_GRAM / 2) / NANOGRAMS_PER_GRAM).ok();
@@ -43,6 +44,7 @@ pub(super) fn gross_grams(pending: &PendingView<'_>, cartons: &Cartons) -> Resul
 /// The product's carton, if the quantity in it is stated.
 pub(super) fn carton(pending: &PendingView<'_>, product: &Subject) -> Result<Option<UsualPacking>> {
     Lookups::run(|lookups| {
+        // A positive field times 10 to the power of `digits`: 3 turns kilograms into grams, and 6 gives millionths.
         let scaled = |field, digits| {
             lookups
                 .value(stated::<Decimal>(pending, product, field))?

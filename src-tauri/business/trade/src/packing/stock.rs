@@ -1,5 +1,9 @@
 //! Allocates our own and received lots to cartons, as the rows name them or else in picking order, and makes a lot
 //! for what is short.
+//!
+//! A packing calls `load`, then `reserve` for the rows that name a lot, `cover` for what is short, and `pack` for each
+//! range of cartons. Picking order is the order in which a product's lots are used up. A lot's carton number is the lot
+//! number that is printed on its cartons, which is what users type.
 
 mod for_consumers;
 mod items;
@@ -106,6 +110,7 @@ fn product_in(pending: &PendingView<'_>, catalogue: &Catalogue, found: &Candidat
         return Ok(None);
     };
     Ok(Some(match &found.stock.received_in {
+        // Bought goods name the supplier's product, while our orders usually name our own article for it.
         _ if catalogue.article(&product).is_some() => product,
         Some(shipment) => stock_product(pending, shipment, &found.stock.lot, &product)?,
         None => our_product(pending, &product)?,
@@ -180,6 +185,7 @@ impl Stock {
                 .or_default()
                 .extend(found.short_count.clone().filter(|_| !is_recalled));
             let mut priority = found.priority;
+            // Its date will be corrected to that of the packing, so it is picked as if made then.
             if priority.made > time {
                 priority.made = time;
                 stock.made_later.insert(lot.clone());
@@ -202,6 +208,7 @@ impl Stock {
                     };
                     stock.recalled.entry(product).or_default().push(recalled);
                 }
+                // An empty lot is of no use. A recalled one is kept above, so that naming it gets the right refusal.
                 _ if held.left <= 0 => {}
                 Some(Obstacle::FailedInspection) => stock.failed.entry(product).or_default().push(held.lot),
                 Some(Obstacle::Expired(day)) => stock.expired.entry(product).or_default().push((held, day)),
@@ -363,6 +370,7 @@ impl Stock {
                 let blocked = recalled::add_named(pending.workspace, recalled, &mut lots, |lot| {
                     is_named(lot, &named.number)
                 })?;
+                // No usable lot has this number. Say why: it is recalled, failed its inspection, or is not in stock.
                 let Some(first) = lots.first() else {
                     recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
                     for lot in self.failed.get(product).into_iter().flatten() {
@@ -398,7 +406,9 @@ impl Stock {
         Ok(())
     }
 
-    /// Adds a lot for each product of which more is needed than there is.
+    /// Adds a lot for each product of which more is needed than there is, numbered `SHIPMENT-1`, `SHIPMENT-2` and so
+    /// on. `origin` gives a product's country of origin. Fails for another firm's product, of which we cannot make a
+    /// lot.
     pub fn cover(
         &mut self,
         workspace: &Workspace,
@@ -455,6 +465,7 @@ impl Stock {
         let mut from = range.details.from;
         let number = |product: &Subject| range.lots.get(product).map(|named| named.number.as_str());
         while from <= range.details.to {
+            // For each product, how many whole cartons its next lot fills. If none, a single carton mixes lots.
             let fills = range.contents.iter().map(|(product, each)| {
                 let oldest = self.queue(product, number(product)).front();
                 let cartons = oldest.and_then(|lot| lot.left.checked_div(each.millionths_in(each.unit)));

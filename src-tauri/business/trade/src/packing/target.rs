@@ -62,9 +62,12 @@ pub(super) struct HasLeft {
     pub(super) taken: Vec<Package>,
 }
 
+/// The order or shipment that a packing sheet is for, with all that is read about it.
 pub(super) struct Target {
     pub(super) subject: Subject,
+    /// `None` if a new shipment is to be planned.
     pub(super) existing: Option<Existing>,
+    /// Set only while a correction replaces packings.
     pub(super) former: Option<Former>,
     pub(super) has_left: Option<HasLeft>,
     /// The packing list that the input corrects.
@@ -103,6 +106,7 @@ impl Target {
         }
     }
 
+    /// Reads an order that we sell, or a shipment that we send. `orders`, if given, replaces its orders.
     pub(super) fn load(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<Self> {
         let pending = workspace.pending();
         let us = workspace.party();
@@ -198,11 +202,13 @@ impl Target {
         Ok(shipped_of(workspace, &others)?.lines)
     }
 
+    /// Fails unless we are the shipment's consignor or have planned it.
     fn of_shipment(pending: &PendingView<'_>, subject: &Subject) -> Result<Self> {
         let view = shipment_view(pending, subject)?;
         let us = pending.workspace.party();
         let found = pending.find(subject)?;
         let mut records = found.iter().flat_map(|found| &found.records);
+        // A shipment's first record is its plan.
         let plan = records.next().ok_or(ErrorCode::BadRecord)?.stored.record.id();
         let packings = records
             .filter(|decoded| matches!(&decoded.payload, Payload::Packed(packed) if packed.shipment == *subject));
@@ -210,6 +216,7 @@ impl Target {
             .map(|decoded| &decoded.stored.record)
             .filter(|record| *record.party() == us);
         let packings = packings.map(ledger::Record::id).collect();
+        // An amendment that changes nothing holds the present plan, ready to be edited.
         let amendment = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
         let is_ours = view.consignor == PartyRef::Party(us) || subject.owner() == Some(us);
         let Some(Payload::ShipmentAmended(amendment)) = amendment.filter(|_| is_ours) else {

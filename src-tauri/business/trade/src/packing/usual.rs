@@ -1,4 +1,7 @@
 //! The usual packing of a product: imported or remembered from its first packing, and edited on the product.
+//!
+//! It is the quantity, masses and size of one carton, and prefills the rows of the next packing. A remembered or edited
+//! one goes before the one that an import stated.
 
 use super::checks::{Packing, check_mass, check_size};
 use super::rows::amount;
@@ -43,6 +46,7 @@ fn net_grams(list: &PackingList, product: &Subject, usual: &UsualPacking) -> Opt
 
 /// Whether a correction has changed all cartons of a product that were packed as usual.
 fn is_corrected(before: &PackingList, after: &PackingList, product: &Subject, mut usual: UsualPacking) -> bool {
+    // A list may show a net mass that the usual packing does not state, which must not count as a difference.
     usual.net_grams = usual.net_grams.or(net_grams(before, product, &usual));
     has_carton(before, product, &usual) && !has_carton(after, product, &usual)
 }
@@ -70,6 +74,7 @@ pub(super) fn remember(
             Ok(None) => !stated::carton(&pending, product)?.is_some_and(is_complete),
             // A single carton with another quantity may be part-filled.
             Ok(Some(usual)) if range.count() == 1 && each.millionths() != usual.per_carton.millionths() => false,
+            // Only a correction changes it: a shipment that is packed differently may be an exception.
             Ok(Some(usual)) => corrected.is_some_and(|before| is_corrected(before, &packing.list, product, usual)),
             // A usual packing that has not reached this device is not overwritten.
             Err(_) => false,

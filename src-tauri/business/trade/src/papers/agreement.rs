@@ -1,4 +1,6 @@
 //! Checks that the invoices, contracts and packing list of a shipment state the same, as they are printed.
+//!
+//! Customs and banks compare these documents, so a difference gives a warning before they are handed over.
 
 use super::render::consignment::{Consignment, TradeLine, is_same_quantity, sum_by_product};
 use super::render::{TradeDocument, TradeKind};
@@ -52,6 +54,7 @@ fn boxes(list: &Consignment, invoices: &[&TradeDocument]) -> BTreeSet<&'static s
         if !is_named {
             found.insert("paper.invoice-number");
         }
+        // An invoice over several shipments prints their totals, which no single packing list matches.
         if !invoice.more_transports.is_empty() {
             continue;
         }
@@ -146,6 +149,7 @@ fn prices(invoice: &Consignment, contract: &TradeDocument, language: Language) -
                 .iter()
                 .filter(|agreed| agreed.product == line.product && !agreed.terms.is_free)
         };
+        // The line is of another order, or has one of the prices at which the contract sells the product.
         if !sold.orders.contains(order) || same_goods().any(|agreed| has_same_price(agreed, line)) {
             return None;
         }
@@ -188,6 +192,7 @@ pub(super) fn price_disagreement(documents: &[TradeDocument]) -> Option<PaperWar
 /// Whether an English or German document would print a name in Chinese.
 pub(super) fn is_only_chinese(name: &LocalText) -> bool {
     let printed = in_language(name, Language::En);
+    // A translation may keep some Chinese characters, as long as it has Latin letters too.
     let is_translated = name.en.is_some() || name.de.is_some();
     printed.contains(is_han) && !(is_translated && printed.contains(|letter: char| letter.is_ascii_alphabetic()))
 }

@@ -1,4 +1,7 @@
 //! Gives each type of document its consignment, number and date, and says when it can be made.
+//!
+//! A consignment is the data that all types share: firms, goods, amounts and transport. `PaperTooEarly` means that the
+//! subject has no such document in its present state.
 
 use super::consignment::order::OrderHistory;
 use super::render::consignment::Consignment;
@@ -77,6 +80,7 @@ impl<'a> Builder<'a> {
         let mut number = None;
         match (subject.subject_type(), paper) {
             (SubjectType::Shipment, PdfKind::Invoice) => home = self.invoice_of(subject, choice.number.as_deref())?,
+            // An invoice may have several credit notes, which only their numbers tell apart.
             (SubjectType::Invoice, PdfKind::CreditNote) => {
                 number = Some(match &choice.number {
                     Some(number) => number.clone(),
@@ -86,6 +90,7 @@ impl<'a> Builder<'a> {
                     }
                 });
             }
+            // An order's current contract is the same document as the order's sales contract.
             (SubjectType::Contract, PdfKind::Contract | PdfKind::SalesContract) => {
                 paper = PdfKind::SalesContract;
                 if let Some(order) = contract_order(self.pending.workspace, subject)?
@@ -169,10 +174,12 @@ impl<'a> Builder<'a> {
         } = content;
         let stationery = match self.stationery(consignment.letterhead)? {
             Some(whole) => whole,
+            // That letterhead has not reached this device, so a copy stands in.
             None => letterhead_copy::stationery(workspace, consignment.letterhead)?,
         };
         let printer = match &consignment.sides {
             _ if is_ours(workspace, &consignment) => Printer::Seller(stationery),
+            // The sides are the seller and the buyer.
             Some([_, PartyRef::Party(buyer)]) if *buyer == workspace.party() => Printer::Buyer(stationery),
             _ => Printer::Other(names::party_name(workspace, &workspace.party())?),
         };
@@ -196,6 +203,7 @@ pub(super) fn is_ours(workspace: &Workspace, consignment: &Consignment) -> bool 
 pub(super) fn order_kinds(order: &OrderHistory) -> Vec<PdfKind> {
     let stage = order.view.stage;
     let is_open = matches!(stage, OrderStage::Quoted | OrderStage::Ordered | OrderStage::Agreed);
+    // A supplier without a key cannot read the order on the ledger, so it gets a purchase order.
     let buys_from_partner = matches!(
         (&order.view.seller, &order.view.buyer),
         (PartyRef::Partner(_), PartyRef::Party(_))
@@ -251,6 +259,7 @@ fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Resu
         PdfKind::PurchaseOrder => (TradeKind::PurchaseOrder, false),
         PdfKind::SalesContract => (TradeKind::SalesContract(None), false),
         _ => {
+            // A pro forma invoice shows the quotation's expiry only until the goods are ordered.
             let until = until.filter(|_| order.view.stage == OrderStage::Quoted);
             (TradeKind::ProForma { until }, false)
         }

@@ -63,6 +63,7 @@ pub fn for_partner(workspace: &Workspace, partner: &PartyRef) -> Result<String> 
     let languages = stored
         .map(|choice| choice.language)
         .or(agreed.and_then(|terms| terms.language));
+    // A bilingual choice is stored as `en+zh`.
     if let Some(first) = languages.as_deref().and_then(|all| all.split('+').next()) {
         return Ok(first.to_owned());
     }

@@ -19,6 +19,7 @@ use workspace::signing::types::SignResult;
 impl Details for LetterheadSettings {
     const NAME: &'static str = "letterhead";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    /// Each field merges by itself, so one computer's new logo and another's new terms are both kept.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
@@ -42,6 +43,7 @@ pub(crate) fn save(workspace: &Workspace, letterhead: &LetterheadSettings) -> Re
                 .with("side", Picture::MAX_SIDE_PIXELS));
         }
     }
+    // Each text with its most characters. It must also be encodable in a signed record.
     let texts = [
         ("signatory", std::slice::from_ref(&letterhead.signatory), 100),
         ("contact", letterhead.contact.as_slice(), 300),
@@ -91,7 +93,7 @@ pub fn share(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// The version of our letterhead in a record; `None` if it has not reached this device.
+/// The version of our letterhead in a record: blank if it was erased, and `None` if it has not reached this device.
 pub(super) fn stationery_of(workspace: &Workspace, record: &Hash) -> Result<Option<Stationery>> {
     let Some(letterhead) = read_private_field::<LetterheadSettings>(workspace, record, LetterheadSettings::NAME)?
     else {

@@ -1,4 +1,6 @@
 //! Lists the documents of an order, invoice or shipment, and what ours still lack.
+//! A *gap* is something that a document should state and cannot, such as the buyer's address or a name in Latin
+//! letters.
 
 use super::agreement::is_only_chinese;
 use super::build::{is_ours, order_kinds, require_known, shipment_kinds};
@@ -58,6 +60,7 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
     for invoice in invoices {
         let sheet = billing::query::read_invoice(pending, &invoice)?;
         let billed = sheet.billed.clone().unwrap_or_default();
+        // Nothing to check if it is cancelled, if we lack its amounts, or if it is an opening balance issued elsewhere.
         if sheet.cancelled || sheet.balance.is_none() || billed.opening {
             continue;
         }
@@ -102,6 +105,7 @@ pub fn options(workspace: &Workspace, subject: &Subject) -> Result<PaperOptions>
         _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
     };
     let ours = is_ours(workspace, &trade);
+    // The shipment whose packing the documents show: the invoice's, or else the subject itself if it has packages.
     let packed = (trade.packing.totals.packages > 0).then(|| subject.to_string());
     match &trade.sides {
         Some([seller, buyer]) if ours && !papers.is_empty() => {

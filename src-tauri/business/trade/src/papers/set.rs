@@ -19,7 +19,8 @@ use workspace::open_ledger::Workspace;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-/// The documents that a shipment has now, in this language or else in the remembered one.
+/// The documents that a shipment has now, in this language or else in the remembered one. With `asks_first`, warnings
+/// keep them from being issued, so that the user can be asked.
 pub(crate) fn whole_set(
     workspace: &Workspace,
     shipment: &Subject,
@@ -27,6 +28,7 @@ pub(crate) fn whole_set(
     wanted: Wanted<'_>,
     asks_first: bool,
 ) -> Result<PaperSet> {
+    // Each document counts its own revisions, so one label cannot name an earlier state of the set.
     if let Wanted::Earlier(label) = wanted {
         return Err(ErrorCode::UnknownChoice
             .at("revision")

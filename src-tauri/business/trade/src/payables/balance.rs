@@ -4,6 +4,8 @@
 //! - A booking does not count here if we have recorded that payment on another item (see `reconcile`).
 //! - A waiver lapses as far as the invoice would otherwise be overpaid.
 //! - Marking an invoice as paid covers its rest, but not what the supplier adds later.
+//! A *line* is a payment, credit note or waiver that we have recorded, and a *booking* one that the supplier states. An
+//! *entry* is the invoice as we typed it; a *document* is the invoice as the supplier's file or record gives it.
 
 use super::bookings::{Booking, BookingKind};
 use super::documents::Document;
@@ -60,7 +62,8 @@ pub(super) fn day_of_millis(millis: i64) -> String {
     time.with_timezone(&firm_zone()).date_naive().to_string()
 }
 
-/// The sum of the supplier's credit notes if ours differs from each in number and amount, and otherwise 0.
+/// What our credit note counts on top of: all of the supplier's, if it differs from each in number and amount.
+/// Otherwise 0, as it may be one of them; without a number we cannot tell.
 fn other_credit_notes(ours: &SupplierLine, bookings: &[Booking]) -> i64 {
     let number = &ours.transfer.reference;
     let mut notes = BookingKind::CreditNote.among(bookings);
@@ -91,6 +94,7 @@ impl Invoice {
         format!("{}\n{}\n{}", self.holder, self.heading.currency, self.heading.number)
     }
 
+    /// How a new line or mark names this invoice.
     pub fn reference(&self) -> InvoiceRef {
         InvoiceRef {
             number: self.heading.number.clone(),
@@ -140,6 +144,7 @@ impl Invoice {
                     .get_or_insert(entered.invoice.total.amount);
             }
         }
+        // An invoice that names no second purchase bills only its own, and so with its whole total.
         if shares.len() <= 1 && self.holder.is_a(SubjectType::Order) {
             shares
                 .entry(self.holder.clone())
@@ -169,6 +174,7 @@ impl Invoice {
         Tally::of_credits(&self.lines, stated, self.total())
     }
 
+    /// The sum of the credit notes, ours and those that only the supplier states.
     pub fn credited(&self) -> i64 {
         if self.is_cancelled {
             return 0;
@@ -177,6 +183,7 @@ impl Invoice {
         credits.own + credits.unrecorded(0)
     }
 
+    /// What the supplier says that it has paid back.
     fn stated_refunds(&self) -> i64 {
         match self.document() {
             // A file without bookings shows a refund only in that a credited invoice has nothing open.
@@ -207,7 +214,9 @@ impl Invoice {
             .map(|(_, entered)| entered.invoice.total.amount)
             .sum();
         let left_out = document.invoice.total - entered;
-        // We entered the total net of what was paid in advance, so our payments come on top of that advance.
+        // If we entered the total net of what was paid in advance, our payments come on top of that advance. A file
+        // without bookings (`None`) names no deposit: there the gap must fit into what it states as paid, and each of
+        // its purchases must have our entry, or the gap could be a missing one.
         let is_entered_net = match document.share() {
             Some(_) => left_out == deposit,
             None => left_out <= self.payments().stated && self.documents.len() == self.entered.len(),
@@ -244,6 +253,7 @@ impl Invoice {
         let mut covered = 0_i64;
         let mut added = 0;
         for mark in self.paid_marks() {
+            // Without a document of the supplier, a mark covers all that is open.
             if self.documents.is_empty() {
                 // A corrected typing error stays paid, but not what a revision adds.
                 let is_revised = split_revision(&self.heading.number).1 > split_revision(&mark.invoice.number).1;
@@ -268,6 +278,7 @@ impl Invoice {
                 added = mark.total.map_or(0, |total| (self.total() - total).max(0));
             }
         }
+        // What the supplier has added to the total since the mark stays open.
         covered.min(open - added).max(0)
     }
 
@@ -287,7 +298,8 @@ impl Invoice {
         let stated = BookingKind::CreditNote.among(adopted).filter(|note| note.day >= *since);
         let credited: i64 = own.map(|line| line.amount).chain(stated.map(|note| note.amount)).sum();
         let before = owed + credited;
-        // A larger deduction than a cash discount, or one that the supplier has credited exactly, was a claim.
+        // A cash discount is taken to be at most 5 % (`is_near`). A larger deduction, or one that the supplier has
+        // credited exactly, was a claim, and can lapse in full.
         let is_cash_discount = credited != waived && is_near(before, before - waived);
         if owed > 0 && credited != 0 && is_cash_discount {
             pro_rata(waived, credited, before)
@@ -327,6 +339,7 @@ impl Invoice {
         payable.marked = self.marked(unpaid + needless_waiver);
         payable.open = unpaid + needless_waiver - payable.marked;
         payable.paid = owed - payable.open;
+        // On an invoice that only we have entered, the mark shows even if our lines leave it nothing to cover.
         let is_marked = payable.marked != 0 || (self.documents.is_empty() && self.paid_marks().next().is_some());
         payable.is_marked_paid = is_marked && payable.open == 0;
         Balance {

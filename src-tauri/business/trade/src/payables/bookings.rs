@@ -101,6 +101,7 @@ pub fn heading(sheet: &InvoiceSheet) -> Option<StatedInvoice> {
     })
 }
 
+/// A seller's payment line as a booking. A negative one is a refund, unless the money only moved to another item.
 fn of_payment(invoice: &str, line: &PaymentLine) -> Booking {
     let day = &line.transfer.day;
     if line.transfer.set_off.is_some() {

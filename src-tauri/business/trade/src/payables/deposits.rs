@@ -1,5 +1,7 @@
 //! Calculates the deposit of a purchase and sets it off against the purchase's invoices. Money on a supplier's account
 //! is calculated in the same way, but is never set off.
+//! Example: of a deposit of 300, an invoice over 200 *uses* 200, and 100 stay *free* for the next invoice or a refund.
+//! *Lines* are the payments that we have recorded, and *bookings* those that the supplier states.
 
 use super::balance::{Invoice, day_of_millis};
 use super::bookings::{Booking, BookingKind};
@@ -49,9 +51,12 @@ fn capacity(invoice: &Invoice, purchase: &Subject) -> i64 {
     let payments = invoice.payments();
     // A credit note after the last payment leaves its amount on the invoice, to be refunded there.
     let mut most = invoice.total() - payments.own.max(invoice.credited() - tally::refunded(&invoice.lines));
+    // An invoice marked as paid takes no more than it had then, or than the supplier's figures show beyond the mark.
     if let Some(mark) = invoice.paid_marks().next() {
         most = most.min(mark.deposit.max(payments.stated - payments.own - mark.amount));
     }
+    // A file with sums but no bookings includes the deposit in what it states as paid, so that is the limit. Any other
+    // document sets none. Without a document, the limit is the deposit that we typed with the invoice.
     let limit = match invoice.document() {
         Some(document) if document.share().is_none() && payments.stated > 0 => Some(payments.stated),
         Some(_) => None,
@@ -62,6 +67,7 @@ fn capacity(invoice: &Invoice, purchase: &Subject) -> i64 {
 
 /// What was refunded on a paid invoice beyond its credit. One transfer may also return the rest of the deposit.
 fn excess_refund(invoice: &Invoice, purchase: &Subject, deposit: i64) -> i64 {
+    // An invoice that its deposit (`deposit`) and our payments do not cover has nothing to refund.
     let unpaid = invoice.total() - invoice.credited() - invoice.payments().own;
     if share_of(invoice, purchase, unpaid) > deposit {
         return 0;
@@ -76,6 +82,7 @@ impl Deposit {
 
     fn add_use(&mut self, invoice: &Invoice, amount: i64) {
         if amount != 0 {
+            // A set-off is dated when both the money and the invoice exist.
             let first_paid = self.lines.iter().map(|own| &own.line.transfer.day).min();
             let day = first_paid.cloned().unwrap_or_default().max(invoice.heading.day.clone());
             self.uses.entry(invoice.id()).or_insert((day, 0)).1 += amount;
@@ -86,6 +93,7 @@ impl Deposit {
     /// Sets the deposit off: first as each invoice states, then against the oldest open invoice. What the supplier
     /// keeps for later invoices is not set off against those that it has stated.
     fn set_off(&mut self, purchase: &Subject, invoices: &[&Invoice]) {
+        // What we paid on cancelled invoices joins the deposit first, so that their replacements can use it.
         let (cancelled, standing): (Vec<&Invoice>, Vec<&Invoice>) =
             invoices.iter().copied().partition(|invoice| invoice.is_cancelled);
         for invoice in &cancelled {
@@ -93,6 +101,7 @@ impl Deposit {
             let money = paid.map(|own| own.line.settled() - own.line.waived()).sum();
             self.add_use(invoice, -share_of(invoice, purchase, money));
         }
+        // `kept` ends as what the supplier has received as deposit and has set off on no invoice.
         let mut kept = BookingKind::Payment.sum(&self.bookings) - BookingKind::Refund.sum(&self.bookings);
         for invoice in &standing {
             let stated = invoice.stated_deposit(purchase);
@@ -110,6 +119,7 @@ impl Deposit {
             self.add_use(invoice, refunded.min(self.advance.free).max(0));
         }
         for invoice in &cancelled {
+            // What no other invoice needed goes back to the cancelled one, where it shows as a refund to await.
             self.add_use(invoice, (-self.used_by(invoice)).min(self.advance.free).max(0));
         }
     }
@@ -139,6 +149,7 @@ impl Deposit {
         );
         self.adopted = tally::reduced(&self.surplus, elsewhere);
         let adopted = BookingKind::Payment.sum(&self.adopted);
+        // A refund that only the supplier states counts at most as far as there is money here to return.
         let returned = (BookingKind::Refund.sum(&self.bookings) - refunded)
             .min(self.advance.free + adopted)
             .max(0);
@@ -151,6 +162,7 @@ impl Deposit {
         let advance = &mut self.advance;
         advance.free += adopted - returned;
         advance.unrecorded = (adopted - returned).max(0);
+        // All that either side knows as paid, less the bookings that we have recorded on other items, and less refunds.
         advance.paid = payments.own + payments.unrecorded(0) - (unrecorded.max(0) - adopted) - refunded - returned;
         advance.has_conflict = tally::repeated(&self.lines).is_some();
         advance.lines = self.lines.iter().map(|own| own.line.clone()).collect();
@@ -174,6 +186,8 @@ impl Deposit {
             .map(|invoice| share_of(invoice, purchase, invoice.payments().own))
             .sum();
         advance.most = (order.total.max(invoiced) - recorded - paid).max(0);
+        // Once there is an invoice, that is what falls due. Until then the terms ask first for the deposit, and when
+        // that is paid, for all that is agreed in advance.
         if sources.awaits_goods && invoiced == 0 {
             let agreed = if advance.paid < order.deposit_agreed {
                 order.deposit_agreed
@@ -225,6 +239,8 @@ impl Reader<'_> {
                 ..Deposit::default()
             };
             let invoices = Vec::from_iter(invoices.iter().filter(|invoice| invoice.heading.currency == *currency));
+            // The supplier's bookings and the payment terms are in the purchase's currency; any other has only our
+            // lines.
             if ordered_in == Some(currency) {
                 let elsewhere = reconcile::recorded_elsewhere(self.pending.workspace, holder.as_str())?;
                 deposit.bookings.clone_from(&sources.deposits);

@@ -1,4 +1,6 @@
 //! Derives the lists, money entries and reminders of what we owe.
+//! Each *holder* (a purchase, a member's invoice or a supplier) is derived by itself. Its *items* are its invoices and
+//! its deposit. *Lines* are our own payments and credit notes on an item, and *bookings* are the supplier's.
 
 use super::balance::{Balance, Invoice, day_of_millis};
 use super::bookings::BookingKind;
@@ -88,6 +90,7 @@ impl DerivationHooks for Payables {
             supplier: names::subject_of(&reader.supplier),
             reader,
         };
+        // `None`: a record is unreadable here; `Some(false)`: an amount is missing. Either way the sums are incomplete.
         if derivation.or_mark_unreadable(account.add_holder())? != Some(true) {
             derivation.relate(INCOMPLETE_PURCHASE, account.supplier.as_str());
         }
@@ -178,6 +181,7 @@ impl Account<'_> {
         let Some(State::Invoice(invoice)) = state.as_deref() else {
             return Ok(false);
         };
+        // Only an invoice from before the link names us as the member's partner rather than by our own key.
         if !matches!(invoice.payer, PartyRef::Partner(_)) {
             return Ok(false);
         }
@@ -193,6 +197,7 @@ impl Account<'_> {
         Ok(has_copy)
     }
 
+    /// Writes an item's entries to `account`, and to the supplier's statement.
     fn post(&self, account: &'static str, entries: &Entries<'_>) {
         for (kind, entry) in &entries.all {
             self.derivation.add_money(MoneyEntry {
@@ -213,12 +218,14 @@ impl Account<'_> {
         }
     }
 
+    /// Items are offered by due day; deposits have none and come last.
     fn offer_for_payment(&self, item: &PayableItem) {
         let rank = item.due.as_deref().map_or(i64::MAX, day_number);
         self.derivation
             .add_relation(PAYABLE_TO, self.supplier.as_str(), rank, json!(item).to_string());
     }
 
+    /// Indexes an invoice by id and number, in the lists (all: newest first; unsettled: by due day), and for paying.
     fn list(&self, payable: &Payable) {
         let derivation = self.derivation;
         derivation.add_relation(INVOICE, &payable.id, 0, json!(payable).to_string());
@@ -321,6 +328,7 @@ impl Account<'_> {
         if payable.open < 0 {
             derivation.add_task(HomeColumn::Waiting, reminder("supplier-refund")?);
         }
+        // No payment is asked for while this device lacks an amount, since `open` may then be wrong.
         if payable.open <= 0 || payable.is_incomplete {
             return Ok(());
         }
@@ -348,6 +356,7 @@ impl Account<'_> {
         } else {
             reminder("supplier-invoice")?
         };
+        // A pledged invoice is paid to the lender.
         if let Some(lender) = invoice.document().and_then(|document| document.lender) {
             let name = names::party_name(derivation.workspace, &lender)?;
             entry.names.insert("party".to_owned(), name);
@@ -357,6 +366,7 @@ impl Account<'_> {
         Ok(())
     }
 
+    /// Asks whether a booking of the supplier is a payment that we have recorded elsewhere, in another currency.
     fn ask_about_booking(&self, item: &str, number: &str, currency: &str) -> Result<()> {
         let amount = reconcile::doubtful(self.derivation.workspace, item)?;
         if amount > 0 {
@@ -370,6 +380,8 @@ impl Account<'_> {
     fn report_unmatched(&mut self, invoice: &Invoice, balance: &Balance) -> Result<()> {
         let payable = &balance.payable;
         let as_of = invoice.document().map_or(0, |document| document.as_of);
+        // The ledger shows the supplier's bookings up to now, and a cancelled invoice gets no more. A file shows them
+        // only up to its own day.
         let is_current = payable.source == PayableSource::Ledger || payable.is_cancelled;
         let unmatched = Unmatched {
             item: payable.id.clone(),
@@ -397,6 +409,7 @@ impl Account<'_> {
                 *booking = paid.part(booking.amount);
             }
         }
+        // A "paid" mark stands for payments that we have not itemised, so it explains the supplier's bookings here.
         if invoice.paid_marks().next().is_none() {
             unmatched.report_surplus(self.derivation, self.supplier.as_str(), &surplus);
         }
@@ -405,6 +418,7 @@ impl Account<'_> {
         Ok(())
     }
 
+    /// Derives a purchase's deposit or, if it has no purchase number, the money on the supplier's account.
     fn add_deposit(&self, deposit: &Deposit, sources: &Sources) -> Result<()> {
         let advance = &deposit.advance;
         let is_purchase = !advance.number.is_empty();
@@ -414,6 +428,7 @@ impl Account<'_> {
             self.post(PAID_ON_ACCOUNT, &Entries::of_deposit(deposit, EntryKind::OnAccount));
         }
         self.add_lines(&advance.id, &advance.number, &deposit.lines)?;
+        // A deposit can be paid while goods are to come, a part is not invoiced, and the total is not yet paid.
         if sources.awaits_goods && deposit.uninvoiced > 0 && advance.most > 0 {
             self.offer_for_payment(&advance.payable_item());
         }
@@ -422,10 +437,12 @@ impl Account<'_> {
             let entry = self.reminder("supplier-deposit-due", "", advance.open, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Now, entry);
         }
+        // More was moved away or refunded than was paid, as when two computers dispose of the same money.
         if is_purchase && advance.free < 0 {
             let entry = self.reminder("money-used-twice", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Now, entry);
         }
+        // Invoicing has begun, and the rest of the deposit covers all that is uninvoiced, or no more goods will come.
         let is_left_over = !deposit.uses.is_empty() && (advance.free >= deposit.uninvoiced || !sources.awaits_goods);
         // No further invoice will use up the deposit, so the supplier holds money of ours.
         let is_held = is_left_over || !sources.takes_deposit;
@@ -444,6 +461,7 @@ impl Account<'_> {
     fn report_unmatched_deposit(&self, deposit: &Deposit, sources: &Sources) {
         let advance = &deposit.advance;
         let is_purchase = !advance.number.is_empty();
+        // Only a purchase that is exchanged by file can have bookings of which we have not heard yet.
         let is_current = sources.is_on_ledger || !is_purchase;
         let unmatched = Unmatched {
             item: advance.id.clone(),

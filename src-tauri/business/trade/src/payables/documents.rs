@@ -1,4 +1,6 @@
 //! Reads what a supplier states: in its files about our purchase, or in its records as a member.
+//! A *member* is a supplier with its own key on the ledger; a *partner* is our own entry for a firm. If a partner
+//! becomes a member, an order that came by file also exists as the member's order on the ledger: its *twin*.
 
 use super::bookings::{self, Booking, BookingKind};
 use super::journal::{InvoiceRef, OwnLine};
@@ -126,7 +128,9 @@ pub(super) struct Sources {
     pub as_of: i64,
     pub is_on_ledger: bool,
     pub balance: Option<OrderBalance>,
+    /// The purchase is not void, declined or cancelled.
     pub takes_deposit: bool,
+    /// The purchase is agreed, and neither closed nor delivered in full.
     pub awaits_goods: bool,
     pub is_incomplete: bool,
 }
@@ -143,6 +147,7 @@ impl Sources {
         Ok(sources)
     }
 
+    /// Adds the supplier's side of a purchase: a member's records, or a partner's files and the order's twin.
     fn add_purchase(&mut self, pending: &PendingView<'_>, purchase: &Subject, supplier: &PartyRef) -> Result<()> {
         let Some(book) = OrderBook::find(pending, purchase)? else {
             return Ok(());
@@ -229,6 +234,7 @@ impl Sources {
         Ok(())
     }
 
+    /// Adds a member's invoice as one document for each order that it bills, and our payment reports on it.
     fn add_invoice(&mut self, pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
         let workspace = pending.workspace;
         let sheet = read_invoice(pending, subject)?;
@@ -250,6 +256,7 @@ impl Sources {
                 self.reports.push(Report {
                     invoice: subject.clone(),
                     is_void: voided::void_of(workspace, record)?.is_some(),
+                    // The sheet lists a report under its own record only until the seller confirms it.
                     is_confirmed: sheet.payments.iter().all(|open| open.record != line.record),
                     own: OwnLine {
                         signed: days::signed_at(&decoded.stored).millis(),
@@ -258,6 +265,8 @@ impl Sources {
                 });
             }
         }
+        // An invoice from before we were linked names us only as the seller's partner. Its orders are then twins of our
+        // purchases, and we cannot report payments of it.
         let is_payer = sheet.buyer == PartyRef::Party(workspace.party());
         for order in std::iter::once(sheet.order.as_ref()).chain(sheet.more_orders.iter().map(Some)) {
             let purchase = match order {
@@ -298,6 +307,7 @@ impl Sources {
 fn reported_line(sheet: &InvoiceSheet, currency: &str, report: PaymentLine) -> OwnLine {
     let mut on_top_of = 0;
     if let Some(position) = sheet.payments.iter().position(|line| line.record == report.record) {
+        // A confirmed payment of nearly this amount, on the same day or later, may be this very money.
         let earlier = sheet.payments.iter().take(position).filter(|line| line.confirmed);
         let others =
             earlier.filter(|line| line.transfer.day < report.transfer.day || !is_near(report.gross(), line.gross()));

@@ -1,4 +1,7 @@
 //! Enters, corrects, removes and marks suppliers' invoices.
+//! Nothing is overwritten: a correction or removal is the next *version* of our entry. A *revision* is the supplier's
+//! reissue of an invoice, such as `INV-2-R2` with the *stem* `INV-2`; it continues the earlier entry with its payments
+//! (*lines*). The *holder* is the purchase or supplier on which the invoice is entered.
 
 use super::balance::Invoice;
 use super::journal::{self, Entered, Fact, InvoiceRef, Mark, OwnLine, new_id};
@@ -115,6 +118,7 @@ fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoi
             .at("number")
             .with("value", &later.heading.number));
     }
+    // Only our own entry can be continued: what the supplier states is revised by its next document.
     Ok(connected.into_iter().find(|known| {
         known.holder == *holder
             && (had_stem || is_same(&known.heading.number, stem))
@@ -170,6 +174,7 @@ fn entry_changes(
     if let Some(earlier) = earlier {
         changes = revise(workspace, &earlier, Some(&entered.invoice))?;
         entered.id = earlier.reference().entered.unwrap_or_default();
+        // `paid` is the sum paid so far, so only what exceeds the earlier revision's payments is a new line.
         paid = paid.map(|(day, amount)| (day, amount.saturating_sub(earlier.payments().own).max(0)));
         lines = earlier.lines;
     } else {
@@ -214,6 +219,7 @@ fn check_new_number(reader: &mut Reader<'_>, holder: &Subject, number: &str, all
                     &names::number_of(holder),
                 ));
             }
+            // The supplier has withdrawn this number, and an entry under it would join the cancelled invoice.
             if !known.documents.is_empty() {
                 return Err(ErrorCode::SupplierInvoiceWithdrawn.at("number").with("value", number));
             }
@@ -256,6 +262,7 @@ pub(super) fn revise(
             },
             is_removed: input.is_none(),
         };
+        // Facts are stored by number, so after a renumbering the old and the new number must lead to each other.
         if *old != new.number {
             changes.extend(instalment_links(workspace, holder, &new.number)?);
             changes.push(Fact::Number(new.number.clone()).store_under(workspace, holder, old)?);

@@ -1,4 +1,7 @@
 //! Decides which facts are about one invoice, and which source gives its heading.
+//! The facts are the supplier's *documents* (files or ledger records), and our *entries* (typed invoices), *lines*
+//! (payments and credit notes) and "paid" *marks*. If we type `inv 7` and the supplier's file later states `INV-7`,
+//! both become one invoice with the supplier's *heading*: its number, dates and total.
 
 use super::balance::Invoice;
 use super::bookings::BookingKind;
@@ -124,6 +127,7 @@ fn is_misdated(entered: &Entered, stated: &StatedInvoice, lines: &[OwnLine]) -> 
     let mut own = lines
         .iter()
         .filter(|own| own.invoice.entered.as_ref() == Some(&entered.id));
+    // A payment nearer to the entered date than to the stated one shows that the entered date is real.
     let was_paid_then = own.any(|own| day_number(&own.line.transfer.day) < entered_day.midpoint(stated_day));
     entered.invoice.total.amount == stated.total && entered_day < stated_day && !was_paid_then
 }
@@ -135,6 +139,7 @@ impl Groups {
     }
 
     fn add_documents(&mut self, mut documents: Vec<Document>) {
+        // The best statement comes first: a ledger record before a file, then the newest, then a withdrawal.
         documents.order_by_key(|document| std::cmp::Reverse((document.source, document.as_of, document.is_void)));
         let mut by_number = BTreeMap::<&str, Vec<Document>>::new();
         for document in &documents {
@@ -169,7 +174,7 @@ impl Groups {
         let has_number = |document: &Document| is_same(&document.invoice.number, number);
         let is_revised = |document: &Document| {
             let stated = &document.invoice.number;
-            // `2026-R7` and `2026-R8` may be a series.
+            // `2026-R7` and `2026-R8` may be a series. They are revisions only if a plain `2026` is known.
             let has_original = split_revision(stated).1 == 1
                 || split_revision(number).1 == 1
                 || names(document, BookingKind::Replaces, split_revision(number).0);
@@ -205,6 +210,7 @@ impl Groups {
         })
     }
 
+    /// The invoice that a line or mark is for: by the id of our entry, which survives a renumbering, else by number.
     fn position(&self, holder: &Subject, invoice: &InvoiceRef) -> Option<usize> {
         let entered = invoice.entered.as_ref().and_then(|id| self.entered.get(id).copied());
         entered
@@ -256,6 +262,7 @@ impl Groups {
             invoice.heading = heading.clone();
         }
         if invoice.documents.is_empty() {
+            // Two computers have typed the invoice or this version differently, and no document decides between them.
             let mut rivals = versions.iter().filter(|(_, other)| other.version == entered.version);
             invoice.has_rival |=
                 invoice.heading != heading || rivals.any(|(_, other)| other.invoice != entered.invoice);

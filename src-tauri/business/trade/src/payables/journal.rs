@@ -96,6 +96,7 @@ pub(super) struct JournalEntry {
 impl Details for JournalEntry {
     const NAME: &'static str = "payable_entry";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    /// Nothing is merged: each record is a fact of its own, and all of them are read.
     const MERGE: Merge = Merge::EveryVersion;
 }
 

@@ -1,4 +1,7 @@
 //! Makes the records that add and remove our lines. The callers check the amounts.
+//! A *line* is a payment, refund, credit note or waiver of ours; a *booking* is one that the supplier states. Both
+//! usually describe the same money, so a new line notes in `on_top_of` how much of the bookings it is known not to be.
+//! With 30 booked, a line of 70 on top of 30 makes 100 paid; on top of 0, it makes 70.
 
 use super::balance::Invoice;
 use super::bookings::{Booking, BookingKind};
@@ -74,6 +77,8 @@ pub(super) fn on_top_of(line: &SupplierLine, invoice: &Invoice, payable: &Payabl
     }
     let stated = invoice.payments().stated;
     let has_only_sums = invoice.document().is_some_and(|document| document.share().is_none());
+    // The line is no further payment if all bookings are explained, or if it would then overpay. A file with only sums
+    // has no dates to compare: there a line near the unexplained amount is that money, unless it pays exactly the rest.
     if payable.unrecorded == 0 || line.gross() > payable.open {
         0
     } else if has_only_sums && line.gross() != payable.open && is_near(line.gross(), payable.unrecorded) {
@@ -122,6 +127,7 @@ pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: S
         .removed
         .iter()
         .filter(|removed| removed.line.payment() == own.line.payment());
+    // A corrected line must not report its payment a second time.
     let has_report = originals.any(|original| original.line.report.is_some());
     let has_no_booking = payable.unrecorded == 0 && reconcile::doubtful(workspace, &payable.id)? == 0;
     // A report of money that the seller has booked already, here or on another item, would be booked twice.
@@ -160,6 +166,7 @@ pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result
     }
     let (lines, removed) = journal::lines_of(&reader.journal(&holder)?);
     let mut own = new_line(line, &lines)?;
+    // Only while the supplier has booked more than we have recorded can a payment be on top of its bookings.
     let deposits = reader.deposits(&holder)?;
     if let Some(deposit) = deposits
         .iter()

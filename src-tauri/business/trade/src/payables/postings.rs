@@ -1,5 +1,6 @@
 //! Implements the calls `supplier-invoices` and `supplier-posting-*`. A *posting* is their simpler form of a line: a
 //! payment, credit note or refund of one invoice, in that invoice's currency.
+//! The *holder* is the purchase or supplier that the invoice is on. A *line* is any such amount in our own books.
 
 use super::balance::Balance;
 use super::bookings::{Booking, BookingKind};
@@ -117,6 +118,7 @@ fn row_of(pending: &PendingView<'_>, payable: Payable) -> Result<SupplierInvoice
             currency: payable.currency,
             total: payable.total,
             credited: payable.credited,
+            // In this form `open` ignores a "paid" mark, which `is_marked_paid` states beside it.
             open: if payable.is_marked_paid {
                 payable.marked
             } else {
@@ -134,6 +136,7 @@ pub(super) fn page(
     limit: u32,
 ) -> Result<SupplierInvoicePage> {
     let pending = workspace.pending();
+    // The list of all invoices comes from the read model; those of one purchase are calculated from its records.
     let Some(order) = order else {
         let page = query::page(workspace, filter, offset, limit)?;
         return Ok(SupplierInvoicePage {
@@ -214,6 +217,7 @@ pub(super) fn remove(workspace: &Workspace, holder: &Subject, number: &str, id: 
     let mut reader = Reader::open(&workspace.pending(), holder)?;
     let gone = || ErrorCode::SupplierInvoiceGone.with("value", number);
     let named = reader.invoice(holder, number)?.ok_or_else(gone)?;
+    // The line may have passed to a revision or replacement of the named invoice.
     let connected = reader.connected(holder, number)?;
     let invoice = connected
         .iter()

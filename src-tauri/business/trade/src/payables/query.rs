@@ -1,4 +1,6 @@
 //! Answers what we owe. A single item is calculated from its records; lists and sums come from the read model.
+//! An *item* is what money is recorded on: an invoice, a purchase's deposit, or a supplier's account. A *holder* is the
+//! purchase, member's invoice or supplier that it belongs to. A *line* is our payment or credit note on an item.
 
 use super::balance::Invoice;
 use super::bookings::BookingKind;
@@ -105,6 +107,7 @@ pub(super) fn locate<'a>(workspace: &'a Workspace, item: &str) -> Result<Located
     let mut parts = item.splitn(3, '\n');
     let holder = parse_subject(parts.next().unwrap_or_default())?;
     let mut reader = Reader::open(&workspace.pending(), &holder)?;
+    // A member's invoice may be named by its subject alone, which contains its number.
     let own_number = holder.is_a(SubjectType::Invoice).then(|| names::number_of(&holder));
     let mut invoice = None;
     if let Some(number) = parts.nth(1).map(str::to_owned).or(own_number) {
@@ -112,6 +115,7 @@ pub(super) fn locate<'a>(workspace: &'a Workspace, item: &str) -> Result<Located
             .connected(&holder, &number)?
             .into_iter()
             .find(|known| known.id() == item && known.is_listed());
+        // The item is named by a subject, or its invoice has a different holder by now: go by the number alone.
         if invoice.is_none() {
             let gone = || ErrorCode::SupplierInvoiceGone.with("value", &number);
             invoice = Some(reader.invoice(&holder, &number)?.ok_or_else(gone)?);
@@ -259,6 +263,7 @@ pub fn page(workspace: &Workspace, filter: PayableFilter<'_>, offset: u32, limit
     let mut open = Vec::new();
     let mut listed: Vec<Listed>;
     let total;
+    // Without a search text, the read model pages and sums. A search has to read and filter the whole list.
     if wanted.is_empty() {
         let page = model.related(LISTED.name, &list, offset, limit)?;
         total = page.total;

@@ -1,4 +1,6 @@
 //! Collects all facts about an invoice, following its numbers and purchases. It reads no other invoice of the supplier.
+//! A *holder* is a subject with such facts: a purchase, a member's invoice or a supplier. Our own facts are in
+//! *journals*, one for each *stem* of a number (`INV-7` for `INV-7-R2`); the supplier's are in a holder's `Sources`.
 
 use super::balance::Invoice;
 use super::deposits::Deposit;
@@ -80,6 +82,7 @@ impl<'a> Reader<'a> {
         }))
     }
 
+    /// Like [`Self::find`], with an error that tells the user why there is nothing to read.
     pub fn open(pending: &PendingView<'a>, holder: &Subject) -> Result<Self> {
         if !device::may_read(pending.workspace, PRICES_SCOPE)? {
             return Err(ErrorCode::BillingNoPrices.with("value", names::number_of(holder)));
@@ -179,6 +182,7 @@ impl<'a> Reader<'a> {
                 .holders
                 .extend(reconcile::holders_of(workspace, &stem_key(&number))?);
             for entry in self.journal(&journal::subject_of(workspace, &number)?)?.iter() {
+                // All suppliers' invoices with this number share the journal, so only this supplier's entries count.
                 if self.sources(&entry.holder)?.is_some() {
                     search.holders.insert(entry.holder.clone());
                     if let Fact::Number(other) = &entry.fact {
@@ -219,6 +223,7 @@ impl<'a> Reader<'a> {
         }
         for partner in &partners {
             for number in &search.numbers {
+                // One invoice may be in the files of several purchases; this key leads to the one that came last.
                 let key = statement_key(self.pending.workspace, partner, number)?;
                 let Some(newest) = target_of(&self.pending, &key)? else {
                     continue;
@@ -247,6 +252,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
+    /// Notes the holders of a stated invoice that has several, since a supplier's file leads only to its own purchase.
     fn note_unlisted(&mut self, search: &Search, facts: &Facts) {
         let mut holders = BTreeSet::from_iter(facts.documents.iter().map(|document| &document.holder));
         holders.extend(facts.entries.iter().map(|entry| &entry.holder));

@@ -43,6 +43,7 @@ pub(super) fn reassign(
                     .with("value", &other.number));
             }
         }
+        // A "paid" mark belongs to the old entry and would be lost, so the user must take it back first.
         if known.paid_marks().next().is_some() {
             return Err(ErrorCode::SupplierInvoiceMarked.into());
         }

@@ -3,6 +3,8 @@
 //!
 //! A derivation cannot query the read model, and reading the whole account would make each purchase depend on all. So
 //! derivations only report what they cannot match. The answers go into the local store, which derivations do read.
+//! Example: we record 100 on invoice A, and the supplier books it on B. The 100 are *unconfirmed* on A and a *surplus*
+//! on B. Once they are matched, B ignores that booking, so that the money counts only once.
 
 use super::bookings::{Booking, BookingKind};
 use super::journal::OwnLine;
@@ -79,6 +81,7 @@ impl Unmatched {
 
     /// Reports the amount `left`, which the supplier has not booked, as parts of our payments, the latest first.
     pub fn report_unconfirmed(&self, derivation: &Derivation<'_>, account: &str, lines: &[OwnLine], mut left: i64) {
+        // Waivers and cash discounts are no money that the supplier could have booked elsewhere.
         left -= lines.iter().map(|own| own.line.waived()).sum::<i64>();
         for own in lines.iter().rev() {
             let transfer = &own.line.transfer;
@@ -96,6 +99,7 @@ impl Unmatched {
                 amount,
                 sent: foreign.map_or(amount, |money| pro_rata(money.amount + money.charges, amount, sent)),
                 sent_currency: foreign.map_or(&self.currency, |money| &money.currency).clone(),
+                // Moved money was paid before the move was signed, so it may precede any booking.
                 time: if is_moved { 0 } else { own.signed },
                 unbooked_on: self.unbooked_on.max(day_number(&transfer.day) + BOOKING_DAYS),
                 is_on_top: own.on_top_of > 0,
@@ -131,9 +135,12 @@ impl Unmatched {
         let is_equal = self
             .comparable(surplus)
             .is_some_and(|(ours, theirs)| is_near(ours, theirs));
+        // Our payment must precede the booking, by its day or by when we recorded it, unless the amounts agree.
         let is_earlier = paid < booked || self.time <= surplus.time || is_equal;
         // Of all items, only an invoice has an id of several lines.
         let is_invoice = surplus.item.contains('\n');
+        // Within one purchase, a payment on top of the bookings is other money. So is one on an invoice that only we
+        // have entered, compared with a booking on a stated invoice.
         let is_apart = self.is_on_top || (self.is_unstated && is_invoice);
         is_earlier
             && self.item != surplus.item

@@ -1,4 +1,6 @@
 //! Reads the invoices, postings and marks that release 0.2.0 stored, as entries of the journal.
+//! Signed records cannot be rewritten, so this form stays readable. A *posting* is a payment, refund or credit note of
+//! an invoice, and a *mark* says that its rest is paid. The journal holds one such fact in each record.
 
 use super::documents::statement_key;
 use super::journal::{Entered, Fact, InvoiceRef, JournalEntry, Mark, OwnLine};
@@ -40,6 +42,7 @@ pub(super) struct EnteredInvoices {
 impl Details for EnteredInvoices {
     const NAME: &'static str = "supplier_invoices";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    /// The entries merge as a set, so the invoices that two computers have entered are all kept.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[("entries", Shape::Set)]));
 }
 
@@ -90,6 +93,7 @@ impl EnteredInvoice {
                 None => Fact::Removed(id.clone()),
             });
         }
+        // Postings that were stored without a conflict are no duplicates, however alike they look.
         if !self.has_conflict {
             facts.push(Fact::Checked(self.postings.keys().cloned().collect()));
         }

@@ -24,6 +24,7 @@ const fn stands(invoice: &Payable) -> bool {
 fn charged(book: &OrderBook, invoices: &[Payable], currency: &str) -> Option<i64> {
     let mut sum = 0_i64;
     for invoice in invoices.iter().filter(|invoice| stands(invoice)) {
+        // The balance has only a member's ledger invoices that were issued on this very order.
         let is_on_order = book.invoices.iter().any(|sheet| sheet.number == invoice.number);
         if invoice.source != PayableSource::Ledger || !is_on_order {
             let share = invoice.shares.iter().find(|share| share.order == book.subject)?;
@@ -80,10 +81,12 @@ pub(crate) fn settlement(
         return Ok(None);
     };
     let mut found = OrderSettlement::default();
+    // Whether the invoices bill the whole purchase. Where amounts cannot be compared, full delivery stands in for that.
     let mut is_covered = book.view.complete;
     if let Some(balance) = order_balance(&pending, &book)?
         && let Some(amount) = charged(&book, invoices, &balance.currency)
     {
+        // The order's balance already deducts what was invoiced before the import, so that must not count twice.
         let amount = amount - InvoicedBefore::of(&pending, &book, invoices)?.entered;
         found.uninvoiced = Some((balance.uninvoiced - amount).max(0));
         // A supplier need not charge for a surplus.

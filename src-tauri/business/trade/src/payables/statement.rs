@@ -1,4 +1,6 @@
 //! Turns an item into the dated entries that add up to its balance.
+//! An *item* is an invoice or a deposit. Its *lines* are what we have recorded; `adopted` is what only the supplier
+//! has.
 
 use super::balance::{Balance, Invoice};
 use super::bookings::{Booking, BookingKind};
@@ -44,6 +46,7 @@ impl<'a> Entries<'a> {
             SupplierLineKind::Payment if transfer.set_off.is_some() => EntryKind::SetOff,
             SupplierLineKind::Payment if line.is_refund() && transfer.returned.is_some() => EntryKind::Reversal,
             SupplierLineKind::Payment if line.is_refund() => EntryKind::Refund,
+            // A payment that the bank took back pairs with its reversal, and is not shown as a deposit.
             SupplierLineKind::Payment if transfer.returned.is_some() => EntryKind::Payment,
             SupplierLineKind::Payment => payment,
         };

@@ -1,5 +1,7 @@
 //! Compares our lines on an item with the supplier's bookings. Both describe the same money, so the greater sum
 //! counts; only a line that is known to be on top of a booking is added to it.
+//! A *line* is a payment, credit note or waiver that we have recorded, and a *booking* one that the supplier states. If
+//! we record 70 and the supplier books 30, then 70 are paid; if our line is on top of those 30, then 100 are.
 
 use super::bookings::{Booking, BookingKind};
 use super::journal::OwnLine;
@@ -58,6 +60,7 @@ impl SupplierLine {
         let days_later = day_number(&self.transfer.day) - day_number(&booking.day);
         let tolerance = if self.gross() == open { 0 } else { DATE_TOLERANCE };
         match booking.kind {
+            // A line that is older than a booking may be any part of it; a later one must be near in day and amount.
             BookingKind::Payment => {
                 days_later < 0 || (days_later <= tolerance && is_near(self.gross(), booking.amount))
             }
@@ -91,6 +94,7 @@ pub(super) struct Tally {
 impl Tally {
     /// Lines are not taken to be on top of a booking where the sum would exceed `most`.
     fn new(lines: &[&OwnLine], stated: i64, most: i64) -> Self {
+        // Each `on_top_of` gives a lower bound: those bookings, plus all lines that are on top of at least as much.
         let with_later = |booked: i64| {
             let later = lines.iter().filter(|own| own.on_top_of >= booked);
             booked.min(stated) + later.map(|own| own.line.settled()).sum::<i64>()
@@ -145,6 +149,7 @@ pub(super) fn refunded(lines: &[OwnLine]) -> i64 {
 pub(super) fn itemise(amount: i64, bookings: &[Booking], lines: &[OwnLine], rest: Booking) -> Vec<Booking> {
     let is_credit = rest.kind == BookingKind::CreditNote;
     let mut candidates = Vec::from_iter(bookings.iter().rev().filter(|booking| match booking.kind {
+        // The supplier's sum of what is paid includes the deposit set off, waivers and set-offs.
         BookingKind::DepositUse | BookingKind::NoMoney => rest.kind == BookingKind::Payment,
         kind => kind == rest.kind,
     }));

@@ -34,7 +34,7 @@ fn discount_on(base: i64, discount: Option<Discount>, field: &str) -> Result<(Op
     }
 }
 
-/// Counts a key, and returns how often it was counted before.
+/// The *ordinal* that tells apart lines of one product, or fees of one kind: 0 for the first with this key, then 1.
 fn next_ordinal<K: Ord>(counts: &mut BTreeMap<K, u32>, key: K) -> u32 {
     *counts.entry(key).and_modify(|count| *count += 1).or_default()
 }
@@ -106,6 +106,7 @@ impl Pricing {
     /// The value of a line at the price of its selling unit; `None` if the line's own price or amount contradicts it.
     fn selling_value(&self, line: &CommercialLine, unit: &SellingUnit) -> Option<i64> {
         let value = unit.value_of(&line.quantity, &self.currency)?;
+        // A price per stock unit is rounded, so it agrees if it is the derived one or gives the same value.
         let agrees = |price: UnitPrice| {
             unit.stock_price() == Some(price) || price.times(&line.quantity, &self.currency) == Some(value)
         };
@@ -134,6 +135,8 @@ impl Pricing {
         } else {
             line.price
         };
+        // The price of a selling unit, such as a carton, prevails over the price per stock unit, and that over a bare
+        // amount. `None` stands for a value that is out of bounds or contradicts the line.
         let value = match (selling_unit, price, line.amount) {
             (Some(unit), _, _) => self.selling_value(line, unit),
             (None, Some(price), _) if is_amount(&price.0) => price.times(&line.quantity, &self.currency),
@@ -237,6 +240,7 @@ impl Calculation {
             let points = i64::from(rate.0);
             // A VAT of 19 % is 19/100 of a net price, and 19/119 of a price that includes it.
             let whole = i64::from(Bps::WHOLE.0) + if self.vat_included { points } else { 0 };
+            // An adjusted tax must still lie between nothing and its base.
             let group_tax = rounded(rate, fraction(base, points, whole)).min(base).max(0);
             for ((_, net, tax), share) in taxed.into_iter().zip(apportion(group_tax, &weights)) {
                 *tax = share;
@@ -302,6 +306,7 @@ impl Calculation {
         let mut parts = parts.into_iter();
         let mut joined = parts.next()?.clone();
         for part in parts {
+            // A part without VAT fits either way of stating it.
             let is_taxed = part.total != part.net;
             let both_taxed = is_taxed && joined.total != joined.net;
             if part.currency != joined.currency || (both_taxed && part.vat_included != joined.vat_included) {
@@ -347,6 +352,7 @@ impl Calculation {
             rate.map(Discount::Rate)
                 .or((amount != 0).then_some(Discount::Amount(amount)))
         };
+        // The first rate becomes the document's; only lines and fees that differ from it state their own.
         let vat = self.charges().find_map(|(rate, ..)| rate);
         let own_rate = |rate: Option<Bps>| (rate != vat).then_some(rate.unwrap_or_default());
         let line = |line: &PricedLine| CommercialLine {

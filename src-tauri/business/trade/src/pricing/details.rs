@@ -51,7 +51,8 @@ impl Pricing {
         self.with_details(Some(details.as_slice()))
     }
 
-    /// The details that a changed line inherits, if exactly one line here has the same product, text and `free`.
+    /// The details that a changed line inherits from the line here with the same product, text and `free`. If several
+    /// lines match, it could stem from any of them and inherits nothing.
     fn details_for(&self, changed: &CommercialLine) -> LineDetails {
         let is_same = |line: &&CommercialLine| {
             line.product == changed.product && line.free == changed.free && line.text == changed.text
@@ -82,6 +83,7 @@ impl Pricing {
                 return self;
             }
         }
+        // An order without prices has no currency, and no amounts that the details could contradict.
         let is_unpriced = self.currency.is_empty();
         if is_unpriced || detailed.calculate().is_ok() {
             detailed

@@ -3,6 +3,8 @@
 //! A part is calculated like a document of its own, so each part rounds. The part that completes a line, or the whole
 //! document, takes what rounding has left: 10.00 in three equal parts is 3.33, 3.33 and 3.34. A difference too large
 //! for rounding comes from a changed price, and stays with the earlier parts.
+//!
+//! In every method, `self` is the whole document. Amounts are in minor units (cents).
 
 use super::arithmetic::{fraction, percentage, sum};
 use super::calculate::is_amount;
@@ -139,6 +141,7 @@ impl Calculation {
         }
         let subtotal = sum(lines.iter().map(|line| line.amount));
         let so_far = sum([earlier_subtotal, subtotal]);
+        // The share of a discount or fee that this part and the earlier ones bear together, by the value of goods.
         let due = |amount: i64| {
             if is_complete {
                 amount
@@ -146,9 +149,11 @@ impl Calculation {
                 fraction(amount, so_far, self.subtotal).min(amount)
             }
         };
+        // Only the completing part takes over what the earlier ones have rounded: a cent for each.
         let rounded_parts = if is_complete { part.earlier.len() } else { 0 };
         let roundings = i64::try_from(rounded_parts).unwrap_or_default();
         let granted = part.sum_earlier(|earlier| earlier.discount);
+        // A rate applies to this part's own subtotal; a fixed amount is shared out over the parts.
         let discount = match self.discount_rate {
             Some(rate) => rest_or(percentage(subtotal, rate), self.discount - granted, roundings),
             None => due(self.discount) - granted,
@@ -181,6 +186,7 @@ impl Calculation {
         let tax_of = |document: &Self| document.total - document.net;
         let exact = tax_of(&calculation);
         let rounding = rest_or(exact, tax_of(self) - part.sum_earlier(tax_of), tolerance) - exact;
+        // A group at 0% must stay without tax.
         let taxed = calculation.taxes.iter().filter(|group| group.rate.0 > 0);
         let largest = taxed.max_by_key(|group| group.tax).map(|group| group.rate);
         calculation.settle(|rate, tax| if Some(rate) == largest { tax + rounding } else { tax })
@@ -189,6 +195,7 @@ impl Calculation {
     /// Prices `quantity` millionths of a line; `None` if the quantity or its value is out of range.
     fn part_of_line(&self, line: &PricedLine, quantity: i64, taken: Taken) -> Option<PricedLine> {
         let part = Quantity::from_millionths(quantity, line.quantity.unit);
+        // Only checks the range.
         part.millionths()?;
         // A line that was agreed as an amount may have only a rounded price, so its value is divided instead.
         let is_price_exact = line.value_of(&line.quantity, &self.currency) == Some(line.value);
@@ -198,6 +205,8 @@ impl Calculation {
             Some(fraction(line.value, quantity, millionths(line))).filter(is_amount)?
         };
         let beyond = sum([taken.quantity, quantity]) - millionths(line);
+        // A part takes the rest if it completes the line, or if rounding up would bill more than the line has left.
+        // Goods beyond the ordered quantity have no rest to take, and cost their exact price.
         let rounded = |exact: i64, rest: i64| {
             let completes_line = beyond == 0;
             let would_exceed_line = beyond < 0 && exact > rest;
@@ -209,6 +218,7 @@ impl Calculation {
         };
         let value = rounded(exact, line.value - taken.value);
         let charged = if line.free { 0 } else { value };
+        // The whole line keeps its discount as it stands; only a share of it is calculated from the rate again.
         let discount = match line.discount_rate {
             Some(rate) if value != line.value => percentage(charged, rate),
             _ => fraction(line.discount, charged, line.value),
@@ -223,7 +233,8 @@ impl Calculation {
         })
     }
 
-    /// `due` is the share of an amount that falls on this part and the earlier ones.
+    /// Each fee is the entered amount, or else what is left of it less the share of later parts. `due` gives the share
+    /// of an amount that falls on this part and the earlier ones.
     fn part_of_fees(&self, part: Part<'_>, due: impl Fn(i64) -> i64) -> Result<Vec<PricedFee>> {
         let mut fees = Vec::new();
         for (index, (fee, left)) in self.fees.iter().zip(self.fees_left(part.earlier)).enumerate() {

@@ -1,4 +1,7 @@
 //! Sums commercial lines by product: for the ledger, for customs and for sales figures.
+//!
+//! A customer may read several lines for one product, such as two colours and free spares. The signed record has one
+//! quantity and one amount for each product, and freight ([`Prices`]).
 
 use super::arithmetic::{apportion, sum};
 use super::types::{Calculation, FeeKind};
@@ -40,7 +43,8 @@ impl Calculation {
         let mut products = Vec::<ProductValue>::new();
         for line in &self.lines {
             let position = *positions.entry(&line.product).or_insert(products.len());
-            if position == products.len() {
+            let is_first_line = position == products.len();
+            if is_first_line {
                 products.push(ProductValue {
                     product: line.product.clone(),
                     quantity: line.quantity.clone(),
@@ -58,6 +62,7 @@ impl Calculation {
             products[position].tax += line.tax;
             products[position].free_value += if line.free { line.value } else { 0 };
         }
+        // Customs counts fees such as moulds as part of the goods' value, but states transport apart.
         let weights: Vec<i64> = products.iter().map(|product| product.net).collect();
         let fees_on_goods = || self.fees.iter().filter(|fee| !fee.kind.is_transport());
         let fee_shares = apportion(sum(fees_on_goods().map(|fee| fee.net)), &weights);
@@ -76,6 +81,7 @@ impl Calculation {
     }
 
     /// Whether the document has only one charged line for each product and perhaps freight: no discount, text or VAT.
+    /// An `ordinal` above 0 marks a second line of a product, or a second fee of a kind.
     #[must_use]
     pub fn is_plain(&self) -> bool {
         let mut lines = self.lines.iter();
@@ -96,7 +102,8 @@ impl Calculation {
         products.eq(lines.map(|(product, quantity)| key(product, quantity))) && self.to_prices() == *prices
     }
 
-    /// The same total as one amount for each product, and freight. Contracts read only this.
+    /// The same total as one amount for each product, and freight. Contracts read only this. Its freight is
+    /// whatever the products leave of the total, so it includes insurance and the VAT on transport.
     #[must_use]
     pub fn to_prices(&self) -> Prices {
         let products = self.by_product().into_iter();

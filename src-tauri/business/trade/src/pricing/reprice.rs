@@ -1,4 +1,6 @@
-//! Calculates a document at other unit prices.
+//! Calculates a document at other unit prices, as when a price is lowered afterwards.
+//!
+//! An *agreed price* is that of the line's selling unit, such as a carton, or without one that of a unit of the stock.
 
 use super::arithmetic::{fraction, percentage, sum};
 use super::types::{Calculation, PricedLine};
@@ -20,6 +22,7 @@ impl Calculation {
         let mut changed = self.clone();
         for line in &mut changed.lines {
             let price = price_of(line);
+            // Free goods are not charged. An unchanged price may be a rounded one, which would not give the same value.
             if line.free || price == line.agreed_price() {
                 continue;
             }
@@ -30,11 +33,13 @@ impl Calculation {
             line.value = value;
             line.amount = value - line.discount;
         }
+        // Calculating again would lose any rounding that the document has taken over from earlier ones.
         if changed == *self {
             return Ok(changed);
         }
         let subtotal = sum(changed.lines.iter().map(|line| line.amount));
         changed.discount = scaled(self.discount, self.discount_rate, self.subtotal, subtotal);
+        // Derives VAT and totals, leaving the tax of each rate as calculated.
         changed.settle(|_, tax| tax)
     }
 }

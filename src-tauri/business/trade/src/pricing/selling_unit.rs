@@ -42,7 +42,7 @@ impl SellingUnit {
         self.content.millionths().unwrap_or_default()
     }
 
-    /// Whether goods of this quantity can be counted in it.
+    /// Whether it is valid for this quantity: it holds something, in the same unit, and any price is in range.
     pub(super) fn fits(&self, quantity: &Quantity) -> bool {
         self.content.unit == quantity.unit
             && self.content.check_positive("content").is_ok()
@@ -65,7 +65,7 @@ impl SellingUnit {
         self.size() == ONE && Measure::of(self.content.unit).is_single_item()
     }
 
-    /// The nearest price of a unit of the stock.
+    /// The nearest price of a unit of the stock; `None` if the selling unit has no price.
     #[must_use]
     pub fn stock_price(&self) -> Option<UnitPrice> {
         Some(UnitPrice(fraction(self.price?.0, ONE, self.size())))
@@ -83,6 +83,7 @@ impl ListPrice {
     /// changed only `price`.
     pub(crate) fn valid_selling_unit(&self) -> Option<&SellingUnit> {
         let unit = self.selling_unit.as_ref()?;
+        // A price list has no line to compare units with, so `fits` checks only the content and the price.
         (unit.fits(&unit.content) && unit.stock_price() == Some(self.price)).then_some(unit)
     }
 }
@@ -162,7 +163,9 @@ impl PricedLine {
     /// Converts an entered price to an agreed price. Entering the line's rounded stock price again keeps the exact
     /// price of its selling unit.
     pub(crate) fn entered_price(&self, price: UnitPrice, per_selling_unit: Option<bool>) -> UnitPrice {
-        if per_selling_unit == Some(true) || self.selling_unit.is_none() || price.0 < 0 {
+        let is_per_agreed_unit = per_selling_unit == Some(true) || self.selling_unit.is_none();
+        // A negative price is invalid, and stays as entered so that calculating with it fails.
+        if is_per_agreed_unit || price.0 < 0 {
             price
         } else if price == self.price {
             self.agreed_price()
@@ -171,7 +174,7 @@ impl PricedLine {
         }
     }
 
-    /// Its agreed price for the unit of another line.
+    /// Its agreed price scaled to another line's selling unit: 12.00 for a carton of 12 is 6.00 for a box of 6.
     pub(crate) fn price_in_unit_of(&self, other: &Self) -> UnitPrice {
         UnitPrice(fraction(self.agreed_price().0, other.price_basis(), self.price_basis()))
     }

@@ -1,5 +1,8 @@
 //! The types of pricing. [`Pricing`], [`CommercialLine`] and [`Fee`] hold what was agreed; [`Calculation`],
 //! [`PricedLine`] and [`PricedFee`] hold the amounts that follow from it, in minor units (cents).
+//!
+//! Rates are in basis points ([`Bps`]): 1,900 is 19%. An `ordinal` lets an invoice for a part of an order name the
+//! order's line or fee that it bills, although it leaves other lines out.
 
 use super::unit_price::UnitPrice;
 use ledger::Subject;
@@ -110,7 +113,7 @@ pub struct SellingUnit {
     /// What it is called.
     pub kind: SellingUnitKind,
     /// What one holds, in the unit of the line's quantity.
-    // As an object of its own, it would lie deeper in an invoice than a private field may nest.
+    // As an object of its own, it would exceed the nesting limit of the encrypted field that stores an invoice.
     #[serde(flatten)]
     pub content: Quantity,
     /// The price of one; without it, that follows from the line's price or amount.

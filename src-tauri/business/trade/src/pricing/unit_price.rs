@@ -1,4 +1,8 @@
 //! Exact unit prices, and those of a price list.
+//!
+//! Three integer scales meet here. A price is in ten-thousandths of the currency, since a piece may cost 0.0385. A
+//! quantity is in millionths of its unit, and an amount in minor units (cents). A `basis` is the quantity that a price
+//! is for: 12,000,000 for a carton of 12.
 
 use super::SellingUnit;
 use super::types::MAX_AMOUNT;

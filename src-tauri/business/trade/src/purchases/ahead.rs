@@ -17,6 +17,7 @@ use workspace::reads::if_on_this_device;
 /// The shipment that a receipt ahead has made, if the member's shipment `sent` may be the same delivery.
 pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Subject) -> Result<Option<Subject>> {
     let is_ours = |shipment: &Subject| shipment.owner() == Some(workspace.party());
+    // A shipment that we have entered is not the member's, so it repeats nothing.
     if is_ours(sent) {
         return Ok(None);
     }

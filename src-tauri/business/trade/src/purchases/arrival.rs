@@ -1,4 +1,6 @@
 //! Plans the shipment records that a goods receipt needs (plan, arrival, delivery), and takes them back.
+//!
+//! An order counts goods by shipment, so a delivery that nobody has entered first gets a shipment of our own.
 
 use super::entry::Entry;
 use super::purchase::Purchase;
@@ -75,6 +77,7 @@ pub(super) fn deliver(plan: &mut Plan, shipment: &Subject, entry: &mut Entry, pa
     let workspace = plan.after();
     let state = shipment_state(workspace, shipment)?;
     let us = PartyRef::Party(workspace.party());
+    // The holder of the goods records their movements. For a holder that cannot sign, the shipment's owner does.
     let has_custody = state.holder == us || (state.holder_has_no_key() && shipment.owner() == Some(workspace.party()));
     let is_awaited = state.consignee == us && !matches!(state.stage, Stage::Delivered | Stage::Cancelled);
     if !has_custody || !is_awaited {

@@ -24,6 +24,7 @@ pub(super) type Quantities = BTreeMap<Subject, i64>;
 pub(super) struct Cost {
     /// With freight and other fees in proportion.
     pub in_proportion: i64,
+    /// With the fees in full, as if no further invoice followed.
     pub with_all_fees: i64,
 }
 
@@ -138,12 +139,14 @@ impl Billable {
         for article in &purchase.articles {
             let progress = progress_of(purchase, article, &cargo, &returned);
             let invoiced = billed.map(|billed| billed.get(&article.product).copied().unwrap_or(0));
+            // The most of this product that counts towards what may be billed.
             let most = match invoiced {
                 Some(invoiced) => invoiced,
                 None if has_shortage => article.ordered,
                 None => i64::MAX,
             };
             let coming = progress.accepted.saturating_add(progress.under_way);
+            // An order that has ended brings nothing beyond what is here or on its way.
             let wanted = if has_ended { coming } else { article.ordered };
             ordered.insert(article.product.clone(), wanted.min(most));
             accepted.insert(article.product.clone(), progress.accepted.min(most));
@@ -171,6 +174,7 @@ impl Billable {
         let is_short = progress.sent > progress.accepted;
         let coming = progress.accepted.saturating_add(progress.under_way);
         if let Some(invoiced) = invoiced {
+            // An invoice for exactly what is accepted and on its way has already left out the missing goods.
             let bills_missing_goods = is_short && invoiced > progress.accepted && invoiced != coming;
             if invoiced > coming || bills_missing_goods {
                 self.shortages.push(sentence("consequence.match-invoiced", invoiced));

@@ -1,5 +1,7 @@
 //! Books stock for a count that names products but no lots: one from the scanner, a `GoodsReceived` record that is
 //! signed on its own, or the count that remains after a recount is voided.
+//!
+//! A *count* is the `GoodsReceived` record on an order. Stock is kept by lot, so the count must be divided among lots.
 
 use super::delivery::Delivery;
 use super::entry::{Entry, total};
@@ -83,10 +85,12 @@ pub(super) fn follow_counts(plan: &mut Plan) -> Result<()> {
         }
         let delivery = Delivery::load(plan.after(), &purchase, &shipment)?;
         let Some(count) = purchase.counts.get(&shipment) else {
+            // No count is left, so the whole receipt is void.
             receipt::unbook(plan, &delivery)?;
             continue;
         };
         let mut entry = delivery.entry.clone();
+        // A count that replaces another may correct the day of arrival too.
         if plan.is_replaced && plan.added.iter().any(|step| step.record.id() == count.record) {
             entry.at = Some(count.at.clone());
         }
@@ -107,6 +111,7 @@ pub(super) fn changes_stock(workspace: &Workspace, count: &Received) -> Result<b
     let Some(delivery) = if_on_this_device(Delivery::load(workspace, &purchase, &count.shipment))? else {
         return Ok(false);
     };
+    // Without lots, stock changes only if lots can be made, which needs a country of origin.
     if delivery.lots.is_empty() {
         return Ok(delivery.entry.origin.is_some());
     }
@@ -120,6 +125,7 @@ pub(super) fn changes_stock(workspace: &Workspace, count: &Received) -> Result<b
     // Another purchase's receipt has opened only its own part of a shared lot.
     let is_shared = delivery.lots.iter().any(|lot| lot.sent != lot.available) || delivery.has_other_receipts;
     let has_arrived = shipment_state(workspace, &count.shipment)?.is_with_consignee();
+    // A delivered shipment is in stock as it was sent, so a first count that only confirms this changes nothing.
     Ok(count.instead.is_some() || !is_as_booked || is_shared || !has_arrived)
 }
 

@@ -1,5 +1,5 @@
 //! Reads one delivery of a purchase: its lots, whether packed by a member, advised by file or typed in the receipt, and
-//! what the receipt says of each.
+//! what the receipt says of each. *Untracked* goods are received without lots. An *article* is one ordered product.
 
 use super::entry::{Entry, FormerEntry, Line, line_of, total};
 use super::expected::{divide, purchases_of, stated_goods};
@@ -45,7 +45,7 @@ impl DeliveredLot {
         self.sent == 0 && self.found.is_none()
     }
 
-    /// What it adds to the usable stock once it has arrived.
+    /// What it adds to the usable stock once it has arrived. A surplus is not included: it becomes a lot of our own.
     pub fn booked(&self) -> i64 {
         self.found
             .map_or(self.sent, |found| found.received.min(self.available) - found.rejected)
@@ -100,6 +100,7 @@ impl<'a> Delivery<'a> {
                 delivery.add_typed_lot(&pending, &line.lot)?;
             }
         }
+        // A receipt of release 0.2.0 has no entry, so its lots and origin are read from the form of that release.
         if !has_entry && let Some(former) = FormerEntry::read(&pending, order, shipment)? {
             for booked in former.lots {
                 // A lot that was replaced lives on under another number.
@@ -158,6 +159,7 @@ impl<'a> Delivery<'a> {
         let Some(State::Lot(state)) = state.as_deref() else {
             return Ok(false);
         };
+        // A lot's links name its product. If that is not ordered, the entry's line tells what the lot was received as.
         let mut article = state.links.iter().find_map(|link| self.purchase.article(link));
         if article.is_none()
             && let Some(line) = line_of(pending, &self.entry.lines, lot)?
@@ -219,6 +221,7 @@ impl<'a> Delivery<'a> {
         if self.lots_of(article).next().is_some() {
             return self.lots_of(article).any(|lot| lot.stock.is_none());
         }
+        // A new lot needs a country of origin, so goods that were received without one have no lots.
         let makes_no_lots = self.entry.origin.is_none() && self.found(article).received > 0;
         makes_no_lots || self.entry.untracked.contains(&article.product)
     }
@@ -265,6 +268,7 @@ impl<'a> Delivery<'a> {
             });
             return Some(renumbered.collect());
         }
+        // Without a second lot there is nothing to divide. Several lots are known only if everything came as sent.
         match booked.as_slice() {
             [] => Some(vec![Line::new(article, None, "", found)]),
             [only] => Some(vec![Line::new(article, only.lot.as_ref(), &only.number, found)]),

@@ -1,4 +1,6 @@
 //! Shows the receipts of a purchase by lot, and proposes the next one.
+//!
+//! A *draft* fills the receipt form. A shipment is `to_count` if we have its goods and the order has no count of it.
 
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line, total};
@@ -108,6 +110,7 @@ fn counted_on_arrival(pending: &PendingView<'_>, lot: &Subject) -> Result<Option
 /// Proposes what the supplier states of each lot, or less if a stock count on arrival has found less.
 pub(super) fn proposed_lines(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<Line>> {
     let pending = workspace.pending();
+    // A stock count speaks for this purchase only if no other purchase shares the lot.
     let is_whole = |lot: &&DeliveredLot| lot.source == LotSource::Advised && lot.sent == lot.available;
     let mut counted = BTreeMap::new();
     for lot in delivery.lots.iter().filter(is_whole).filter_map(DeliveredLot::subject) {
@@ -215,9 +218,11 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
     Ok(rows)
 }
 
+/// How far a receipt has come. It is `ToComplete` if signing it again would release its stock or count it on the order.
 pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<GoodsReceiptStatus> {
     let Delivery { purchase, shipment, .. } = delivery;
     let state = shipment_state(workspace, shipment)?;
+    // Goods that were packed on the ledger are usable only once their shipment is with us.
     let is_stock_locked = !state.is_with_consignee() && delivery.is_packed_for_us(workspace)?;
     let is_uncounted = !purchase.counts.contains_key(shipment);
     let can_unlock = is_stock_locked && arrival::obstacle(workspace, shipment, &state).is_none();
@@ -263,6 +268,7 @@ fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft
             .map(|article| blank_row(article, Some(article.open())))
             .collect(),
         note: None,
+        // `None` means that the question does not arise: the seller bears the risk of transit.
         transit_damage: super::input::travels_at_our_risk(purchase).then_some(false),
         differences: Vec::new(),
         version: version(workspace, purchase)?,

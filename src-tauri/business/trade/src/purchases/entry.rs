@@ -1,4 +1,6 @@
 //! Stores a goods receipt as it was entered, in sealed details. Its correction and its void read this; stock does not.
+//!
+//! *Sealed details* are encrypted notes on a subject, here the shipment, that validators do not read.
 
 use super::purchase::{Amounts, Article};
 use base::error::Result;
@@ -52,6 +54,7 @@ pub(super) fn line_of<'a>(pending: &PendingView<'_>, lines: &'a [Line], lot: &Su
         return Ok(Some(line));
     }
     let numbers = all_numbers(pending, lot)?;
+    // `lot` replaces a line's void lot if it has, or once had, the line's number. A line without a number fits any.
     for line in lines {
         if let Some(booked) = &line.lot
             && (line.number.is_empty() || line.number == numbers.number || numbers.former.contains(&line.number))
@@ -96,6 +99,7 @@ pub(super) struct Entry {
 impl Details for Entry {
     const NAME: &'static str = "receipt_entry";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Nothing is merged: purchases may share a shipment, so readers take the newest version of each order.
     const MERGE: Merge = Merge::EveryVersion;
 }
 
@@ -155,6 +159,7 @@ pub(super) struct FormerLot {
 impl Details for FormerEntries {
     const NAME: &'static str = "receipt_lots";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Each version lists all orders, so the latest replaces the others.
     const MERGE: Merge = Merge::Latest;
 }
 

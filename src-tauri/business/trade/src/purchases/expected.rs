@@ -1,5 +1,8 @@
 //! Answers what a shipment brings for our purchases, whether a member has packed it, a file has advised it or we have
 //! typed its receipt.
+//!
+//! A *member* signs on the ledger itself. A *partner* sends files instead, which *advise* lots; importing one makes a
+//! lot of ours for each.
 
 use super::advised_packing::{AdvisedMass, AdvisedPacking};
 use super::delivery::Delivery;
@@ -58,6 +61,7 @@ struct FileLinks {
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct FileLink {
+    /// The partner's shipment. `lots` are the partner's too, and `Deliveries` maps the two to our lot.
     theirs: Option<Subject>,
     lots: Vec<Subject>,
     packing: AdvisedPacking,
@@ -68,6 +72,7 @@ struct FileLink {
 impl Details for FileLinks {
     const NAME: &'static str = "exchange_links";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    // Only a part of the value is read here, so this type must never write or merge it.
     const MERGE: Merge = Merge::ReadOnly;
 }
 
@@ -141,6 +146,7 @@ pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Res
     let mut packed = BTreeMap::<(Subject, Option<Subject>), Quantity>::new();
     for content in view.packages.iter().flat_map(Package::total_contents) {
         let product = catalogue.product_of(&content.subject).clone();
+        // Lots in a shipment to another firm do not become ours, so those goods count as untracked.
         let lot = Some(content.subject).filter(|goods| is_for_us && goods.is_a(SubjectType::Lot));
         packed
             .entry((product, lot))

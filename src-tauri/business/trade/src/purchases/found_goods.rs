@@ -1,4 +1,7 @@
 //! Says what the buyer's goods receipts have found in a shipment, for the papers of its delivery.
+//!
+//! It joins two sources: the count on the order, which decides what was received, and the receipt as it was entered,
+//! which also knows damage in transit and stands in while the order has no count.
 
 use super::entry::{Entry, Line};
 use super::purchase::Amounts;

@@ -1,4 +1,6 @@
 //! Checks the input of a receipt by lot, and turns it into an entry.
+//!
+//! The input may correct an earlier receipt. An optional member that it leaves out keeps its earlier value.
 
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line, total};
@@ -101,6 +103,7 @@ fn number_of_line(
         return Ok(known.map_or(typed, |lot| &lot.number).to_owned());
     }
     if let Some(lot) = line.lot.as_ref().and_then(|lot| delivery.lot(lot)) {
+        // An empty number removes that of our own lot. A supplier's lot keeps its number.
         let is_cleared = line.number.is_some() && lot.source == LotSource::Typed;
         return Ok(if is_cleared { String::new() } else { lot.number.clone() });
     }
@@ -111,6 +114,7 @@ fn number_of_line(
             let numbers = formats::table::join_names(several.iter().map(|line| line.number.clone()));
             Err(ErrorCode::PurchaseWhichLot.with("value", numbers))
         }
+        // Nothing tells the lot, so the shipment's number stands in.
         _ => Ok(number_of(&delivery.shipment)),
     }
 }
@@ -170,6 +174,7 @@ pub(super) fn entry(workspace: &Workspace, delivery: &Delivery<'_>, input: &Good
         entry.note = trimmed(input.note.as_ref()).map(str::to_owned);
     }
     entry.is_transit_damage = input.transit_damage.unwrap_or(entry.is_transit_damage);
+    // Transit damage leaves goods accepted on the order, which is right only if they travelled at our risk.
     if entry.is_transit_damage && !travels_at_our_risk(delivery.purchase) {
         return Err(ErrorCode::PurchaseSellersRisk.at("transit_damage"));
     }
@@ -209,6 +214,7 @@ pub(super) fn set_expiry_dates(
             if let Some(change) = expiry::from_cartons(&pending, lot, day)? {
                 changes.push(change);
             } else {
+                // The supplier has stated this lot's date, which a receipt does not overrule.
                 effects.push(effect_message("consequence.purchase-their-expiry", []).with_value("lot", &first.number));
             }
         }

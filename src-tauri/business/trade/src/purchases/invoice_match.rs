@@ -136,6 +136,7 @@ fn invoiced_elsewhere(workspace: &Workspace, purchase: &Purchase, invoices: &[Pa
 fn judge(found: &mut InvoiceMatch, billable: &Billable, invoiced: i64, tolerance: i64) {
     let equals = |amount: i64| invoiced.saturating_sub(amount).saturating_abs() <= tolerance;
     let exceeds = |amount: i64| invoiced > amount && !equals(amount);
+    // A supplier may bill the fees in proportion or all at once.
     let fits = |cost: Cost| equals(cost.in_proportion) || equals(cost.with_all_fees);
     let money = |amount: i64| {
         values::money(&Money {
@@ -154,6 +155,7 @@ fn judge(found: &mut InvoiceMatch, billable: &Billable, invoiced: i64, tolerance
     let expected = billable.expected.in_proportion;
     let ordered = billable.ordered.with_all_fees;
     let is_ahead = exceeds(accepted) && !fits(billable.accepted);
+    // Goods on their way explain the invoice if it matches them, or stays below them while nothing came short.
     let is_under_way = fits(billable.expected) || (invoiced < expected && billable.shortages.is_empty());
     let products = if billable.shortages.is_empty() {
         &billable.backlog
@@ -161,6 +163,7 @@ fn judge(found: &mut InvoiceMatch, billable: &Billable, invoiced: i64, tolerance
         &billable.shortages
     };
     let mut differences = Vec::new();
+    // Once a receipt can name the products at fault, the comparison with it says more than that with the order.
     if exceeds(ordered) && (!billable.has_receipt || products.is_empty()) {
         differences.push(excess("consequence.match-above-order", ordered));
     } else if is_ahead && billable.has_receipt && !is_under_way {
@@ -197,6 +200,7 @@ pub fn compare(
         invoices.push(Payable {
             total: total.amount.max(0),
             currency: total.currency,
+            // The credit notes of a corrected invoice still apply.
             credited: replaced.map_or(0, |replaced| replaced.credited),
             ..Payable::default()
         });

@@ -2,6 +2,7 @@
 //!
 //! The supplier's lots keep the quantity that it states. Whatever they cannot hold, a surplus or a lot that was not
 //! advised, is a bought-in lot with the same carton number, as all goods of a typed receipt are.
+//! If 105 arrive of the supplier's lot of 100, that lot books 100 and a lot of our own books 5.
 
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line};
@@ -62,6 +63,7 @@ impl Booking<'_> {
             if lot.source == LotSource::Typed || lot.number != line.number {
                 continue;
             }
+            // The supplier has sent these goods without a lot, so there is nothing to book them on.
             let Some(stock) = &lot.stock else { return Ok(None) };
             let received = rest.received.min(lot.available);
             let rejected = rest.rejected.min(received);
@@ -90,6 +92,7 @@ impl Booking<'_> {
             let all = self.delivery.lots_of(article);
             all.filter(move |lot| lot.source == LotSource::Typed && is_free(lot))
         };
+        // A lot that some line names is kept for that line, even if another line has taken its number.
         let is_named = |lot: &DeliveredLot| self.entry.lines.iter().any(|line| line.lot.as_ref() == lot.subject());
         typed()
             .find(|lot| lot.subject() == line.lot.as_ref())
@@ -182,13 +185,14 @@ impl Booking<'_> {
             self.changes.push(expiry::change(&new.lot, expires));
         }
         let lacks_supplier_number = number == number_of(&self.delivery.shipment);
+        // Without the supplier's number, nobody can tell which of its lots these goods come from.
         if lacks_supplier_number {
             self.changes.push(may_hold(workspace, &new.lot, BTreeSet::new())?);
         }
         Ok(new.lot)
     }
 
-    /// The lots that no line names did not arrive.
+    /// The lots that no line names did not arrive: ours are voided, and the supplier's are noted with zero.
     fn add_absent_lots(&mut self, article: &Article) -> Result<()> {
         let delivery = self.delivery;
         for lot in delivery.lots_of(article).filter(|lot| !lot.is_for_others()) {

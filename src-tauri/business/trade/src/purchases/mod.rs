@@ -58,6 +58,7 @@ impl DerivationHooks for GoodsReceipts {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        // A consumer signs no goods receipt. In our other sales, a member's receipt may wait for a step of ours.
         if is_consumer_order(derivation) {
             return Ok(());
         }
@@ -74,6 +75,7 @@ impl ReviewHooks for GoodsReceipts {
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        // Accepting or paying an invoice is the moment to show that it bills more than was ordered or received.
         let invoice = match signing.payload {
             Payload::InvoiceAnswered(answer) if answer.owed => &answer.invoice,
             Payload::InvoicePaid(payment) => &payment.invoice,

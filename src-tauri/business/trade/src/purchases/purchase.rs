@@ -1,4 +1,7 @@
 //! A purchase with what the ledger has counted of each of its shipments, by product.
+//!
+//! A *count* is a `GoodsReceived` record on the order. The rules may accept it only later than the receipt was entered,
+//! so `counted` is what the ledger says, and `found` adds the receipts that still wait.
 
 use super::entry::{Entry, Line, total};
 use crate::orders::opening::OpeningQuantities;

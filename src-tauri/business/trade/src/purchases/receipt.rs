@@ -7,6 +7,9 @@
 //! - `book` puts the accepted goods into stock by lot, and blocks the rejected ones.
 //!
 //! A receipt may not accept less of a lot than has been used already. A void takes back all three parts.
+//!
+//! A *member* is a supplier that signs on the ledger itself. `entry` is the receipt as it is being entered, and
+//! `delivery` what was known of the shipment before, including any earlier entry.
 
 use super::arrival::{self, is_arrival_at};
 use super::delivery::Delivery;
@@ -44,6 +47,7 @@ pub(super) fn find_overdrawn(
     let pending = workspace.pending();
     'lots: for before in delivery.booked_lines(article) {
         let own = || lines.iter().filter(|line| line.product == article.product);
+        // Find the lot's new line by its subject, or else by its number. A lot without one accepts nothing any more.
         let after = own().find(|line| line.lot == before.lot);
         let after = after.or_else(|| own().find(|line| line.number == before.number));
         let after = after.map(Line::amounts).unwrap_or_default();
@@ -61,6 +65,7 @@ pub(super) fn find_overdrawn(
             first_stock = first_stock.or(Some(stock));
             let unit = lot_state(workspace, &stock.lot)?.unit;
             let usable = Quantity::from_millionths(receipts::usable(&pending, stock)?, unit);
+            // What was booked and is not usable any more has been used.
             used += lot.booked() - usable.millionths_in(article.unit);
         }
         if used > after.accepted()
@@ -75,6 +80,7 @@ pub(super) fn find_overdrawn(
 
 /// Books an entry in stock. Every way to sign a buyer's receipt ends here.
 pub(super) fn book(plan: &mut Plan, delivery: &Delivery<'_>, entry: &mut Entry) -> Result<()> {
+    // Goods that the supplier has packed on the ledger become ours through the shipment, so that must release them.
     if delivery.is_packed_for_us(plan.after())? {
         arrival::open_stock(plan, &delivery.shipment)?;
     }
@@ -89,6 +95,7 @@ pub(super) fn book(plan: &mut Plan, delivery: &Delivery<'_>, entry: &mut Entry) 
 /// Counts the entry on the order, if the rules allow that yet.
 fn count(plan: &mut Plan, shipment: &Subject, entry: &Entry) -> Result<()> {
     let purchase = Purchase::load(plan.after(), &entry.order)?;
+    // A shipment that has a count may always be recounted; only its first count has to wait for the rules.
     if !purchase.counts.contains_key(shipment) && !arrival::is_countable(plan.after(), &entry.order, shipment)? {
         explain(plan, "consequence.purchase-uncounted", shipment);
         return Ok(());
@@ -134,6 +141,7 @@ fn choose_shipment(workspace: &Workspace, purchase: &Purchase, input: &GoodsRece
 /// clerk's receipt is refused.
 fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     let purchase = Purchase::load(workspace, &input.order)?;
+    // The version says which receipts the form has shown. If it differs, somebody has entered one meanwhile.
     if input.version.is_some() && input.version != Some(draft::version(workspace, &purchase)?) {
         return Err(ErrorCode::PurchaseReceivedMeanwhile.with("value", &purchase.view.number));
     }
@@ -147,6 +155,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     let delivery = Delivery::load(plan.after(), &purchase, &shipment)?;
     let mut entry = input::entry(plan.after(), &delivery, input)?;
     let is_empty = entry.lines.iter().all(|line| line.received.value == 0);
+    // A receipt of zero can say that a known shipment brought nothing, but is no reason to make a shipment.
     if entry.lines.is_empty() || (is_empty && known.is_none()) {
         return Err(ErrorCode::PurchaseNothing.at("lines"));
     }
@@ -156,6 +165,8 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
         }
     }
     entry.has_made_shipment |= known.is_none();
+    // Goods received before the member has packed them get our own shipment and lots, without its evidence. If it
+    // packs them later, a receipt of that shipment would count them twice. Both cases get a warning.
     if known.is_none() && purchase.is_from_member() {
         explain(&mut plan, "consequence.purchase-ahead", &shipment);
     }
@@ -170,6 +181,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     }
     arrival::deliver(&mut plan, &shipment, &mut entry, Some(packages))?;
     count(&mut plan, &shipment, &entry)?;
+    // A key without signing authority for goods still counts the receipt, but leaves the stock as it is.
     if may_book(plan.after())? {
         book(&mut plan, &delivery, &mut entry)?;
         input::set_expiry_dates(&mut plan, &purchase, &shipment, input)?;
@@ -192,6 +204,7 @@ fn undo_arrival(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
     let is_needed = purchases.iter().any(|other| other.counts.contains_key(shipment))
         || !receipts::read(&plan.after().pending(), shipment)?.is_empty();
     if !is_needed {
+        // The shipment itself goes only if this receipt has made it, and no filing or partner's file refers to it.
         let has_filings = !shipment_state(plan.after(), shipment)?.held.is_empty();
         let voids_shipment =
             entry.has_made_shipment && !has_filings && !expected::is_in_a_file(plan.after(), shipment)?;
@@ -226,6 +239,7 @@ pub(super) fn unbook(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
     let mut changes = Vec::new();
     for lot in &delivery.lots {
         let Some(subject) = lot.subject() else { continue };
+        // Only the lots that were typed in are the receipt's own; the supplier's exist without it.
         if lot.source == LotSource::Typed {
             lots::void(plan, subject)?;
         }
@@ -258,6 +272,7 @@ pub(super) fn review_void(
             plan.target = Some(count.record);
             plan.take_back(&count.record)?;
         }
+        // Entered but not counted yet: there is no count whose void would take back the stock.
         None if delivery.arrived().is_some() => unbook(&mut plan, &delivery)?,
         None => {
             return Err(ErrorCode::PurchaseNoReceipt

@@ -1,4 +1,6 @@
 //! Finds the shipments that have taken goods of a purchase back to their supplier.
+//!
+//! A return is an ordinary shipment. It belongs to an order if it is numbered after it and addressed to its seller.
 
 use crate::shipments::return_numbers::numbered_after;
 use base::error::Result;

@@ -1,4 +1,6 @@
 //! Says in the review and on Home where a receipt may be wrong, or the stock does not follow it.
+//!
+//! *Items* are goods that are tracked singly instead of by lot. *Untracked* goods were received without lots.
 
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, total};
@@ -63,6 +65,7 @@ fn difference(
     let accepted = delivery.found(article).accepted();
     let mut booked = 0_i64;
     for lot in delivery.lots_of(article) {
+        // A lot that a supplier's file has advised adds no stock while its shipment is awaited.
         let is_under_way = match lot.subject() {
             Some(subject) if lot.source == LotSource::Advised => awaited_in(pending, subject)?.is_some(),
             _ => false,
@@ -180,6 +183,7 @@ pub(super) fn explain_doubts(plan: &mut Plan, delivery: &Delivery<'_>, entry: &E
     let Delivery { purchase, shipment, .. } = delivery;
     let found = |article: &Article| total(&entry.lines, article);
     let makes_shipment = entry.has_made_shipment && delivery.arrived().is_none();
+    // Only a receipt that makes its own shipment can enter one delivery twice.
     if makes_shipment
         && let Some(at) = &entry.at
         && let Some(other) = repeated(purchase, shipment, at, found)
@@ -202,6 +206,7 @@ pub(super) fn explain_doubts(plan: &mut Plan, delivery: &Delivery<'_>, entry: &E
         is_tracked && line.amounts().received > same.map(|lot| lot.available).sum()
     });
     let numbers = Vec::from_iter(unadvised.map(|line| line.number.clone()));
+    // If the supplier has stated no lots at all, every lot is unadvised and a warning would say nothing.
     if stated().next().is_some() && !numbers.is_empty() {
         let effect = effect_message("consequence.purchase-unadvised", []);
         plan.explain(effect.with_value("lots", join_names(numbers.into_iter())));
@@ -328,6 +333,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         } else if !sent.to_count && draft::status(workspace, &delivery)? == GoodsReceiptStatus::ToComplete {
             derivation.add_task(HomeColumn::Now, task("receipt-to-complete"));
         }
+        // Two equal deliveries on one day are plausible unless together they exceed the order.
         let is_doubtful = is_exceeded && delivery.entry.has_made_shipment;
         if is_doubtful && repeated(&purchase, shipment, at, |article| delivery.found(article)).is_some() {
             derivation.add_task(HomeColumn::Watch, task("receipt-repeated"));

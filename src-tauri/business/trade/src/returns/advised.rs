@@ -37,6 +37,7 @@ pub(crate) struct Advised(BTreeSet<(Subject, Option<Subject>)>);
 impl Details for Advised {
     const NAME: &'static str = "advised_return";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    // Each version states the whole set, so the latest replaces the others.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -105,6 +106,7 @@ pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Resu
 pub fn book(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: EventTime) -> Result<Vec<Subject>> {
     let mut undated = Vec::new();
     for content in goods {
+        // Goods cannot leave the customer before their lot was made.
         at.time = at.time.max(lot_state(steps.after(), &content.subject)?.at);
         if let Some(delivery) = &content.received_in
             && add_delivery(steps, delivery, &at)?
@@ -189,6 +191,7 @@ impl AdvisedReturn {
         }
         let likeliest = found.into_iter().min_by_key(|(unlikeness, _)| *unlikeness);
         match (likeliest.map(|(_, one)| one), is_same) {
+            // The user says that a file has advised this return, but none fits.
             (None, Some(_)) => Err(ErrorCode::SalesReturnNotInFile.at("same_as_file")),
             (Some(one), None) => {
                 let question = ErrorCode::SalesReturnInFile.at("same_as_file");
@@ -205,7 +208,9 @@ impl AdvisedReturn {
         let before = Advised::read(workspace, &self.shipment)?;
         let received = Advised::of(typed);
         let still_advised = Advised::of(self.others.iter().filter(|one| before.has(one) && !received.has(one)));
-        if typed.len() != self.advised.len() || typed.iter().any(|one| !self.advised.contains(one)) {
+        let differs_from_file =
+            typed.len() != self.advised.len() || typed.iter().any(|one| !self.advised.contains(one));
+        if differs_from_file {
             let mut goods = self.others;
             for content in typed {
                 if let Some(delivery) = &content.received_in

@@ -1,5 +1,8 @@
 //! Finds what a customer without a key still holds of a lot and what it has sent back, and records the delivery that
 //! must precede a return.
+//!
+//! Such a customer cannot sign on the ledger, so we record its side. Goods that a firm has received are held per
+//! delivery: `received_in` names the shipment that brought them.
 
 use crate::shipments::orders_of;
 use crate::shipments::steps::{delivery_steps, shipment_state};
@@ -46,6 +49,7 @@ pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) 
     let pending = workspace.pending();
     let mut found = Vec::new();
     for shipment in shipments_between(&pending, lot, &PartyRef::Party(us), customer)? {
+        // A lost shipment never reached the customer.
         if lost_on(&pending, &shipment)?.is_some() {
             continue;
         }
@@ -60,6 +64,7 @@ pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) 
             quantity: Quantity::from_millionths(held.map_or(0, |(left, _)| left), lot_state(workspace, lot)?.unit),
             received_in: Some(shipment),
         };
+        // Shipments that have not departed sort last; the others by the time of their last event.
         found.push(((!state.has_departed(), state.last), goods));
     }
     found.order_by_key(|(age, _)| *age);

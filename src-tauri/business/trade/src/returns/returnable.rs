@@ -1,4 +1,6 @@
 //! Finds what we still hold of a purchase, and so can send back.
+//!
+//! A *stock* is what we hold of one lot from one source; `received_in` names the shipment if it came packed in one.
 
 use super::types::{PurchasedStock, SupplierReturnable};
 use crate::orders::query::load_order;
@@ -59,6 +61,7 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
     let Some(balance) = balances.find(|balance| balance.received_in == stock.received_in) else {
         return Ok(None);
     };
+    // Rejected goods are `blocked`. The rest counts as accepted, even if it is not usable yet.
     let accepted = balance.millionths + balance.awaiting_delivery + balance.in_transit;
     let entries = stock.entries(pending)?;
     let is_counted_short = entries
@@ -89,6 +92,7 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
 /// Whether a shipment has brought back goods of a lot that we had sent out.
 fn is_customer_return(pending: &PendingView<'_>, lot: &Subject, shipment: &Subject) -> Result<bool> {
     let us = pending.workspace.party();
+    // A lot of our own can reach us in a shipment only by coming back.
     if lot.owner() == Some(us) {
         return Ok(true);
     }

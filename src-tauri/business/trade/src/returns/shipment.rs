@@ -75,6 +75,7 @@ pub(crate) fn plan_to_seller(order: &OrderView, delivery: &ShipmentView, number:
 
 /// The record that scraps a part of a stock.
 pub fn write_off(workspace: &Workspace, stock: &Stock, quantity: &Quantity, at: EventTime) -> Result<Change> {
+    // If the goods came packed through reservations (the parts of a large packing list), the entry names those too.
     let reservations = Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.pending().state(subject));
         received(&workspace.party(), stock.received_in.as_ref()?, &stock.lot, &lookup)?.1

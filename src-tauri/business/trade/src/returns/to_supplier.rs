@@ -1,4 +1,7 @@
 //! Sends purchased goods back to their supplier, or scraps them.
+//!
+//! Both goods that the receipt has rejected and accepted ones may leave. The ledger's record states only their sum, so
+//! an encrypted note says how much of it was rejected.
 
 use super::returnable::{held_goods, load_purchase};
 use super::shipment::{self, Return};
@@ -50,6 +53,7 @@ fn amount_of(entered: Option<&Quantity>, left: &Quantity, number: &str, field: &
         return Ok(0);
     };
     entered.check_positive(field)?;
+    // Only units of weight convert into each other.
     if entered.unit != left.unit && entered.unit.grams().zip(left.unit.grams()).is_none() {
         return Err(ErrorCode::StockQuantity.at(field).with("value", number));
     }
@@ -92,6 +96,7 @@ fn leaving(
                 .at(&field)
                 .with("value", number_of(&line.lot))
         };
+        // Removed, so that a second line cannot take the same goods again.
         let mut known = held.swap_remove(position.ok_or_else(unknown)?);
         // Goods that a later stock count has missed may be those that left on this day.
         let has_accepted_goods = line.accepted.as_ref().is_some_and(|accepted| accepted.value != 0);

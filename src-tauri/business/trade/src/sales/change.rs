@@ -1,6 +1,7 @@
 //! Changes, cancels, closes and reopens orders.
 //!
 //! An order keeps its number, shipments, deposits and invoices, so it is corrected by changes, not by a replacement.
+//! A partner *without a key* cannot sign, so our changes apply at once. A member of the ledger must agree to each.
 
 use super::order::{missing, order_changes, other_side, periods_of, with_domestic_vat};
 use super::supplier_articles::{self, ChosenArticles};
@@ -59,6 +60,7 @@ pub(super) fn review_step(
         let with_number = |error: UserError| error.with("order", &view.number);
         refuse_consumer_order(correction.after(), &view)?;
         add_step(&mut correction, &view, step).map_err(with_number)?;
+        // Before a sale is closed, a person says whether goods without a packing list have left the stock.
         if matches!(step, OrderStep::Close) && view.seller == PartyRef::Party(workspace.party()) {
             let answered = goods_issue::ask(&mut correction, order, goods.get(order));
             warnings.extend(answered.map_err(with_number)?);
@@ -128,9 +130,11 @@ pub(super) fn review_correction(
     let is_agreed = view.stage == OrderStage::Agreed;
     let known = other_side(workspace, view);
     let new_party = input.party.clone().filter(|party| *party != known);
+    // Anything but a change, such as a revised quotation, is written like a new document.
     if new_party.is_none() && input.purpose != OrderPurpose::Change {
         return super::customers::review_order(workspace, input, chosen);
     }
+    // Usual terms that were learnt from this order are corrected with it, unless it goes to another firm.
     let usual = super::customers::corrected_terms(workspace, &sheet, &input)?.filter(|_| new_party.is_none());
     let translation = supplier_articles::translate(workspace, &mut input, chosen)?;
     let mut steps = Plan::new(workspace);
@@ -199,6 +203,7 @@ fn differs(workspace: &Workspace, sheet: &OrderSheet, lines: &[Line], private: &
 /// Adds one change for each part of the order that differs. The date comes first, since more goods may need it.
 pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderInput) -> Result<()> {
     let view = &sheet.view;
+    // A change restates the prices, so a device that cannot read them would lose them.
     if view.prices.is_some() && sheet.total.is_none() {
         return Err(ErrorCode::DetailsNotHere.into());
     }
@@ -221,6 +226,7 @@ pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderIn
         .filter(|periods| Some(*periods) != view.periods);
     let terms = input.terms.get_or_insert_default();
     terms.ordered = terms.ordered.or(sheet.terms.ordered);
+    // Leaving out the note counts as emptying it, so that `differs` sees its removal.
     if sheet.note.is_some() && has_keyless_side(view) {
         input.note.get_or_insert_default();
     }
@@ -240,6 +246,7 @@ pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderIn
         if matches!(changes[0].0, Change::Delivery(_)) {
             return Err(ErrorCode::SalesOneChange.into());
         }
+        // Lines and periods have changed: propose the lines, and say that the periods must follow.
         changes.truncate(1);
         correction.explain(effect_message("consequence.order-periods-later", []));
     }

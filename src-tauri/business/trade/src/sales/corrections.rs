@@ -1,4 +1,7 @@
 //! Takes back the records of orders, and says what a correction means for each order that it changes.
+//!
+//! Few of these records can be voided, that is, struck from the ledger's state. Most are taken back by the opposite
+//! step: an order by cancelling it, a cancellation by reopening it.
 
 use super::change::{require_no_money, require_no_shipment};
 use super::order::other_side;
@@ -131,6 +134,7 @@ fn take_back_change(correction: &mut Plan, order: &Subject, offer: Hash) -> Resu
         }) if answered == offer => agreed,
         _ => None,
     });
+    // Whether the cancellation or closing is still in force. If not, the order has been reopened already.
     let holds = match agreed {
         Some(Change::Cancel {}) => view.stage == OrderStage::Cancelled,
         Some(Change::Close {}) => view.closed,
@@ -242,6 +246,7 @@ fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {
 /// Names the fees that stay uninvoiced when an order is closed short, as invoices charge fees in proportion to goods.
 fn fees_left(workspace: &Workspace, view: &OrderView) -> Result<Vec<SigningEffect>> {
     let book = OrderBook::read(&workspace.pending(), &view.subject)?;
+    // An invoice that states only an amount does not say which fees it has charged.
     let states_lines = book.invoices.iter().all(|sheet| sheet.billed.is_some());
     let Some(whole) = order_calculation(workspace, view)?.filter(|_| states_lines) else {
         return Ok(Vec::new());

@@ -1,4 +1,6 @@
 //! Remembers customers' article numbers. They are derived from the orders, so correcting one corrects them too.
+//!
+//! If a customer once ordered our product `P-7` as its `4711`, that number finds the product in its next order.
 
 use crate::orders::query::{agreed_pricing, prices_and_terms, terms_record};
 use crate::orders::types::CustomerArticle;
@@ -31,6 +33,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView, records: &[D
     if terms.line_details.is_none() {
         return Ok(());
     }
+    // Ranks ascend, so the negated time puts the latest order first.
     let rank = -record.stored.time.millis();
     for line in agreed_pricing(view, prices.as_ref(), &terms)?.lines {
         if let Some(number) = line.customer_article {

@@ -1,4 +1,6 @@
 //! Proposes the terms of a new document, learns a customer's usual terms from its orders, and stores the price lists.
+//!
+//! *Usual terms* (currency, Incoterm, payment, addresses) are kept in an *annotation*, a note on the customer.
 
 use super::derive::OWN_SALE;
 use super::order::{order_changes, other_side, series_of, with_domestic_vat};
@@ -81,6 +83,7 @@ pub(crate) fn order_draft(
         .find(|list| Some(&list.name) == usual.price_list.as_ref())
         .cloned();
     lists.retain(PriceList::is_standard);
+    // If nothing else tells the currency, take that of the only standard list, so that its prices apply.
     if usual.currency.is_none()
         && price_list.is_none()
         && let [only] = lists.as_slice()
@@ -195,6 +198,7 @@ fn remembered_terms(workspace: &Workspace, party: &PartyRef, input: &OrderInput)
         let selling_price = line.selling_unit.as_ref().and_then(|unit| unit.price);
         line.price.or(selling_price).is_some() || line.amount.is_some()
     });
+    // These are two forms of the same payment terms, so they are learnt or kept together.
     let (schedule, payment_text) = match (old.schedule, old.payment_text) {
         (None, None) => (new.schedule, new.payment_text),
         usual => usual,
@@ -224,6 +228,7 @@ pub(super) fn corrected_terms(workspace: &Workspace, was: &OrderSheet, input: &O
     let Some(known) = if_on_this_device(customer_terms(workspace, &was.view.buyer))?.flatten() else {
         return Ok(None);
     };
+    // A term counts as learnt from this order if it still equals what the order said.
     let mut terms = known.clone();
     if terms.currency == was.currency && input.currency.is_some() {
         terms.currency.clone_from(&input.currency);

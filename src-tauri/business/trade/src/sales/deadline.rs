@@ -2,6 +2,8 @@
 //!
 //! The ledger knows delivered quantities only from goods receipts. Until there is one, it takes any arrival for the
 //! whole delivery. This module looks at the shipments' contents and containers to see whether goods are still missing.
+//!
+//! So `row.due`, the ledger's own deadline, is `None` from the first arrival on, even if that brought only a part.
 
 use crate::billing::billed::millionths;
 use crate::consumers::is_shop_subject;
@@ -135,7 +137,10 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
     if is_agreed && status_after_rest(&workspace.pending(), row)?.is_some() {
         return Ok(None);
     }
+    // While the ledger's deadline runs, goods are outstanding. After that the shipments' contents decide; if this
+    // device cannot read them, the ledger's answer stands.
     let lacks_goods = is_agreed && (row.due.is_some() || if_on_this_device(is_short(workspace, view))? == Some(true));
+    // A shipment arrives with its first container, so even an order that counts as delivered may await another.
     let may_await_container = is_agreed || row.has_status(RowStatus::Delivered);
     let is_running =
         lacks_goods || (may_await_container && if_on_this_device(awaits_container(workspace, view))? == Some(true));
@@ -146,6 +151,7 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
 /// read is judged by its row.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
+    // The outer `None` is an unreadable order, the inner one an order whose row has the right status already.
     if let Some(Some(status)) = derivation.or_mark_unreadable(status_after_rest(derivation.pending, row))? {
         derivation.relate_ranked(ORDER_KIND, &status.status_name(), 0, None);
         return Ok(None);
@@ -156,11 +162,13 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
         due = derivation
             .or_mark_unreadable(due_day(derivation.workspace, row, view))?
             .flatten();
+        // The row knows only the ledger's deadline. Add the case in which only `due_day` sees missing goods.
         is_late |= due.is_some() && row.due.is_none() && view.by.parse().is_ok_and(|by| derivation.is_past(by));
     }
     if is_late {
         derivation.relate_ranked(ORDER_KIND, "late", 0, None);
     }
+    // An order that awaits goods stays among the agreed ones, even if the ledger calls it delivered.
     if due.is_some() || row.has_status(OrderStage::Agreed) {
         derivation.relate_ranked(ORDER_KIND, &OrderStage::Agreed.status_name(), 0, None);
     } else if row.has_any_status(&[RowStatus::Delivered, RowStatus::Received]) {
@@ -182,6 +190,7 @@ pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
     }
     let may_await_goods = row.has_status(OrderStage::Agreed)
         || (row.has_status(RowStatus::Delivered) && has_open_shipment(pending, &row.subject) == Ok(true));
+    // A web shop's order is left as it is: `consumers` describes those.
     if may_await_goods
         && is_shop_subject(pending, &row.subject) == Ok(false)
         && let Ok(Some(View::Order(view))) = pending.view(&row.subject)

@@ -1,4 +1,7 @@
 //! Lists an order in the read model by its sides and products, with the facts of its list.
+//!
+//! `relate(ROLE, target)` files the order in an index under that target: `SOLD_TO` under a customer lists the sales to
+//! that customer. The *facts* are what the order's row in a list shows.
 
 use super::outstanding::remind_of_cancelled_goods;
 use super::warnings::{CUSTOMER_REFERENCE, reference_key};
@@ -42,6 +45,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         return Ok(None);
     };
     derivation.expire_after_each(&view.until);
+    // Another firm's product concerns us because we trade in it.
     for line in &view.lines {
         if (sells || buys) && line.product.owner() != Some(us) {
             derivation.relate(TRADED_PRODUCT, line.product.as_str());
@@ -56,6 +60,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         derivation.relate(OWN_SALE, "");
     }
     let reference = facts.reference.clone();
+    // Lets `warnings` notice a customer's order that is entered twice. Only an agreed sale occupies its number.
     if sells
         && view.stage == OrderStage::Agreed
         && let Some(number) = &reference

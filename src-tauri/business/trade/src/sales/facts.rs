@@ -51,6 +51,7 @@ pub(crate) fn of_view(
     records: &[DecodedRecord],
     row: &Row,
 ) -> Result<TradeFacts> {
+    // The order dates from the record that placed it. A mere quotation has none, and dates from its first record.
     let is_placing = |record: &&DecodedRecord| matches!(record.payload, Payload::Ordered(_) | Payload::OrderEntered(_));
     let Some(placed) = records.iter().rfind(is_placing).or(records.first()) else {
         return Ok(TradeFacts::default());
@@ -61,6 +62,7 @@ pub(crate) fn of_view(
     let deadline = due_day(workspace, row, view);
     let due = deadline.as_ref().ok().copied().flatten();
     let days_late = due.and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
+    // The order has prices, but they are encrypted and this device cannot read them.
     let lacks_prices = view.prices.is_some() && prices.is_none();
     let unreadable = if lacks_prices {
         Some(ErrorCode::DetailsNotHere.into())

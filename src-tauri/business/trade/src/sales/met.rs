@@ -1,4 +1,7 @@
 //! Decides whom a new document addresses if a partner has become a member of our ledger, or was merged into another.
+//!
+//! A *partner* is a firm that we have only noted; a *member* signs on the ledger itself. A person may link the two by
+//! hand. `twins::partner_of` finds only the stronger link: the partner under which we took that member's files.
 
 use crate::orders::types::{OrderInput, OrderPurpose};
 use base::error::Result;

@@ -1,4 +1,7 @@
 //! Builds the records of an enquiry, quotation, order or change, with the products that it introduces.
+//!
+//! *Commercial lines* are those that the customer reads, perhaps several for one product. The ledger's lines have one
+//! quantity for each product and no prices, which go into the record's encrypted private fields.
 
 use crate::billing::vat::facts::domestic_vat;
 use crate::checks::out_of_bounds;
@@ -102,9 +105,11 @@ pub(crate) fn lines_and_products(
                     tariff: None,
                     brought: None,
                 });
+                // A new product's subject is the one that its defining record writes.
                 let access = defined.access_set(&workspace.party());
                 let written = access.map_err(|error| UserError::from(error).at(&field))?.subjects();
                 let product = written.into_iter().next().ok_or(ErrorCode::BadRecord)?;
+                // Several lines may introduce one product, but only under one name, and it is defined once.
                 let earlier = new_names.insert(number, name);
                 if workspace.pending().state(&product)?.is_some() || earlier.is_some_and(|earlier| earlier != name) {
                     return Err(ErrorCode::SalesNumberTaken.at(&field).with("value", number));
@@ -170,6 +175,7 @@ fn ledger_lines(commercial: &[CommercialLine]) -> Result<Vec<Line>> {
 fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Calculation>> {
     let freight = input.freight.unwrap_or_default();
     let fees = input.fees.clone().unwrap_or_default();
+    // Even a text or `free` needs prices, because only the pricing stores them.
     let is_priced = |line: &CommercialLine| {
         line.price.or(line.agreed_price()).is_some()
             || line.amount.is_some()
@@ -178,6 +184,7 @@ fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Ca
             || line.text.is_some()
     };
     let has_prices = lines.iter().any(is_priced) || freight != 0 || !fees.is_empty() || input.discount.is_some();
+    // An enquiry asks for prices and has none; a quotation must have them; an order may go without.
     if input.purpose == OrderPurpose::Enquiry || !(has_prices || input.purpose == OrderPurpose::Quotation) {
         return Ok(None);
     }

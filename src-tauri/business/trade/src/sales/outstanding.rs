@@ -45,6 +45,7 @@ fn left_to_ship(workspace: &Workspace, view: &OrderView, shipped: &Shipped) -> R
 /// Only the shown tasks are checked, and only while Home shows a recall: in the read model, each order would depend on
 /// every movement of its lots. Errors are ignored, because unreadable goods have an entry of their own.
 pub fn mark_recalled_orders(workspace: &Workspace, home: &mut Home) {
+    // `code` names the task's message, so every kind of recall task has the word in it.
     let is_of_recall = |task: &HomeEntry| task.code.contains("recall");
     if !home.now.iter().any(is_of_recall) && !home.further_entries().any(|task| is_of_recall(task)) {
         return;
@@ -96,6 +97,7 @@ impl Outstanding {
         }
     }
 
+    /// What is left of our sale. Only an agreed one has goods to ship, but a cancelled one may still need an invoice.
     pub(crate) fn of_sale(
         workspace: &Workspace,
         row: &Row,
@@ -112,6 +114,8 @@ impl Outstanding {
             left.is_shortfall = shipped.is_whole() && view.shipments.iter().all(|shipment| shipment.counted);
         }
         if matches!(view.stage, OrderStage::Agreed | OrderStage::Cancelled) {
+            // A balance for which this device lacks an amount may be wrong. A priced order then says that it is
+            // incomplete instead of stating a figure.
             let balance = balance.filter(|balance| balance.is_incomplete.is_none());
             left.is_incomplete = view.prices.is_some() && balance.is_none();
             left.uninvoiced = balance.filter(|balance| balance.uninvoiced > 0).map(|balance| Money {

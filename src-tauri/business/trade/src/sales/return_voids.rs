@@ -1,4 +1,7 @@
 //! Takes back a step of a return, with the steps that followed it.
+//!
+//! A return is a chain of records on an order: a request, and steps such as the seller's answer that name it. A step is
+//! taken back by a *void*, a record that cancels it. Later steps rest on earlier ones, so they go first.
 
 use crate::orders::query::load_order;
 use crate::orders::steps::has_keyless_side;
@@ -16,6 +19,7 @@ use workspace::signing::plan::{Plan, Step};
 
 pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step) -> Result<()> {
     let id = original.record.id();
+    // A step that names no request is the request itself.
     let request = return_request(&original.payload).unwrap_or(id);
     let mut steps = correction.after().pending().history(order)?;
     steps.retain(|step| return_request(&step.payload) == Some(request));
@@ -33,6 +37,7 @@ pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step)
     let view = load_order(correction.after(), order)?;
     let mut void = Void::of(&original.record)?;
     let known = view.returns.iter().find(|known| known.record == request.to_string());
+    // The order does not list a return whose request is void already.
     let known = known.ok_or(ErrorCode::SharedVoidAgain)?;
     if let Payload::ReturnAsked(ReturnAsked { parts: Some(_), .. }) = *void.original {
         // A request that is split over several records is withdrawn: a void cannot restore the order's totals.
@@ -51,9 +56,11 @@ pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step)
         else {
             return Err(ErrorCode::BadRecord.into());
         };
+        // A consumer's withdrawal within its period needs no approval.
         let is_timely_withdrawal =
             request.reason == ReturnReason::Withdrawal && Some(&known.asked) <= view.withdrawal_until.as_ref();
         let approves = |payload: &Payload| matches!(payload, Payload::ReturnAnswered(answer) if answer.agreed);
+        // If one side cannot sign, the agreement is read from the history; otherwise from the kind of the voided step.
         let agreed = if has_keyless_side(&view) {
             is_timely_withdrawal || steps.iter().any(|step| approves(&step.payload))
         } else {

@@ -1,4 +1,7 @@
 //! Finds and checks what a customer without a key sends back.
+//!
+//! Such a customer cannot sign on the ledger, so we book its return as a shipment to us. The `sale` is an order, or an
+//! invoice whose goods have left without one.
 
 use super::order::missing;
 use crate::billing::billed::Goods;
@@ -71,6 +74,7 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<Re
     let mut found = Vec::new();
     for Delivery { shipment, kept } in deliveries(&pending, sale)? {
         let sent = shipment_view(&pending, &shipment)?;
+        // A member books its own returns, and a shipment that is only planned has taken nothing.
         if matches!(sent.consignee, PartyRef::Party(_)) || sent.stage == Stage::Planned {
             continue;
         }
@@ -186,6 +190,7 @@ pub(super) fn review(
         write_offs: Vec::new(),
     };
     shipment::book(&mut steps, back)?;
+    // An order that was delivered would otherwise await the returned goods again.
     for view in &delivered {
         add_step(&mut steps, view, OrderStep::Close)?;
     }

@@ -1,6 +1,6 @@
 //! Translates our article numbers into a member's products when we buy from it, and remembers the pairs.
 //!
-//! A member has stock only of its own products, so the order must name those.
+//! A member has stock only of its own products, so the order must name those. A *tie* is a remembered pair.
 
 use super::order::lines_and_products;
 use crate::orders::query::load_order;
@@ -82,7 +82,7 @@ pub(crate) fn propose(workspace: &Workspace, member: &Party, numbers: Vec<String
     Ok(articles)
 }
 
-/// Whether neither the units nor the GTINs of two products contradict each other.
+/// Whether neither the units nor the GTINs of two products contradict each other. Leading zeros only pad a GTIN.
 fn may_be_same(ours: &CatalogProduct, theirs: &CatalogProduct) -> bool {
     let gtins = ours.gtin.as_ref().zip(theirs.gtin.as_ref());
     units_fit(ours.unit, theirs.unit)
@@ -98,6 +98,7 @@ fn supplier(workspace: &Workspace, input: &OrderInput) -> Result<Option<(Party, 
         if view.buyer != PartyRef::Party(workspace.party()) {
             return Ok(None);
         }
+        // The lines count as agreed only while the order stays with the same seller.
         if input.purpose == OrderPurpose::Change && seller.as_ref().is_none_or(|seller| *seller == view.seller) {
             ordered.extend(view.lines.into_iter().map(|line| line.product));
         }

@@ -18,6 +18,7 @@ use workspace::signing::types::SigningEffect;
 /// Our agreed sales by their [`reference_key`].
 pub(super) const CUSTOMER_REFERENCE: Role = Role::new("customer-reference", &[SubjectType::Order]);
 
+/// The index key of a customer's own order number, which ignores differences of spelling.
 pub(super) fn reference_key(customer: &Subject, reference: &str) -> String {
     format!("{customer}\n{}", spelling_key(reference))
 }
@@ -28,6 +29,7 @@ fn repeated(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> R
     let Some(reference) = stated.filter(|_| input.purpose == OrderPurpose::Sale) else {
         return Ok(None);
     };
+    // The earlier sale may name the same firm by another of its identities.
     for alias in parties::aliases(workspace, customer)? {
         if let Some(order) = CUSTOMER_REFERENCE.first(workspace, &reference_key(&alias, reference))? {
             let warning = effect_message("consequence.sale-repeated", []).with_value("reference", reference);
@@ -44,6 +46,7 @@ fn starts_at_customer(workspace: &Workspace, customer: &PartyRef, input: &OrderI
         return Ok(None);
     };
     let start = known_country(&delivery.place);
+    // For a domestic customer, a start in its country is normal.
     let is_doubtful = start.is_some() && start == country_of(workspace, customer)? && start != home_country(workspace)?;
     let warning = effect_message("consequence.sale-starts-abroad", []);
     Ok(is_doubtful.then(|| warning.with_value("place", &delivery.place.name)))

@@ -1,6 +1,7 @@
 //! Keeps a restored backup from reusing document numbers that were sent out after the backup was made.
 //!
 //! The user is asked for the last number of each series. Until the answer, signing warns of numbers that may be taken.
+//! Meanwhile, proposed numbers carry letters that mark the restore, which sets them apart from any lost number.
 
 use super::infer::{Example, is_countable};
 use super::pattern::Part;
@@ -19,6 +20,7 @@ use workspace::signing::types::SigningEffect;
 /// The local store's namespace of the numbers that were sent and then lost, by series. Each has the day of its entry.
 const NAMESPACE: &str = "numbers-sent";
 
+/// The series that the user is asked about.
 const KINDS: [SeriesKind; 6] = [
     SeriesKind::Invoice,
     SeriesKind::CreditNote,
@@ -28,6 +30,7 @@ const KINDS: [SeriesKind; 6] = [
     SeriesKind::Shipment,
 ];
 
+/// The reported numbers of a series as `(number, day)`, the oldest first.
 fn stored(workspace: &Workspace, kind: SeriesKind) -> Result<Vec<(String, String)>> {
     Ok(workspace
         .local_store
@@ -81,6 +84,7 @@ fn check(workspace: &Workspace, kind: SeriesKind, number: &str) -> Result<()> {
     let used = UsedNumbers::of_own_series(workspace, kind)?;
     let series = Series::current(&used)?;
     let own = series.pattern.with_letter(used.letter.as_deref());
+    // Nobody has set its pattern and no number has taught one, so any number that can be counted on may start it.
     let is_new_series = !series.is_set && series.learnt_from.is_none() && is_countable(number);
     if is_new_series || own.on_any_day().counter(number).is_some() {
         return Ok(());
@@ -114,6 +118,7 @@ impl ReviewHooks for Numbering {
         let Some((_, number)) = numbered(signing.payload, signing.us) else {
             return Ok(Vec::new());
         };
+        // A number with this restore's letters cannot have been sent before the restore.
         let may_be_used = restores::open_letters(signing.workspace)?.is_some_and(|letters| !number.contains(&letters));
         if !may_be_used {
             return Ok(Vec::new());

@@ -1,4 +1,7 @@
 //! Lists the numbers of our documents in the read model.
+//!
+//! The list tells which numbers are taken, and gives the *examples* from which a series' pattern is learnt. Each
+//! computer has its own series, marked by a letter. An `opening` invoice was imported from an earlier program.
 
 use super::infer::is_countable;
 use super::learnt::letter_span;
@@ -94,11 +97,13 @@ fn issued(derivation: &Derivation<'_>, decoded: &DecodedRecord, kind: SeriesKind
         Payload::Credited(_) => {
             let billed = read_private_field::<Billed>(workspace, &id, CREDITED_FIELD)?;
             found.day = billed.and_then(|billed| billed.day.parse().ok()).unwrap_or(found.day);
+            // `RE-14-C1` is numbered after the invoice `RE-14`; `RE-141` only happens to begin like it.
             let rest = number.strip_prefix(without_revision(&derivation.row.number));
             let follows_invoice = rest.is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_digit()));
             found.is_example = !follows_invoice && !is_revision(number);
         }
         Payload::ShipmentPlanned(plan) => {
+            // Only shipments that we send are numbered by our series.
             let is_derived = is_revision(number) || is_issue_number(number);
             found.is_example = plan.consignor == PartyRef::Party(workspace.party()) && !is_derived;
         }

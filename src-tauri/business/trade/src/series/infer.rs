@@ -32,6 +32,7 @@ impl Example {
     /// A day near the document's for which the pattern gives this number. Nearby days count because people go on using
     /// the last year or month for a while.
     pub fn day_in(&self, pattern: &Pattern) -> Option<NaiveDate> {
+        // Days from the document's date, tried in order. The coarser the pattern's date, the further they reach.
         let offsets: &[i64] = if pattern.has(Day) {
             &[0, -1, 1, -2, -3]
         } else if pattern.has(Month) {
@@ -73,6 +74,7 @@ fn readings(digits: &str, may_count: bool) -> Vec<Vec<Part>> {
     }
     for date in DATES {
         let length: usize = date.iter().map(|part| part.date_digits()).sum();
+        // A date of few digits is easily matched by chance, so it needs a longer counter after it to count as one.
         let shortest_counter = if date.contains(&Day) || matches!(date, [Year]) {
             2
         } else {
@@ -139,7 +141,9 @@ struct Fit {
     /// It reads no date into a number that names a financial year.
     is_plausible: bool,
     date_digits: usize,
+    /// Counts only beside a financial year, so that the counter wins over a two-digit year.
     counter_width: usize,
+    /// A longer prefix means that the counter is a later group of digits.
     prefix_length: usize,
 }
 
@@ -149,6 +153,7 @@ fn fit(pattern: &Pattern, others: &[Example], spans_two_years: bool) -> Fit {
     let is_plausible = !spans_two_years || date_digits == 0;
     let affixes = pattern.on_any_day();
     // A few misdated documents must not hide an evident year.
+    // So each match weighs 3 instead of 2, unless two digits directly before the counter may be a part of it.
     let is_year_in_doubt = pattern.0.windows(2).any(|pair| matches!(pair, [ShortYear, Counter(_)]));
     let has_evident_date = is_plausible && date_digits > 0 && !is_year_in_doubt;
     Fit {

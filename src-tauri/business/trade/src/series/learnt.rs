@@ -1,4 +1,6 @@
-//! Learns a series from the numbers that the firm has typed or imported.
+//! Learns a series from the numbers that the firm has typed or imported. After `RE-2027-0041` it finds the pattern
+//! `RE-{YYYY}-{####}`, and whether the counter restarts each year. A *letter* in a number keeps the series of one
+//! computer, or of a restored backup, apart from the others; it is no part of the pattern.
 
 use super::derive::EXAMPLE;
 use super::infer::{Example, infer};
@@ -28,6 +30,7 @@ pub(super) fn letter_span(number: &str) -> Option<Range<usize>> {
     })
 }
 
+/// Removes the letter only if it is one of `letters`, since any other may be part of the firm's pattern.
 pub(super) fn without_letter(example: &Example, letters: &[String]) -> Example {
     let mut plain = example.clone();
     if let Some(span) = letter_span(&example.number)
@@ -49,10 +52,12 @@ fn examples(used: &UsedNumbers<'_>, other_letters: &[String]) -> Result<Vec<Exam
     }
     let mut rows = Vec::new();
     for (target, total) in targets {
+        // The newest page and the oldest, which never overlap.
         for offset in [0, total.saturating_sub(EXAMPLES).max(EXAMPLES)] {
             rows.extend(used.model.related(EXAMPLE.name, &target, offset, EXAMPLES)?.rows);
         }
     }
+    // An invoice that is on no record may still have been sent, so its number shows the series.
     if rows.is_empty() && used.kind == SeriesKind::Invoice {
         return Ok(used.unrecorded.clone());
     }
@@ -81,6 +86,7 @@ fn is_own_series(kind: SeriesKind, pattern: &Pattern, last: &Example, all: &[Exa
 
 /// Finds out whether the counter ran on when the year or the month last changed.
 fn restart_of(used: &UsedNumbers<'_>, pattern: &Pattern, day: NaiveDate) -> Result<CounterRestart> {
+    // Whether the period of `day` began with the counter after the last one of `months` earlier.
     let runs_on = |day: NaiveDate, months: u32, restart: CounterRestart| -> Result<bool> {
         let earlier = day.checked_sub_months(Months::new(months)).unwrap_or(day);
         let Some(last) = used.highest(&pattern.sharing_counter(earlier, "", restart), 1..=MAX_COUNTER)? else {

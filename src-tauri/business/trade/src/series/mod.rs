@@ -1,5 +1,6 @@
 //! Proposes the numbers of the firm's documents. A series is a pattern that the firm sets, or that is learnt from its
-//! last number. No counter is stored, so only a signed document uses up a number (decision 0090).
+//! last number. No counter is stored, so only a signed document uses up a number (decision 0090). A further computer of
+//! the firm puts a *letter* before the counter, so that two never propose the same number.
 
 mod after_restore;
 pub mod calls;
@@ -137,6 +138,7 @@ pub fn next_instead_of(workspace: &Workspace, kind: SeriesKind, lost: &Example, 
     used.reserved.extend(planned.iter().cloned());
     let lost = learnt::without_letter(lost, used.letter.as_slice());
     let mut series = Series::current(&used)?;
+    // The lost number does not fit the current series, so its own pattern is continued.
     if lost.day_in(&series.pattern).is_none()
         && let Some(pattern) = infer::infer(&lost, &[])
     {

@@ -1,4 +1,5 @@
-//! The pattern of a series, such as `RE-{YYYY}-{####}`: parses it, writes numbers and reads them.
+//! The pattern of a series, such as `RE-{YYYY}-{####}`: parses it, writes numbers and reads them. On a day of 2027,
+//! that pattern has the *affixes* `RE-2027-` and an empty suffix, and writes counter 7 as `RE-2027-0007`.
 
 use super::types::CounterRestart;
 use base::error::{ErrorCode, Result};
@@ -136,6 +137,7 @@ impl Pattern {
             };
             match part {
                 Part::Counter(width) => affixes.width = width,
+                // The width is zero until the counter is reached.
                 _ if affixes.width == 0 => affixes.prefix.push_str(&text),
                 _ => affixes.suffix.push_str(&text),
             }
@@ -153,6 +155,7 @@ impl Pattern {
         let Some(letter) = letter else { return self.clone() };
         let at = self.0.iter().position(|part| part.is_counter()).unwrap_or_default();
         let (before, rest) = self.0.split_at(at);
+        // `learnt::letter_span` finds the letter again only between a separator and a hyphen.
         let inserted = match before.last() {
             None => format!("N-{letter}-"),
             Some(Part::Literal(last)) if !last.is_alphanumeric() => format!("{letter}-"),

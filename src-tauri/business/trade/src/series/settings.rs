@@ -1,4 +1,6 @@
-//! Checks and stores what the firm sets for a series.
+//! Checks and stores what the firm sets for a series. A setting is a pattern, when its counter restarts, and optionally
+//! a *start*: the counter with which this computer goes on. Without a setting, the series is learnt from the numbers
+//! used.
 
 use super::pattern::{Part, Pattern};
 use super::types::{CounterRestart, NumberSeries, SeriesKind, SeriesSetting};
@@ -72,6 +74,7 @@ fn checked(used: &UsedNumbers<'_>, setting: &SeriesSetting, day: NaiveDate) -> R
     let Some(counter) = setting.counter else {
         return Ok(stored);
     };
+    // Credit notes that are numbered after their invoice count from 1 for each invoice.
     let most = if pattern.has(Part::Invoice) { 1 } else { MAX_COUNTER };
     if !(1..=most).contains(&counter) {
         return Err(ErrorCode::SeriesStart.at("counter").with("most", most));
@@ -106,6 +109,7 @@ fn is_imported(used: &UsedNumbers<'_>, number: &str) -> Result<bool> {
     Ok(matches!(payload, Some(Payload::Invoiced(body)) if body.opening == Some(true)))
 }
 
+/// The series in force with its next number, or with `setting`, a preview of that. Nothing is stored.
 pub(super) fn describe(
     workspace: &Workspace,
     kind: SeriesKind,
@@ -133,6 +137,7 @@ pub(super) fn describe(
     })
 }
 
+/// Stores a setting. `None` deletes it, so that the series is learnt again.
 pub(super) fn save(
     workspace: &Workspace,
     kind: SeriesKind,

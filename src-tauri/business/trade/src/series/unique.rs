@@ -10,6 +10,7 @@ use systems::marketplace::records::Credited;
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
 
+/// Returns the refusal if another credit note has the number; `None` if it is free.
 pub(super) fn check(workspace: &Workspace, note: &Credited) -> Result<Option<UserError>> {
     // A corrected invoice carries its credit notes over as revisions.
     if is_revision(&note.number) {
@@ -18,6 +19,7 @@ pub(super) fn check(workspace: &Workspace, note: &Credited) -> Result<Option<Use
     let used = UsedNumbers::read(workspace, SeriesKind::CreditNote)?;
     let is_same =
         |decoded: &DecodedRecord| matches!(&decoded.payload, Payload::Credited(other) if other.number == note.number);
+    // The holders include void notes, so each invoice's standing records decide.
     for invoice in used.holders(SeriesKind::CreditNote, &note.number)? {
         let found = workspace.pending().find(&invoice)?;
         if found.is_some_and(|found| found.records.iter().any(is_same)) {

@@ -1,4 +1,5 @@
-//! Looks up the numbers that a series has given.
+//! Looks up the numbers that a series has given. A number counts as given even if its record was rejected or lost,
+//! since the document may already have been sent.
 
 use super::after_restore::sent_numbers;
 use super::derive::{NUMBERED, number_key, numbered};
@@ -86,6 +87,7 @@ impl<'a> UsedNumbers<'a> {
                 return Ok(true);
             }
         }
+        // A subject is named after its number. A number that can name no subject cannot be taken.
         match subject_type.subject(&self.workspace.party(), number) {
             Ok(subject) => Ok(self.workspace.pending().state(&subject)?.is_some()),
             Err(_) => Ok(false),

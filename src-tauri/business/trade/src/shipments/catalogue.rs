@@ -1,4 +1,5 @@
-//! Looks up the products and origins of packed goods, each once.
+//! Looks up the products and origins of packed goods, each once. *Goods* are the lots or single items that a carton
+//! holds. They are *bought in* if they came with another shipment.
 
 use base::error::Result;
 use goods::supply_chain::lot_identity::carton_number;
@@ -26,6 +27,7 @@ pub struct Article {
 #[derive(Debug, Default)]
 pub struct Catalogue {
     articles: BTreeMap<Subject, Article>,
+    // The product and the country of origin of each lot or item.
     goods: BTreeMap<Subject, (Subject, Option<String>)>,
     /// The numbers on the cartons of those lots that are stored under another number.
     carton_numbers: BTreeMap<Subject, String>,

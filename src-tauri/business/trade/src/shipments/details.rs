@@ -1,4 +1,5 @@
-//! The sealed details of packing: of a shipment, of a product and of a customer.
+//! The sealed details of packing: of a shipment, of a product and of a customer. The ledger holds what each carton
+//! contains; masses, sizes, pallets, containers and marks are sealed here.
 
 use super::types::{Container, Dimensions, Pallets, UsualPacking};
 use base::error::{ErrorCode, Result};
@@ -92,6 +93,7 @@ impl Details for InheritedMarks {
 impl Details for UsualPacking {
     const NAME: &'static str = "usual_packing";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    /// Concurrent edits merge field by field.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
@@ -173,6 +175,7 @@ pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &Shi
     for author in consignor.into_iter().chain(shipment.owner()) {
         match reader.read_of::<PackingDetails>(&author, shipment) {
             Ok(Some(mut details)) if details.is_sound() => {
+                // A seal or type that was edited in the plan after the packing overrides the packing's.
                 let has_seal_or_type = |container: &Container| container.seal.is_some() || container.kind.is_some();
                 if details.containers.iter().any(has_seal_or_type)
                     && let Some(packed) = reader.written_at::<PackingDetails>(&author, shipment)?
@@ -183,6 +186,7 @@ pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &Shi
             }
             // A carrier that took over later is no reader, so it need not wait for them.
             Err(error) if is_side || error.code != ErrorCode::DetailsNotHere => return Err(error),
+            // Absent or unsound details are passed over for the next author's.
             _ => {}
         }
     }

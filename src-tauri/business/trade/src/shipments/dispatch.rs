@@ -102,7 +102,8 @@ pub fn open(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Disp
     Ok((is_active && packings(pending, shipment)? <= dispatch.packings_before).then_some(dispatch))
 }
 
-/// Refuses a further shipment for an order while one of its shipments has an open dispatch.
+/// Refuses a further shipment for an order while one of its shipments has an open dispatch, whose goods have left but
+/// are still in the stock on the ledger.
 pub(crate) fn require_settled(pending: &PendingView<'_>, order: &OrderView) -> Result<()> {
     for tracked in &order.shipments {
         let shipment = &tracked.subject;

@@ -1,4 +1,5 @@
-//! Divides the packed cartons of a shipment, with their measures, pallets and containers.
+//! Divides the packed cartons of a shipment, with their measures, pallets and containers. A *split* moves some cartons
+//! to a new shipment. Each side then numbers its pallets and containers from 1 again.
 
 use super::current_containers;
 use super::details::{CartonDetails, PackingDetails, read_packing};
@@ -44,6 +45,7 @@ pub fn divide(
             .as_ref()
             .is_some_and(|number| containers.contains(number))
     };
+    // A run is a range of cartons that are alike. Each carton is assigned singly, since a split may cut a run.
     for run in runs(&view.packages, &all) {
         let container = run
             .details
@@ -56,6 +58,7 @@ pub fn divide(
         let mut previous = None;
         for (number, mark) in (run.number..=u32::MAX).zip(range.marks()) {
             let goes = match cartons {
+                // A split by containers is refused if a carton's container is unknown.
                 [] => is_chosen(container.ok_or_else(|| ErrorCode::SplitCartons.at("cartons"))?),
                 _ => cartons.iter().any(|(from, to)| (*from..=*to).contains(&number)),
             };
@@ -86,6 +89,7 @@ pub fn divide(
     if staying.packages.is_empty() || going.packages.is_empty() || divides_pallet {
         return Err(ErrorCode::SplitCartons.at("cartons"));
     }
+    // If no containers were chosen, both sides keep all of them.
     for (part, goes) in parts.iter_mut().zip([false, true]) {
         let own = (1..)
             .zip(&all.containers)

@@ -1,4 +1,5 @@
-//! Numbers the shipment of a goods issue, and ties it to its invoice.
+//! Numbers the shipment of a goods issue, and ties it to its invoice. A *goods issue* books the goods of a sale out of
+//! stock without a tracked journey: `INV-7-GI1` is the first of `INV-7`.
 
 use base::error::Result;
 use goods::supply_chain::foreign_keys::own_subject;
@@ -20,6 +21,7 @@ pub(crate) fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Sub
     let mut count = 0;
     loop {
         count += 1;
+        // The sale's number is cut to leave room for the infix and the count.
         let number = format!("{:.54}{INFIX}{count}", number_of(sale));
         let shipment = own_subject(workspace, SubjectType::Shipment, &number)?;
         if workspace.pending().state(&shipment)?.is_none() {

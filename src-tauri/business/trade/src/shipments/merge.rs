@@ -1,4 +1,5 @@
-//! How two edits of a shipment's packing details merge.
+//! How two edits of a shipment's packing details merge. Ranges of cartons and containers merge row by row where the
+//! rows of both edits correspond, and pallets field by field. The result must still be a consistent packing.
 
 use super::details::PackingDetails;
 use base::error::Result;
@@ -35,6 +36,7 @@ pub(super) const RULES: MergeRules = MergeRules {
     ]))
 };
 
+/// Names a row in a conflict, such as `1–20`.
 fn carton_range(row: &Value) -> Value {
     if row["from"] == row["to"] {
         row["from"].clone()
@@ -53,6 +55,7 @@ fn have_no_overlap(ours: &[Value], theirs: &[Value]) -> bool {
         .all(|(range, next)| range.1 < next.0)
 }
 
+/// Whether positions mean the same containers in both edits. A missing number fits any, as one side may have added it.
 fn are_same_containers(ours: &[Value], theirs: &[Value]) -> bool {
     let mut numbers = ours
         .iter()

@@ -1,4 +1,5 @@
-//! Keeps the seals and container types of a shipment's plan and of its packing alike: the later entry counts.
+//! Keeps the seals and container types of a shipment's plan and of its packing alike: the later entry counts. Both
+//! state them, the plan as lists with one entry for each container, in which `NO_VALUE` fills a gap.
 
 use super::types::Container;
 use base::error::Result;
@@ -44,10 +45,12 @@ pub(super) fn apply(
         let listed = plan
             .containers()
             .position(|number| container.number.as_ref() == Some(number));
+        // A container whose number the plan does not list is matched by its position.
         let position = listed.unwrap_or(index);
         for (name, value) in [(SEAL, &mut container.seal), (CONTAINER_TYPE, &mut container.kind)] {
             let old = values_of(&before, name, count).into_iter().nth(position);
             let new = values_of(&after, name, count).into_iter().nth(position);
+            // Only a value that the packing states is replaced, and only by a real change: a gap erases nothing.
             if value.is_some() && new != old && new.as_deref().is_some_and(|new| new != NO_VALUE) {
                 *value = new;
             }
@@ -86,6 +89,7 @@ pub(crate) fn replaced_by(
             let packed = if name == SEAL { &container.seal } else { &container.kind };
             merged.push(packed.as_ref().or(old).map_or(NO_VALUE, String::as_str));
         }
+        // A plan that is silent on the field contradicts nothing.
         if !planned.is_empty() && planned != merged {
             replaced.insert(name.to_owned(), merged.join(", ").into());
         }

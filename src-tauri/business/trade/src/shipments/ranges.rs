@@ -1,4 +1,6 @@
-//! Joins the ledger's packages with their sealed measures into the ranges of a packing list.
+//! Joins the ledger's packages with their sealed measures into the ranges of a packing list. A *package* on the ledger
+//! stands for one or more cartons with the same contents. A *range* is a row of the list, such as cartons 1–20, which
+//! may span packages of different lots. A *line* is the total of one product.
 
 use super::catalogue::{Catalogue, plus};
 use super::details::{CartonDetails, PackingDetails};
@@ -142,6 +144,7 @@ impl Lines<'_> {
             });
             contents[at].per_carton = plus(&contents[at].per_carton, &content.quantity);
             contents[at].goods.push(content.subject.clone());
+            // A lot's number is listed only if the cartons show another than the one that is printed anyway.
             let number = self.catalogue.carton_number(&content.subject);
             let number = number
                 .filter(|number| *number != plain_number(&content.subject, &number_of(&self.lines[line].product)));
@@ -171,6 +174,7 @@ fn range_of(run: Run<'_>, contents: Vec<RangeContent>, containers: usize) -> Pac
         kind: run.package.kind.clone(),
         size,
         pallet: run.pallet,
+        // With a single container, every carton is in it.
         container: container.or((containers == 1).then_some(1)),
         each: Measures {
             packages: 1,
@@ -235,6 +239,7 @@ pub(super) fn list_ranges(packages: &[Package], details: &PackingDetails, catalo
     let mut starts = Vec::new();
     for run in runs(packages, details) {
         let start = (run.details, run.number);
+        // Only runs that share one entry of measures may join into a range.
         let continues = run.details.is_some() && run.details == before;
         before = run.details;
         let contents = lines.contents(&run);

@@ -1,4 +1,4 @@
-//! Numbers the shipment of a return after its order.
+//! Numbers the shipment of a return after its order. The returns of `SO-7` are `SO-7-R1`, `SO-7-R2` and so on.
 
 use base::error::Result;
 use goods::supply_chain::foreign_keys::own_subject;

@@ -61,6 +61,7 @@ impl<'a> Shares<'a> {
         Ok(units.map(|unit| Quantity::from_millionths(0, unit)).collect())
     }
 
+    /// `is_shared` means that the shipment serves several orders. Only then do the packing's order numbers matter.
     fn holdings(&mut self, shipment: &Subject, view: &ShipmentView, is_shared: bool) -> Result<Holdings> {
         self.catalogue.add_shipment(&self.pending, shipment, &view.packages)?;
         let details = if is_shared {
@@ -99,6 +100,7 @@ impl<'a> Shares<'a> {
         let Some(View::Shipment(mut view)) = self.pending.view(shipment)? else {
             return Ok(());
         };
+        // Goods that have left count as shipped, although the ledger has rejected their packing.
         if let Some(dispatch) = if_on_this_device(dispatch::open(&self.pending, shipment))?.flatten() {
             view.packages.extend(dispatch.packages);
         }
@@ -126,6 +128,7 @@ impl<'a> Shares<'a> {
                 let unit = line.ordered.unit;
                 let product = &line.product;
                 let mut take = |number| sum(&holdings.remove(&(product.clone(), number)).unwrap_or_default(), unit);
+                // The packing assigns the `named` goods to this order; the `free` ones name no order.
                 let named = take(Some(order.number.clone()));
                 let free = take(None);
                 let sent = sum(earlier.iter().filter_map(|shares| shares.get(at)), unit).saturating_add(named);
@@ -135,6 +138,7 @@ impl<'a> Shares<'a> {
                 } else {
                     free
                 };
+                // What this line leaves is offered to the next.
                 holdings.insert(
                     (product.clone(), None),
                     vec![Quantity::from_millionths(free - taken, unit)],

@@ -1,4 +1,5 @@
-//! Sums what the shipments of an order carry of each of its lines.
+//! Sums what the shipments of an order carry of each of its lines. A line is still *open* by what was ordered, less
+//! what was delivered before the opening balance, received or is under way.
 
 use super::catalogue::plus;
 use super::shares::Shares;
@@ -38,6 +39,7 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
     for tracked in &order.shipments {
         let shipment = tracked.subject.clone();
         let quantities = shares.of(order, &shipment)?;
+        // Neither counted by the buyer nor lost, so what was packed is still to arrive.
         let is_expected = !tracked.counted && lost_on(&pending, &shipment)?.is_none();
         shipments.push(ShippedPart {
             shipment,

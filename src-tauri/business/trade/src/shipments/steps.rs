@@ -1,4 +1,5 @@
-//! Plans and delivers the shipments that only book stock: those of goods receipts, goods issues and returns.
+//! Plans and delivers the shipments that only book stock: those of goods receipts, goods issues and returns. Stock
+//! moves only with a shipment, so these get a minimal one: a single leg, and just the records that the rules require.
 
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
@@ -96,6 +97,7 @@ pub(crate) fn route(
     delivery: Option<&Delivery>,
 ) -> Result<Leg> {
     let end_at = |firm: &PartyRef, is_start: bool| -> Result<Place> {
+        // An Incoterm such as FOB names the start; one such as DAP names the end.
         let is_named = delivery.is_some_and(|delivery| names_origin(delivery.incoterm) == is_start);
         let country = country_of(workspace, firm)?.filter(|_| !is_named);
         let place = country.as_deref().map(country_place);
@@ -140,6 +142,7 @@ pub(crate) fn delivery_steps(
             place: leg.to.clone(),
             at: at.clone(),
             mode: leg.mode,
+            // Without a departure before it, the rules accept an arrival only as `reported`.
             reported: (view.stage != Stage::UnderWay).then_some(true),
         }));
     }

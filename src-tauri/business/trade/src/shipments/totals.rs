@@ -1,4 +1,5 @@
-//! The sums of a packing list: by range, product, pallet and container. Nothing is rounded.
+//! The sums of a packing list: by range, product, pallet and container. Nothing is rounded. A *range* is a run of
+//! cartons that are alike. Cartons on no pallet are *loose*.
 
 use super::catalogue::plus;
 use super::details::PackingDetails;
@@ -53,6 +54,7 @@ fn shares(range: &PackedRange) -> Vec<Measures> {
         };
         let count = range.totals.packages;
         Measures {
+            // A mixed carton counts once, for its first product.
             packages: if at == 0 { count } else { 0 },
             net_grams: content.net_total(count),
             gross_grams: part(range.totals.gross_grams),
@@ -118,6 +120,7 @@ pub(super) fn add_totals(list: &mut PackingList, details: &PackingDetails) {
             totals: sum(cartons.map(|range| range.totals).chain(pallets)),
         });
     }
+    // Cargo is what the plan only describes, without cartons.
     let cargo = list.cargo.as_ref().map(|cargo| Measures {
         packages: cargo.packages,
         gross_grams: cargo.gross_grams,
@@ -127,6 +130,7 @@ pub(super) fn add_totals(list: &mut PackingList, details: &PackingDetails) {
         packages: 1,
         ..pallet.totals
     });
+    // Here a loaded pallet is one package and includes its tare; `totals` counts the bare cartons.
     list.with_pallets = sum(loose.iter().map(|range| range.totals).chain(pallets).chain(cargo));
     list.totals = sum(list.ranges.iter().map(|range| range.totals).chain(cargo));
 }

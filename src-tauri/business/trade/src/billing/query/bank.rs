@@ -1,5 +1,7 @@
-//! Reads bank accounts, forwards them with orders and invoices, and checks those that arrive against the records of the
-//! seller's root key and against the accounts that it gave before.
+//! Reads bank accounts, forwards them with orders and invoices, and checks those that arrive, against payment fraud. A
+//! seller's root key *states* each account in a record that holds only a salted hash of it. A document *forwards* the
+//! account with that record's id and salt, so the buyer can check that the root key has stated it, and not merely
+//! whoever wrote the document.
 
 use super::book::order_records;
 use super::invoice::AMOUNT_FIELD;
@@ -47,6 +49,7 @@ struct Statement {
     record: Hash,
     commitment: Commitment,
     withdrawn: Option<Time>,
+    /// A stolen key may have signed it.
     is_suspect: bool,
     /// Its content, if it is ours.
     own: Option<Forwarded>,
@@ -189,6 +192,7 @@ pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: 
         Payload::OrderEntered(entered) => entered.seller == PartyRef::Party(us),
         _ => false,
     };
+    // An object in the field is an account that is attached already.
     if !sells || private.get(BANK_FIELD).is_some_and(Value::is_object) {
         return Ok(());
     }
@@ -260,6 +264,7 @@ fn account_of_order(
         let forwarded: Option<Forwarded> = read_private_field(workspace, &stored.record.id(), BANK_FIELD)?;
         return Ok(forwarded.map(|forwarded| (stored.time, forwarded)));
     }
+    // Only our own statements are readable, so another seller has no default.
     let has_own_account = seller.all.iter().any(|statement| statement.own.is_some());
     if !has_own_account {
         return Ok(None);
@@ -316,6 +321,7 @@ pub(crate) fn bank_of_order(workspace: &Workspace, order: &Subject) -> Result<Op
         return Ok(None);
     };
     let currency = order_currency(workspace, &view)?;
+    // An order always counts as unpaid, so its pro forma invoice prints our current account for a withdrawn one.
     let is_unpaid = true;
     notice(&pending, &seller, &view.buyer, currency.as_deref(), is_unpaid, stated).map(Some)
 }

@@ -30,6 +30,7 @@ pub struct OrderBook {
     pub view: OrderView,
     /// Oldest first, without bank accounts.
     pub invoices: Vec<InvoiceSheet>,
+    /// The goods that the customer has sent back, if any.
     pub(crate) back: Option<GoodsBack>,
     /// What final credit notes have taken back.
     pub(super) forgone: Vec<BilledPart>,
@@ -38,6 +39,7 @@ pub struct OrderBook {
     pub(crate) invoiced_before: Option<BilledPart>,
 }
 
+/// Values what was invoiced before the order was imported; `None` if nothing was, or we do not read the prices.
 fn invoiced_before(workspace: &Workspace, view: &OrderView, opening: &OpeningQuantities) -> Result<Option<BilledPart>> {
     if opening.lines.iter().all(|line| line.invoiced.value == 0) {
         return Ok(None);
@@ -48,6 +50,7 @@ fn invoiced_before(workspace: &Workspace, view: &OrderView, opening: &OpeningQua
     let is_whole = |line: &OrderLineView| Some(opening.invoiced(&line.product)) >= line.ordered.millionths();
     let calculation = whole.part(Part {
         quantities: &whole.spread(|product| opening.invoiced(product), &[]),
+        // If no invoice is to follow, the earlier ones have billed all the fees.
         is_last: view.closed || view.lines.iter().all(is_whole),
         ..Part::default()
     })?;
@@ -159,6 +162,7 @@ pub(crate) fn calculations(parts: &[(i64, BilledPart)]) -> Vec<(i64, &Calculatio
 pub(super) fn deposits_of(pending: &PendingView<'_>, order: &OrderView, currency: &str) -> Result<AnnotatedPayments> {
     match &order.seller {
         PartyRef::Party(seller) => annotated_payments(pending, seller, &order.subject, currency),
+        // A seller without a key signs no records.
         PartyRef::Partner(_) => Ok(AnnotatedPayments::default()),
     }
 }

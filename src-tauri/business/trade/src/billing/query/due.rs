@@ -79,6 +79,7 @@ fn due_of_order(pending: &PendingView<'_>, invoice: &InvoiceSheet, order: &Subje
             order.lines.len(),
         )))?;
         let days = days_after_departure(terms.schedule.as_deref())?;
+        // The period counts from the last shipment that the invoice names, or else from the order's first.
         let shipment = match part.shipments.last() {
             Some(named) => named.shipment.parse().ok()?,
             None => order.shipments.first()?.subject.clone(),

@@ -1,4 +1,6 @@
-//! Finds the goods and fees that final credit notes keep from being invoiced again.
+//! Finds the goods and fees that final credit notes keep from being invoiced again. After an ordinary credit note, the
+//! next invoice bills the goods anew. With a *final* one the seller forgoes the money: if 10 are invoiced and 2 are
+//! credited as final, the order has nothing left to invoice.
 
 use super::book::OrderBook;
 use super::returned::unbilled_returns;
@@ -48,6 +50,7 @@ fn unbilled_goods(
     let mut left_out = unbilled_returns(book);
     for sent in &shipped.shipments {
         let shipment = &sent.shipment;
+        // A credit note that names no shipment may concern any of them.
         let is_credited = |part: &BilledPart| part.shipments.is_empty() || part.names(shipment);
         if book.has_invoice_for(shipment) || credits.iter().any(is_credited) {
             let packed = packed_goods(&shipped, shipment);
@@ -65,7 +68,7 @@ fn unbilled_goods(
     }
     let mut credited = Goods::new();
     add_goods(&mut credited, 1, credits.iter().flat_map(BilledPart::goods));
-    // An invoice in advance bills more than is packed.
+    // An invoice in advance bills more than is packed, so at least the credited goods count.
     for (product, quantity) in credited {
         let known = unbilled.entry(product).or_default();
         *known = quantity.max(*known);
@@ -86,6 +89,7 @@ pub(super) fn forgone_parts(
     if credits.is_empty() {
         return Ok(credits);
     }
+    // The notes, oldest first, forgo only goods that would otherwise be invoiced again.
     let mut room = unbilled_goods(workspace, book, records, &credits)?;
     let mut parts = Vec::new();
     for credit in &credits {

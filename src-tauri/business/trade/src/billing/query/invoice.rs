@@ -279,6 +279,7 @@ pub(crate) fn build_sheet(
             apply(workspace, &mut sheet, &mut balance, decoded, records)?;
         }
     }
+    // At least 1, or an invoice for nothing would count as cancelled without a credit note.
     sheet.cancelled = sheet.credited_total() >= balance.total.max(1);
     for (_, line) in refunds {
         add_payment(&mut sheet, &mut balance, line);
@@ -308,6 +309,7 @@ fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded:
 /// The part of a waiver that a credit note replaces. What was waived was never paid, so crediting it is no reason
 /// for a refund.
 fn lapsed_waiver(balance: &InvoiceBalance, note: &Billed) -> i64 {
+    // A cash discount stays on the goods that are kept, so only the note's share of it lapses.
     let covered = if note.keeps_discount {
         pro_rata(balance.written_off, note.payable(), balance.amount - balance.credited)
     } else {
@@ -316,6 +318,7 @@ fn lapsed_waiver(balance: &InvoiceBalance, note: &Billed) -> i64 {
     balance.written_off.min(covered).max(0)
 }
 
+/// Books a buyer's report of a payment, a payee's confirmation or a credit note. `records` holds the cited reports.
 fn apply(
     workspace: &Workspace,
     sheet: &mut InvoiceSheet,
@@ -468,6 +471,7 @@ fn close_balance(
     sheet: &mut InvoiceSheet,
     mut balance: InvoiceBalance,
 ) -> Result<InvoiceBalance> {
+    // The ledger sees no amounts, so its status alone does not show that nothing is open.
     let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
     let awaits_payment = matches!(sheet.standing, InvoiceStatus::Open | InvoiceStatus::Owed);
     sheet.is_part_paid = (awaits_payment && balance.paid > 0 && balance.open > 0).then_some(true);

@@ -1,4 +1,6 @@
-//! Indexes the bank accounts that a seller has given a buyer, and finds the one that a new account replaces.
+//! Indexes the bank accounts that a seller has given a buyer, and finds the one that a new account replaces. A changed
+//! account is the usual sign of payment fraud, so the buyer is warned until it has paid into it. The index is a
+//! relation of the read model: an order points to a *target* (a text key) with a rank and data.
 
 use super::bank::{BANK_FIELD, Forwarded, Statements, names_account, offer_with_account, order_currency};
 use super::book::deposits_of;
@@ -44,6 +46,7 @@ enum Given {
     Named(AccountKey),
     /// Our default for this currency. It is looked up later, or each new account would make every order stale.
     Default(Option<String>),
+    /// The order is damaged, so its account is unknown.
     Unreadable,
 }
 
@@ -147,6 +150,7 @@ fn targets_between(workspace: &Workspace, seller: &Party, buyer: &PartyRef) -> R
 
 /// The last time before `given_before` at which an account was given on a document that was paid before `paid_before`.
 fn last_paid(model: ReadModel<'_>, target: &str, given_before: Time, paid_before: Time) -> Result<Option<i64>> {
+    // The rank is the negated time of giving, so this skips all that was given at `given_before` or later.
     let mut offset = model.count_below(PAID.name, target, 1 - given_before.millis())?;
     loop {
         let rows = model.related(PAID.name, target, offset, BATCH_ROWS)?.rows;

@@ -1,4 +1,6 @@
-//! Sums what an order has invoiced and received in advance.
+//! Sums what an order has invoiced, has left to invoice and has received in advance, and builds the billing page. A
+//! *part* is what an invoice (sign 1) or credit note (sign −1) bills of the order. A shipment is *counted* once the
+//! buyer has recorded what arrived. A sheet without `billed` is an invoice that states only an amount.
 
 use super::bank::bank_of_order;
 use super::book::{OrderBook, calculations, deposits_of, signed_parts};
@@ -33,6 +35,7 @@ fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -
         return Ok(0);
     };
     let of_buyer = view.clauses.iter().filter(|term| term.clause.debtor() == Side::Buyer);
+    // A contract states a deposit as a clause of the buyer that falls due without any breach.
     let deposits = of_buyer.filter(|term| matches!(term.clause.when, Condition::Due { .. }));
     Ok(deposits.map(|deposit| deposit.met.of(total)).sum())
 }
@@ -141,6 +144,7 @@ fn has_other_prices(book: &OrderBook, agreed: &Calculation, parts: &[(i64, Bille
             })
         })
     };
+    // An invoice without lines does not say which goods it bills, so the rest could not be valued anew.
     let has_all_lines = book.invoices.iter().all(|sheet| sheet.billed.is_some());
     parts
         .iter()
@@ -188,6 +192,7 @@ fn value_to_invoice(
     if is_received_purchase(&book.view) {
         return Ok(final_rest(workspace, book, &agreed()?)?.total);
     }
+    // No further goods will leave, so only what was delivered can be billed, and never more than the order has left.
     if has_ended(&book.view) || (unbilled > 0 && is_counted_in_full(workspace, &book.view)?) {
         let rest = final_rest(workspace, book, &agreed()?)?;
         let amount_only = book.invoices.iter().filter(|sheet| sheet.billed.is_none());
@@ -246,6 +251,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
         paid += share_of(sheet, order, sums.paid);
         owed += share_of(sheet, order, sums.open.max(0));
     }
+    // Payments of invoices make up for a deposit that had not come before them.
     let deposit_late = paid.clamp(0, missing);
     Ok(Some(OrderBalance {
         total,
@@ -255,6 +261,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
         uninvoiced: uninvoiced.max(0),
         deposit_agreed,
         deposit_late,
+        // No deposit is asked of an order that has ended, and never more than the customer still owes.
         deposit_open: (missing - deposit_late).min(if has_ended { 0 } else { owed }),
         advance_agreed: sum_of(PaymentTrigger::is_advance),
         deposit_received,
@@ -278,6 +285,7 @@ fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<In
             return Ok(None);
         };
         share += pro_rata(order.deposit_agreed, invoiced_by(sheet, subject), order.total).min(sums.total);
+        // The deposit that did not come in advance: it is still open, or came as a payment of this invoice.
         unmet += order.deposit_open + order.deposit_late.min(sums.paid);
     }
     let set_off = sums.total - sums.amount;
@@ -338,6 +346,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &Subject) -> Result<B
         .iter()
         .map(|sheet| sheet.subject.clone())
         .chain([subject.clone()]);
+    // A void invoice links to the one that replaces it, which is indexed by the void one's seller and number.
     let void = invoices.first().filter(|sheet| sheet.void);
     let replacement = void.map(|void| REPLACES.first(workspace, &format!("{}\n{}", void.seller, void.number)));
     Ok(BillingPage {

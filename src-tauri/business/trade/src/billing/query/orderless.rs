@@ -20,6 +20,7 @@ pub(crate) struct ShipmentInvoice(pub String);
 impl Details for ShipmentInvoice {
     const NAME: &'static str = "shipment_invoice";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    // A shipment may have several invoices, so no version replaces another.
     const MERGE: Merge = Merge::EveryVersion;
 }
 
@@ -44,6 +45,7 @@ pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<
         let billed = sheet.billed.as_ref();
         billed.is_none_or(|billed| billed.shipment.as_deref() == Some(shipment.as_str()))
     });
+    // A shipment that was booked for an existing invoice names that invoice itself.
     if let Some(IssuedFor(invoice)) = if_on_this_device(DetailsReader::sharing(pending)?.read(shipment))?.flatten() {
         found.insert(0, read_invoice(pending, &invoice)?);
     }

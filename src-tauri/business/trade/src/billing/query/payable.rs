@@ -114,6 +114,7 @@ impl MoneyHolder {
         let (item, balance) = PayableItem::of_invoice(&sheet)
             .zip(sheet.balance.as_ref())
             .ok_or_else(no_amount)?;
+        // The transfer that the buyer has reported first, or else all that is open and not reported.
         let awaited = item
             .reported_transfers()
             .next()

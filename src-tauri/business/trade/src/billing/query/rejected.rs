@@ -1,4 +1,6 @@
-//! Counts rejected invoices, credit notes and payments. No balance includes them, so a clerk might enter them again.
+//! Counts our invoices, credit notes and payments that the validators have rejected. No balance includes them, so a
+//! clerk might enter them again. A rejected payment may be for a rejected invoice, which has no state that names its
+//! customer. The records are therefore read in order, and the subjects that each creates are noted as its customer's.
 
 use super::book::sides_of;
 use super::invoice::TRANSFER_FIELD;
@@ -50,6 +52,7 @@ pub(crate) fn count(
             continue;
         }
         let payload = Payload::parse(record.kind(), record.body_json())?;
+        // A record that names its buyer says by itself whose document it creates.
         let ordered_by = match &payload {
             Payload::OrderEntered(order) => Some(&order.buyer),
             Payload::QuotationIssued(quotation) => Some(&quotation.buyer),
@@ -63,6 +66,7 @@ pub(crate) fn count(
                 of_others.insert(topic(&record)?);
             }
         }
+        // What builds on another customer's document is that customer's too.
         if of_others.contains(&topic(&record)?) || record.subjects().iter().any(|subject| of_others.contains(subject)) {
             of_others.extend(created_subjects(&payload, record.party()));
             continue;
@@ -76,6 +80,7 @@ pub(crate) fn count(
                 .iter()
                 .find(|subject| subject.is_a(SubjectType::Invoice)),
         };
+        // Any other record belongs to the customer of the order, invoice or account that it is about.
         if let Some((about, buyer)) = about.zip(buyer) {
             if customer_of(&pending, about)?.is_some_and(|customer| buyer.contains(&customer)) {
                 subjects.insert(about.clone());
@@ -84,6 +89,7 @@ pub(crate) fn count(
                 continue;
             }
         }
+        // Only money counts. An annotation with a transfer is a deposit or a refund.
         let is_counted = match &payload {
             Payload::Invoiced(_) | Payload::Credited(_) | Payload::InvoicePaid(_) | Payload::PaymentConfirmed(_) => {
                 record.subjects().iter().any(|subject| subjects.contains(subject))

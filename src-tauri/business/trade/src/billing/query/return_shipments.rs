@@ -39,6 +39,8 @@ impl GoodsBack {
             let delivery = &tracked.subject;
             for shipment in packed_from(pending, delivery)? {
                 let back = shipment_view(pending, &shipment)?;
+                // Goods that are still on their way, or that the customer has sent on to somebody else, have not come
+                // back.
                 if back.stage != Stage::Delivered || back.consignee != order.seller {
                     continue;
                 }
@@ -78,6 +80,7 @@ pub(crate) fn kept_goods(shipped: &Shipped, back: Option<&GoodsBack>, shipment: 
 fn packed_from(pending: &PendingView<'_>, delivery: &Subject) -> Result<BTreeSet<Subject>> {
     let us = pending.workspace.party();
     let mut found = BTreeSet::new();
+    // Only a delivered shipment can be taken from. A large one, packed by reservations, counts its stock by content.
     let is_large = match pending.state(delivery)?.as_deref() {
         Some(State::Shipment(state)) if state.stage == Stage::Delivered => state.newest_reservation().is_some(),
         _ => return Ok(found),

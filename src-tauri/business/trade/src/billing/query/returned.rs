@@ -1,4 +1,6 @@
-//! Divides the returned goods of an order into those not to be invoiced and those to be credited.
+//! Divides the returned goods of an order into those not to be invoiced and those to be credited. If 10 were delivered,
+//! 8 are invoiced and 3 come back, then 2 are never invoiced and 1 awaits a credit note. Goods come back by a member's
+//! return *request*, or by a return *shipment* from a customer without a key.
 
 use super::book::{OrderBook, calculations, signed_parts};
 use super::return_shipments::{GoodsBack, kept_goods};
@@ -65,7 +67,9 @@ fn divide(book: &OrderBook, back: &GoodsBack) -> ReturnedGoods {
         let among = |goods: &Goods| goods.get(&line.product).copied().unwrap_or_default();
         let ordered = millionths(&line.ordered);
         let rejected = millionths(&line.rejected);
+        // Missing or rejected in the buyer's count, and so left out of invoices whether or not they come back.
         let unaccepted = (among(&counted) - millionths(&line.received)).max(0) + rejected;
+        // Shipped beyond what is ordered or invoiced, which is taken for a free replacement.
         let replaced = millionths(&sent.shipped) - ordered.max(among(&invoiced));
         // An invoice in advance bills more than has left, so only its credit notes tell.
         let in_advance = if has_ended {
@@ -75,6 +79,7 @@ fn divide(book: &OrderBook, back: &GoodsBack) -> ReturnedGoods {
         };
         // Accepted goods that no invoice bills. A return is set against these first, and only the rest is credited.
         let left_off = (among(&concerned) - among(&invoiced)).max(replaced).max(in_advance) - unaccepted;
+        // Rejected goods that come back are deducted already, so they count as neither `free` nor `owed`.
         let free = left_off.min(among(&total) - rejected).max(0);
         let owed = (among(&total) - rejected - left_off)
             .min(among(&total))
@@ -174,6 +179,7 @@ pub(crate) fn order_returns(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let last_day = shipments.iter().map(|shipment| &shipment.day).max();
     let invoices = billed_returns(book).into_iter().filter(|(sheet, _)| {
         let mut notes = sheet.credit_notes.iter().map(|note| &note.credited);
+        // An amount that this device lacks may be the credit note.
         sheet.is_incomplete.is_none()
             && !notes.any(|note| note.as_stated().adjustment > 0 && Some(&note.day) >= last_day)
     });
@@ -209,6 +215,7 @@ fn unbilled_requests(book: &OrderBook) -> Goods {
     }
     for line in &book.view.lines {
         let among = |goods: &Goods| goods.get(&line.product).copied().unwrap_or_default();
+        // A line's `returned` includes requests that await an answer; rejected goods are deducted by the count.
         let returned = millionths(&line.returned) - among(&unanswered) - millionths(&line.rejected);
         let unbilled = millionths(&line.received) - millionths(&line.rejected) - among(&invoiced);
         // More than was returned is a further delivery, which says nothing about the return.

@@ -8,6 +8,7 @@ use systems::shared::money::Money;
 impl OrderSettlement {
     /// Adds the order's share of what is open of an invoice.
     pub(crate) fn add_invoice(&mut self, number: &str, share: Money, is_past_due: bool) {
+        // An overpaid invoice is listed too, but does not keep the order from being paid.
         if share.amount != 0 {
             self.unpaid.push(number.to_owned());
         }

@@ -113,10 +113,12 @@ pub(crate) fn review(workspace: &Workspace, subject: &Subject, contract: &Subjec
     let mut steps = Plan::new(workspace);
     steps.add(changes)?;
     let mut review = steps.review()?;
+    // The plan only chains the records, and corrects nothing.
     review.correction = None;
     Ok(review)
 }
 
+/// The records of a step. The seller is the payee, so it confirms a payment; the buyer can only report one.
 fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> Result<Vec<Change>> {
     let met = Payload::ObligationMet(ObligationMet {
         contract: penalty.source.contract.clone(),
@@ -137,6 +139,8 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
             payment.transfer.day.clone_from(&report.transfer.day);
             payment.transfer.set_off.clone_from(&report.transfer.set_off);
             let id = report.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
+            // A report that an earlier confirmation has cited by mistake is not among the payments, and is not cited
+            // again.
             let can_be_cited = invoice.payments.iter().any(|line| line.record == report.record);
             confirm(invoice, &payment, can_be_cited.then_some(id))
         }

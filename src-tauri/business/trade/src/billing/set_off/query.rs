@@ -1,4 +1,7 @@
-//! What is due, set off and left of each of the seller's penalties under an order's contract.
+//! Says what is due, set off and left of each of the seller's penalties under an order's contract. The ledger sees no
+//! amounts: it holds a penalty as a share of the order's value, which is owed until the buyer marks it as *met*. A
+//! *set-off* is a payment of an invoice that names the clause, so a penalty can be paid in full while the ledger still
+//! counts it as owed.
 
 use super::types::{SetOff, SetOffStep};
 use crate::billing::query::book::OrderBook;
@@ -177,6 +180,7 @@ impl<'a> Penalty<'a> {
         if is_rounding { 0 } else { excess.max(0) }
     }
 
+    /// Whether the penalty is in proportion to missing or rejected goods.
     const fn is_for_goods(&self) -> bool {
         matches!(self.term.clause.owes, ClauseAmount::InProportion { .. })
     }
@@ -184,6 +188,7 @@ impl<'a> Penalty<'a> {
     /// What the buyer has confirmed as met without a set-off, and a new invoice therefore proposes as a reduction.
     /// Missing and rejected goods are not billed anyway.
     pub(crate) fn met_otherwise(&self) -> i64 {
+        // A clause that simply falls due is an agreed payment and no penalty.
         if self.is_incomplete || self.is_for_goods() || matches!(self.term.clause.when, Condition::Due { .. }) {
             return 0;
         }
@@ -198,6 +203,7 @@ impl<'a> Penalty<'a> {
             let is_open = !sheet.void && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none();
             is_open && only.is_none_or(|only| *only == sheet.subject)
         }));
+        // The seller confirms no report that would set off more than was due.
         if self.is_seller && self.excess() == 0 {
             for &invoice in &invoices {
                 let mut lines = invoice.payments.iter().chain(&invoice.set_offs.displaced);
@@ -242,6 +248,7 @@ impl<'a> Penalty<'a> {
             set_off: self.total_set_off(),
             excess: self.excess(),
             met_otherwise: self.met_otherwise(),
+            // An invoice or credit note may have taken the penalty off already, without naming the clause.
             may_be_deducted: self.is_for_goods() || self.book.invoices.iter().any(is_reduced),
             step,
             invoice: invoice.map(|invoice| invoice.number.clone()),

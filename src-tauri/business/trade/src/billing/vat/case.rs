@@ -1,4 +1,4 @@
-//! Proposes a VAT treatment from countries and VAT numbers.
+//! Proposes a VAT treatment from countries and VAT numbers. Articles are those of Directive 2006/112/EC.
 
 use crate::billing::vat_treatment::{VatCase, VatTreatment};
 use formats::gazetteer::GazetteerEntry;
@@ -41,6 +41,7 @@ pub(super) fn registrations(firm: &Letterhead) -> impl Iterator<Item = &str> {
 
 /// Article 138(1)(b) asks for a number of any state but the one that the goods leave.
 pub(super) fn has_foreign_number(seller: &Letterhead, buyer: &Letterhead) -> bool {
+    // The prefix `EU` marks a One Stop Shop number of a firm outside the EU, and names no state.
     registrations(buyer).any(|state| state != vat_state(&seller.country) && state != "EU")
 }
 
@@ -52,9 +53,11 @@ impl VatCase {
         let has_goods = route.is_some();
         let mut stays_in_eu = is_eu_member(to);
         if let Some(route) = route {
+            // For goods that start elsewhere, the treatment depends on who imports and who arranges the carriage.
             if vat_state(route.from.as_deref()?) != home {
                 return None;
             }
+            // The country does not tell Northern Ireland from Great Britain; only the place of destination does.
             if to == "GB" && registrations(buyer).any(|state| state == NORTHERN_IRELAND) {
                 stays_in_eu = GazetteerEntry::from_code(route.to_code.as_deref()?)?.is_in_northern_ireland();
             }

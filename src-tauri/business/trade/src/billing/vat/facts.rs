@@ -1,4 +1,6 @@
-//! The firms and routes on which the VAT of an EU seller's order or invoice depends.
+//! Gathers the firms and routes on which the VAT of an EU seller's order or invoice depends. A *route* is the pair of
+//! countries between which goods move, and a *case* is the kind of supply that follows from it, such as domestic or
+//! export. Articles are those of Directive 2006/112/EC.
 
 use super::case::{Route, is_in_vat_area};
 use super::memory::last_choice;
@@ -105,6 +107,7 @@ impl Facts {
         let from = shipped_from.or_else(|| known_country(&handover?.place));
         let starts_outside = from.as_deref().is_some_and(|from| !is_in_vat_area(from));
         let is_start_stated = from.is_some();
+        // For such a collection in the EU, a destination outside it is dropped, so the route ends at the customer.
         let to = to.filter(|to| starts_outside || !is_collected_at_home || is_in_vat_area(&to.country));
         let mut route = self.route(from, to);
         route.is_duty_paid = carried.is_some_and(|terms| terms.incoterm == Incoterm::DDP);
@@ -155,6 +158,7 @@ pub(crate) fn domestic_vat(
         return Ok(None);
     }
     let usual = last_choice(workspace, buyer, VatCase::Domestic, None)?;
+    // A customer whose last domestic invoice was entered as untaxed is not charged VAT in advance.
     if usual
         .as_ref()
         .is_some_and(|usual| usual.treatment != VatTreatment::Taxed)

@@ -33,6 +33,7 @@ pub(crate) fn remember(derivation: &Derivation<'_>, sheet: &InvoiceSheet) {
     let Some(billed) = sheet.billed.as_ref().filter(|_| !sheet.cancelled) else {
         return;
     };
+    // A proposal that was merely left standing is no choice of the user.
     let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_entered) else {
         return;
     };
@@ -48,6 +49,7 @@ pub(crate) fn remember(derivation: &Derivation<'_>, sheet: &InvoiceSheet) {
     derivation.relate_ranked(VAT_ENTERED, &target, newest_first, Some(json!(choice).to_string()));
 }
 
+/// The newest choice under any of the customer's subjects; `None` if nobody has entered one for this case and route.
 pub(crate) fn last_choice(
     workspace: &Workspace,
     buyer: &PartyRef,

@@ -36,6 +36,7 @@ impl VatTreatment {
     pub(crate) fn lacks_buyer_number(self, seller: &Letterhead, buyer: &Letterhead) -> bool {
         match self {
             Self::IntraCommunity => !has_foreign_number(seller, buyer),
+            // A customer outside the EU has no EU VAT number to state.
             Self::ReverseCharge => case::is_in_vat_area(&buyer.country) && registrations(buyer).next().is_none(),
             _ => false,
         }
@@ -83,6 +84,7 @@ pub(crate) fn supply_days(pending: &PendingView<'_>, billed: &Billed, orders: &[
     if !named.is_empty() || carrying.len() > 1 {
         carrying.retain(|shipment| named.contains(&shipment.as_str()));
     }
+    // Without an order, only the invoice itself names its shipment.
     if orders.is_empty() {
         carrying.extend(named.into_iter().filter_map(|shipment| shipment.parse().ok()));
     }
@@ -126,6 +128,7 @@ pub(crate) fn gaps(
     if registrations(seller).next().is_none() {
         add(Gap::OwnVatNumber, &us);
     }
+    // The remaining checks all depend on the treatment.
     let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_unknown.is_none()) else {
         add(Gap::VatTreatment, about);
         return gaps;

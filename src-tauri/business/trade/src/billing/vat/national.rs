@@ -89,9 +89,11 @@ pub(crate) fn e_invoice_notice(seller: &Letterhead, buyer: &Letterhead, billed: 
     let treatment = billed.supply.as_ref().map(|supply| supply.treatment);
     let is_small = country == "DE" && billed.currency == "EUR" && billed.total() <= GERMAN_SMALL_AMOUNT;
     let day = billed.day.as_str();
+    // A mandate does not cover a supply outside the scope of the state's VAT.
     if day < large_from || is_small || treatment == Some(VatTreatment::OutsideScope) {
         return None;
     }
+    // Between the two days the duty depends on the seller's size (in Germany, its turnover), which we do not know.
     let key = if day >= all_from {
         "billing.e-invoice.all"
     } else if country == "DE" {

@@ -1,5 +1,6 @@
 //! Asks whether the goods of a sale that no shipment holds have left, and books the answer. An invoice or payment alone
-//! never books goods out of stock.
+//! never books goods out of stock. If they have left, a *goods issue* books them: a shipment without a packing list.
+//! For example, an invoice for ten lamps without an order asks whether the ten have been handed over.
 
 pub mod calls;
 mod shipment;
@@ -144,6 +145,7 @@ pub(crate) fn ask(steps: &mut Plan, subject: &Subject, answer: Option<&GoodsIssu
     let open = unshipped(steps.after(), &sale)?;
     match answer {
         Some(answer) if !open.lines.is_empty() => add_answer(steps, &sale, &open, answer),
+        // The error carries the question, which the form asks before it repeats the call.
         None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered
             .at("goods")
             .with("question", json!(open))),

@@ -1,4 +1,5 @@
-//! Books a goods issue. It is an ordinary shipment, so stock, returns, recalls and corrections follow it.
+//! Books a goods issue, which takes sold goods out of stock without a packing list. It is an ordinary shipment that is
+//! planned, packed and sent in one go, so stock, returns, recalls and corrections follow it.
 
 use super::types::GoodsIssue;
 use crate::dispatches::issued::{Issues, link};
@@ -114,6 +115,7 @@ pub(super) fn book(
         let issue = Issues([(shipment.clone(), booked.collect())].into());
         steps.add(link(steps.after(), &sale.subject, issue)?)?;
     }
+    // What other packings of this plan take is not available to this one.
     let earlier = steps.added.iter().filter_map(|step| match &step.payload {
         Payload::Packed(packed) => Some(packed.packages.clone()),
         _ => None,

@@ -1,6 +1,8 @@
 //! Calculates what an invoice bills of each of its orders.
 //!
-//! The invoice that completes an order takes what is left of its fees and deposit, so part invoices add up to it exactly.
+//! The invoice that completes an order takes what is left of its fees and deposit, so part invoices add up to it
+//! exactly. A *reduction* is a lump sum off the invoice, stored as a negative `adjustment`. `former` is what the
+//! invoice that a correction replaces billed of the order.
 
 use super::Request;
 use super::basis::Basis;
@@ -67,6 +69,7 @@ fn divide_input<'a>(request: &Request<'a>, orders: &'a [Basis]) -> Result<Vec<Sh
     }
     for (index, fee) in input.fees.iter().flatten().enumerate() {
         check_amount(Some(fee.amount), &format!("fees.{index}"))?;
+        // A fee's key begins with its order. A new fee has no key, and goes to the first order.
         let order = fee.key.as_deref().and_then(|key| key.split(' ').next());
         let share = shares
             .iter_mut()
@@ -134,6 +137,7 @@ impl Share<'_> {
             .iter()
             .map(Penalty::met_otherwise)
             .sum();
+        // Negative, like the adjustments that it sums.
         let mut deducted = 0;
         for sheet in &basis.book.invoices {
             let mut parts = signed_parts(sheet, &basis.book.subject);
@@ -159,6 +163,7 @@ impl Share<'_> {
         // At the agreed prices, whatever earlier invoices have charged.
         let covered = basis.agreed.total - (balance.total - balance.invoiced - balance.forgone.unwrap_or(0)) + value;
         match &basis.former {
+            // A deposit that covered the whole invoice may have been capped by its total, so it is calculated anew.
             Some(former) if former.deposit < former.total() && former.goods() == part.goods() => former.deposit,
             _ if basis.is_last(quantities) => basis.deposit_left(),
             _ => pro_rata(balance.deposit_received, covered, basis.agreed.total) - balance.deposit_used,
@@ -195,6 +200,7 @@ impl Share<'_> {
             return problems;
         }
         for (at, (fee, left)) in fees.into_iter().enumerate() {
+            // A replacement may always charge as much as its original did.
             let former = basis
                 .former
                 .as_ref()
@@ -270,6 +276,7 @@ pub(super) fn bill(
         // One order's deposit does not pay for the goods of another.
         _ => most_deposit,
     };
+    // Orders of which nothing is billed are dropped. If that is all of them they stay, so that the form gets a draft.
     let has_nothing = parts.iter().all(BilledPart::is_empty);
     let billed = orders
         .into_iter()

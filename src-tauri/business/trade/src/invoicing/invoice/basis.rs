@@ -1,4 +1,5 @@
-//! Finds what is left to invoice of an order. Quantities are in millionths.
+//! Finds what is left to invoice of an order: what the buyer gets and keeps, less what earlier invoices bill. Of 100
+//! ordered, with 60 invoiced and a chosen shipment that carries 30 more, it proposes 30. Quantities are in millionths.
 
 use super::Request;
 use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};

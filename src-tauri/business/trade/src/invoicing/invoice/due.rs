@@ -1,4 +1,7 @@
 //! Proposes an invoice's due date. With several orders or shipments the latest date counts, so no period is cut short.
+//! Three things bear on it: the orders' payment terms, which count from the invoice, the departure or a later
+//! milestone; their payment periods, which validators enforce as the earliest date; and the date on the invoice that a
+//! correction replaces.
 
 use super::Request;
 use super::basis::Basis;
@@ -55,6 +58,7 @@ fn awaited(request: &Request<'_>, shipment: Option<&Subject>, day: NaiveDate, da
         .and_then(departure)
         .filter(|(leaves, basis)| *basis == DepartureBasis::Recorded || *leaves >= day);
     let (leaves, basis) = known.unwrap_or_else(|| (plus(day, DAYS_TO_DEPARTURE), DepartureBasis::Assumed));
+    // A recorded departure fixes the due date, so the record needs no period that follows the departure.
     let mode = view
         .as_ref()
         .and_then(main_mode)
@@ -87,7 +91,8 @@ fn last_awaited(request: &Request<'_>, orders: &[Basis], day: NaiveDate) -> Resu
     Ok(all.into_iter().max_by_key(|awaited| awaited.due))
 }
 
-/// The due date of the replaced invoice, while its date stays and no order is added.
+/// The due date of the replaced invoice, while its date stays and no order is added. An opening invoice, which was
+/// issued outside this ledger, always keeps it.
 fn former_due(request: &Request<'_>, orders: &[Basis], day: NaiveDate) -> Option<NaiveDate> {
     let kept = request.carried_over()?;
     let record = request.replaced?.invoiced.as_ref()?;
@@ -119,6 +124,7 @@ fn days_from_invoice(
     buyer: &PartyRef,
     day: NaiveDate,
 ) -> Result<(Vec<NaiveDate>, Option<String>)> {
+    // An order has its own copy of the terms, so the customer's usual ones apply only without an order.
     let usual = if orders.is_empty() {
         customer_terms(request.workspace, buyer)?
     } else {
@@ -147,6 +153,7 @@ fn days_from_invoice(
 
 pub(super) fn terms(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef, day: NaiveDate) -> Result<DueTerms> {
     let workspace = request.workspace;
+    // The payment period of a backdated invoice starts on its date.
     let start = if day < days::today(workspace) {
         days::start_of(day)?.time.plus_millis(NOON_MILLIS)
     } else {

@@ -1,4 +1,6 @@
-//! Changes the prices, discounts, fees and VAT that an order gives an invoice.
+//! Changes the prices, discounts, fees and VAT that an order gives an invoice. Edits start from the *proposed*
+//! calculation, which has the invoiced quantities on the order's terms. If nothing is changed, that calculation is used
+//! as it is, so that part invoices keep the rounding by which they add up to the order.
 
 use super::taxation::RateChange;
 use crate::billing::billed::{millionths, same_line};
@@ -108,6 +110,7 @@ impl<'a> Edited<'a> {
     }
 
     pub(super) fn enter_lines(&mut self, entered: &EnteredLines<'_>) {
+        // The calculation has only the lines with a quantity, so positions are counted among those.
         let billed = entered
             .entries
             .iter()
@@ -152,6 +155,7 @@ impl<'a> Edited<'a> {
             .filter(|(_, kind)| *kind == entry.kind)
             .map(|(ordinal, _)| ordinal + 1)
             .max();
+        // A fee keeps its own agreed rate only while the invoice keeps the order's VAT.
         let has_agreed_vat = self.pricing.vat == self.agreed.to_pricing().vat;
         let fee = Fee {
             kind: entry.kind,
@@ -206,6 +210,7 @@ impl<'a> Edited<'a> {
             .zip(&self.pricing.lines)
             .zip(&self.proposed.lines)
         {
+            // Calculating numbers the lines and fees afresh, but their ordinals must still link them to the order's.
             line.ordinal = proposed.ordinal;
             line.set_agreed_price(edited.agreed_price().unwrap_or(proposed.agreed_price()));
         }

@@ -1,4 +1,8 @@
-//! Makes an invoice: for what shipments carry of a customer's orders, or without an order.
+//! Makes an invoice: for what shipments carry of a customer's orders, or without an order. It chooses the orders,
+//! decides the VAT treatment, calculates the amounts and proposes the due date, in that order. The result is a draft
+//! for the form, with the problems that prevent signing, and the records that issue it. In a correction the *replaced*
+//! invoice supplies what the input leaves out. An *opening* invoice was issued before the firm used Sealroad: it states
+//! only an amount, and keeps its number when it is corrected.
 
 mod amounts;
 mod basis;
@@ -148,8 +152,11 @@ fn entered_or(entered: Option<&str>, kept: Option<String>, field: &str) -> Resul
     Ok(entered.or(kept).filter(|text| !text.is_empty()))
 }
 
+/// The first fault in the sums: nothing is billed, the total is too high, or more is deducted than is billed or held.
+/// The amount of an opening invoice is checked in `without_order`.
 fn problem_of_sums(draft: &BillingDraft) -> Option<UserError> {
     let billed = &draft.billed;
+    // Before the reduction, which is a negative adjustment.
     let gross = draft.total - draft.billed.adjustment;
     let too_much = |field: &str, most: i64| {
         ErrorCode::BillingSetOffTooMuch
@@ -185,6 +192,7 @@ fn changes(request: &Request<'_>, draft: &BillingDraft, record: Invoiced) -> Res
     let invoice = SubjectType::Invoice.subject(&workspace.party(), &record.number).ok();
     let mut changes = vec![(Payload::Invoiced(record), fields)];
     changes.extend(set_offs);
+    // No order links such a shipment to its invoice, so a note on the shipment does.
     if let Some(shipment) = request.orderless.as_ref().filter(|_| draft.orders.is_empty()) {
         changes.push(details::change(
             workspace,
@@ -248,6 +256,7 @@ pub(super) fn prepare(
     }
     draft.due = Some(due.to_string());
     draft.departure = terms.departure;
+    // Terms in words that give no date must not be replaced by a guess.
     if let Some(text) = terms.undated.filter(|_| input.due.is_none()) {
         draft.due = None;
         let problem = ErrorCode::BillingDueNeeded.at("due").with("value", text);

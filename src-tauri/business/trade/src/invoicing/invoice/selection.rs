@@ -1,4 +1,6 @@
-//! Chooses the customer, orders and shipments of an invoice.
+//! Chooses the customer, orders and shipments of an invoice. The input is *about* the subject on whose page the user
+//! began: an order, a shipment, a customer, or the invoice that is corrected. What the input lists comes first, then
+//! what the replaced invoice had, and otherwise the next uninvoiced shipment with the customer's orders in it.
 
 use super::Request;
 use super::basis::Basis;
@@ -23,7 +25,7 @@ fn not_ours(subject: &Subject) -> UserError {
     ErrorCode::BillingNotSeller.with("value", names::number_of(subject))
 }
 
-/// An order that we have agreed to supply.
+/// An order that we have agreed to supply. A cancelled one counts, since goods may have left before.
 fn our_sale(request: &Request<'_>, order: &Subject) -> Result<Option<OrderBook>> {
     Ok(OrderBook::find(&request.pending, order)?.filter(|book| {
         let is_binding = matches!(book.view.stage, OrderStage::Agreed | OrderStage::Cancelled);
@@ -39,7 +41,8 @@ fn sales_in(request: &Request<'_>, shipment: &Subject) -> Result<Vec<OrderBook>>
         .collect()
 }
 
-/// The orders that the input or the replaced invoice lists.
+/// The orders that the input or the replaced invoice lists. Empty for an invoice without an order; `None` if the orders
+/// are still to be proposed.
 fn listed_orders(request: &Request<'_>) -> Result<Option<Vec<Subject>>> {
     if let Some(orders) = &request.input.orders {
         if orders.len() > MAX_INVOICED_ORDERS {
@@ -93,6 +96,7 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
             listed.iter().any(|named| named == shipment.as_str())
         }));
     }
+    // On an order's page, `source` is the chosen shipment. An empty one asks for an invoice without a shipment.
     if let Some(source) = request.input.source.as_deref()
         && *request.about == basis.book.subject
     {
@@ -108,6 +112,7 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
         .and_then(|replaced| replaced.part_of(&basis.book.subject))
     {
         let named = shipments_where(&|shipment| former.names(shipment));
+        // An invoice that named no shipment stays so, unless the input asks for new proposals.
         if !named.is_empty() || request.carried_over().is_some() {
             return Ok(named);
         }
@@ -152,6 +157,7 @@ fn combine(request: &Request<'_>, orders: &mut Vec<Basis>) -> Result<()> {
             && orders.len() < MAX_INVOICED_ORDERS
             && !book.has_invoice_for(&shipment)
             && let Some(priced) = order_calculation(request.workspace, &book.view)?
+            // The prices must be readable, and fit into one calculation with those of the other orders.
             && Calculation::joined(orders.iter().map(|basis| &basis.agreed).chain([&priced])).is_some()
         {
             add_order(request, orders, book)?;
@@ -191,6 +197,7 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
         }
     } else {
         add_order(request, &mut orders, first_order(request)?)?;
+        // A user who has picked one order of a shipment gets no others added.
         let is_chosen = request.about.is_a(SubjectType::Shipment) && request.input.source.is_some();
         if !is_chosen {
             combine(request, &mut orders)?;
@@ -243,6 +250,7 @@ pub(super) fn list_choices(request: &Request<'_>, orders: &[Basis], draft: &mut 
             chosen,
         });
     }
+    // The form's single choice: among a shipment's orders, or else among the first order's shipments.
     let (sources, source): (Vec<Subject>, _) = match about.subject_type() {
         SubjectType::Shipment => (
             sales_in(request, about)?.into_iter().map(|book| book.subject).collect(),

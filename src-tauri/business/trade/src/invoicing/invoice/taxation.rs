@@ -1,6 +1,7 @@
 //! Gives an EU seller's invoice its VAT treatment. The first of these counts: the input, VAT that is already charged,
 //! what was entered on the replaced invoice or the customer's last one, and the proposal of `billing::vat`. Where
-//! nothing can be proposed, the user is asked.
+//! nothing can be proposed, the user is asked. The *case* classifies the sale, such as domestic or export. `route` is
+//! set only if the case gives no proposal: it names the ways that the goods take, for which an answer is remembered.
 
 use super::basis::Basis;
 use super::{Occasion, Request, entered_or};
@@ -68,6 +69,7 @@ fn read_facts(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Resu
         }
     }
     let kept_lines = request.carried_over().map_or(0, |kept| kept.lines.len());
+    // Without an order, a shipment or any line means goods. An invoice with neither has no route: it bills a service.
     if let Some(shipment) = request.orderless.as_ref().filter(|_| orders.is_empty()) {
         facts.add_route(None, None, &carriage(&shipment.view));
     } else if orders.is_empty() && request.input.lines.as_ref().map_or(kept_lines, Vec::len) > 0 {
@@ -118,6 +120,7 @@ impl Taxation {
     /// `None` if the invoice states no treatment.
     pub(super) fn decide(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Self>> {
         let input = request.input;
+        // An opening invoice was issued outside this ledger, and states only an amount.
         let is_opening = request.carried_over().is_some_and(|kept| kept.opening);
         let facts = read_facts(request, orders, buyer)?.filter(|_| !is_opening);
         vat::check_input(input, facts.is_some())?;
@@ -138,14 +141,17 @@ impl Taxation {
             request.occasion == Occasion::Entered && (request.carried_over().is_none() || charged.is_some());
         let may_add_vat = input.vat.is_none() && (may_change_amounts || input.vat_treatment.is_some());
         let usual = known.as_ref().map(|known| known.treatment);
+        // A remembered "taxed" is dropped if no VAT may be added and the case has a proposal to fall back on.
         let chosen = input
             .vat_treatment
             .or_else(|| charged.map(|_| VatTreatment::Taxed))
             .or_else(|| usual.filter(|usual| may_add_vat || route.is_some() || *usual != VatTreatment::Taxed));
         let is_unknown = chosen.is_none() && route.is_some();
         let treatment = chosen.unwrap_or_else(|| facts.proposal(case, may_add_vat));
+        // The remembered rate and note belong to the remembered treatment.
         let known = known.filter(|known| known.treatment == treatment);
         let dated = input.day.as_deref().or_else(|| Some(replaced?.day.as_str()));
+        // The standard rate is that of the day of supply, or else of the invoice's date.
         let rated_on = day.unwrap_or(day_or_today(request.workspace, dated)?).to_string();
         let stated = charged.or_else(|| orders.iter().find_map(|basis| basis.agreed.charged_vat()));
         let rate = stated
@@ -160,6 +166,7 @@ impl Taxation {
             }
             _ => RateChange::Keep,
         };
+        // Only what the user has typed, now or earlier, is remembered for the customer's next invoice.
         let is_typed = input.vat_treatment.is_some() || input.vat_note.is_some() || input.vat.and(charged).is_some();
         Ok(Some(Self {
             change,

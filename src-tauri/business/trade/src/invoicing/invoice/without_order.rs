@@ -1,4 +1,6 @@
-//! Calculates an invoice that has no order: for samples, a service, or in place of an opening invoice.
+//! Calculates an invoice that has no order: for samples, a service, or in place of an opening invoice. An opening
+//! invoice was issued before the firm used Sealroad, and states only an amount. With no order to give prices, they come
+//! from the input or from the invoice that a correction replaces.
 
 use super::Request;
 use super::edits::unless_zero;
@@ -83,6 +85,7 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
         let product = parse_subject(&entry.product)?;
         let field = format!("lines.{index}");
         let is_product = matches!(request.pending.state(&product)?.as_deref(), Some(State::Product(_)));
+        // The quantities of a product are added up, so all its lines need the same unit.
         if !is_product
             || lines
                 .iter()

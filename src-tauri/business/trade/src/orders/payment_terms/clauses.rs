@@ -1,4 +1,7 @@
 //! Divides the words of payment terms into instalments, and finds when each is due.
+//!
+//! A clause is matched by which words it has, mostly in any order, so that one rule serves English, German and Chinese.
+//! Any word that a rule does not list makes it fail, since a wrong due date is worse than none.
 
 use super::Milestone;
 use super::words::Word::{
@@ -125,13 +128,16 @@ impl Clause {
     fn periods(&self) -> Option<Vec<Word>> {
         let counts_days = self.has_any(&[Net, Credit, MonthEnd, Discount, Condition, Documents]);
         let period = |word: &Word| match word {
+            // A number is in hundredths, and only a whole one counts days.
             Number(count) => (counts_days && count % 100 == 0).then_some(DayCount(count / 100)),
             _ => Some(*word),
         };
         let periods: Option<Vec<Word>> = self.0.iter().filter(|word| is_period(word)).map(period).collect();
+        // These words are left over only if they belong to no number, so the text is not understood.
         periods.filter(|_| !self.has_any(&[Percent, PercentOf, Tenths, Slash]))
     }
 
+    /// Whether it says "discount", or has only small percentages beside "net", as in `2% 10 days, net 30`.
     pub(super) fn offers_discount(&self) -> bool {
         let are_small = self.shares().max().is_some_and(|share| share <= MAX_CASH_DISCOUNT);
         self.has(Discount) || (are_small && self.has(Net) && !self.has_any(&[Deposit, Advance, Balance]))
@@ -222,6 +228,8 @@ impl Clause {
         self.is(&[Shipment], &[Net, Within, After, Date]) && self.has(After)
     }
 
+    /// The trigger of a clause with days, such as `30 days after B/L`. `Credit` is a letter of credit. Days after the
+    /// order mean a deposit only if the clause says so or `opens` several instalments.
     fn trigger_of_period(&self, opens: bool) -> Option<PaymentTrigger> {
         let is_deposit = opens || self.has_any(&[Deposit, Advance]);
         if self.is(&[Credit], &[At, After, Sight]) {
@@ -238,6 +246,7 @@ impl Clause {
         }
     }
 
+    /// The trigger of a clause without days, such as `before shipment`. A balance is never a deposit.
     fn trigger_without_period(&self, opens: bool) -> Option<PaymentTrigger> {
         let precedes = |event: Word| self.is(&[Before, event], &[Deposit, Advance, Within, Net]);
         let is_deposit = self.is(&[Order], &[Deposit, Advance, At, After, Now, Within, Net])

@@ -1,7 +1,7 @@
 //! Reads payment terms as people write them: `30% deposit, 70% against B/L copy`, `2/10 net 30`, `月结30天`.
 //!
 //! Terms are understood only if every word is known and every number counts something. They give a schedule only if
-//! each instalment consists of the words of one trigger and no others.
+//! each instalment consists of the words of one trigger (the event that makes it due) and no others.
 
 mod clauses;
 pub mod schedule;
@@ -45,6 +45,7 @@ impl PaymentTerms {
         }
         let (words, language) = words::read(text)?;
         let whole = Clause(words);
+        // The percentages of a cash discount are no instalments. Nor can alternatives ("or") be scheduled.
         let parts = if whole.offers_discount() {
             vec![(Bps::WHOLE.0, whole.due_without_discount()?)]
         } else if whole.has(Word::Or) {
@@ -73,6 +74,7 @@ impl PaymentTerms {
     pub fn due_day(&self, invoiced: NaiveDate) -> Option<NaiveDate> {
         self.parts.iter().try_fold(invoiced, |latest, (_, due)| {
             let day = match *due {
+                // A bare means of payment, or an advance, leaves no period after the invoice.
                 Due::Unstated if self.parts.len() == 1 => invoiced,
                 Due::Scheduled(trigger, _) if trigger.is_advance() => invoiced,
                 Due::Scheduled(PaymentTrigger::Net, days) => invoiced.checked_add_days(Days::new(days.into()))?,

@@ -1,4 +1,6 @@
 //! Validates and words a schedule of instalments.
+//!
+//! An instalment is a share of the price in basis points, the event that makes it due, and the days of its period.
 
 use crate::orders::types::{Instalment, PaymentTrigger};
 use base::i18n::{Language, translate};

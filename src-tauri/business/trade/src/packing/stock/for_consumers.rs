@@ -14,7 +14,8 @@ use systems::shared::goods::Unit;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 
-/// Moves the quantity that EPCIS events report as shipped to the end of the picking order. `unit` is the product's.
+/// Moves the quantity that EPCIS events (another system's reports of goods movements) give as shipped to the end of the
+/// picking order: the books still hold it, but it has probably left. `unit` is the product's.
 fn put_last(lots: &mut VecDeque<StockLot>, shipped: &ShippedByEvents, unit: Unit) {
     let mut open = shipped.at_least.millionths_in(unit);
     let mut last = Vec::new();

@@ -54,6 +54,7 @@ impl Stock {
                 continue;
             }
             let lots = self.free.entry(product.clone()).or_default();
+            // Items that a voided packing gave back are in the picking order already.
             let freed = BTreeSet::from_iter(lots.iter().map(|known| known.lot.clone()));
             let is_named = |item: &Subject| need.named.contains(number_of(item).as_str());
             for FreeItem { item, lot, made } in items::free(pending, product, time, need.millionths, is_named)? {

@@ -12,6 +12,7 @@ use workspace::signing::late_entry::{self, LaterCount};
 #[derive(Clone)]
 pub(super) struct RecalledLot {
     pub(super) held: StockLot,
+    /// The recall came well after the packing's date, or [`Stock::admit_recalled`] has lifted the block.
     pub(super) may_be_named: bool,
     /// A stock count after the packing's date that found this lot short.
     pub(super) short_count: Option<LaterCount>,

@@ -1,5 +1,7 @@
 //! Says which of an order's goods each shipment carries: those packed in it, or else those that a supplier's file or
 //! our receipt names.
+//!
+//! Documents need this to value a shipment that has no invoice: by its share of each order's lines.
 
 use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use crate::purchases::expected::{arrived_goods, goods_of};
@@ -34,10 +36,12 @@ impl Carried {
                 .collect(),
             ..Self::default()
         };
+        // The order lists its shipments oldest first.
         let mut is_earlier = true;
         for part in shipped.shipments {
             let packed = carried.rest.iter().map(|(product, _)| product).zip(&part.quantities);
             let mut goods = sum_by_product(packed.filter(|(_, quantity)| quantity.value > 0));
+            // We have no packing for this shipment of a purchase, so use what its supplier or our receipt states.
             if goods.is_empty() && order.buyer == PartyRef::Party(workspace.party()) {
                 let mut sent = if_on_this_device(goods_of(workspace, &part.shipment))?.unwrap_or_default();
                 sent.retain(|line| line.order == subject);
@@ -80,6 +84,7 @@ impl Carried {
                 carried.own = sum_by_product(own.map(|line| (&line.product, &line.sent)));
             }
         }
+        // Only if no order's share is known at all is it guessed below.
         if all.iter().any(|carried| !carried.own.is_empty()) {
             return Ok(all);
         }

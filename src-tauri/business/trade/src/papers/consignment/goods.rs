@@ -92,7 +92,8 @@ pub(super) fn priced(
             ..line(pending, &priced.product, &priced.quantity, issued)?
         });
     }
-    // Freight that stands alone includes any insurance.
+    // Documents print one sum for freight, which is read as including insurance. So freight stays a fee of its own if
+    // insurance is charged apart, or if it has a text to print.
     let is_insured_apart = calculation.fees.iter().any(|fee| fee.kind == FeeKind::Insurance);
     let (freight, fees): (Vec<_>, Vec<_>) = (calculation.fees.iter().cloned())
         .partition(|fee| fee.kind == FeeKind::Freight && fee.text.is_none() && !is_insured_apart);

@@ -1,4 +1,7 @@
 //! Builds the consignment of an invoice or a credit note.
+//!
+//! A consignment is the data that a document prints: firms, goods, amounts and transport. An invoice either states its
+//! lines (`billed`) or only an amount.
 
 use super::order::{OrderHistory, of_order, terms_of_all};
 use super::{goods, shipment, subject_number};
@@ -62,7 +65,9 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
         _ => named.retain(|shipment| tracked.iter().any(|known| known.as_str() == *shipment)),
     }
     shipment::add_shipments(pending, &mut consignment, &named, issued)?;
+    // A cancelled invoice need not match what is packed.
     consignment.differs_from_invoices &= !sheet.cancelled;
+    // Without a balance, the invoice's private amount has not reached this device.
     consignment.lacks_fields |= sheet.balance.is_none();
     consignment.is_void = sheet.void;
     consignment.supply = printed_supply(pending, sheet)?;
@@ -75,6 +80,7 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     if let Some(charges) = &mut consignment.charges
         && sheet.cancelled
     {
+        // Nothing is payable: a void cancels the whole total, and otherwise the credit notes have.
         let cancelled = if consignment.is_void {
             charges.total
         } else {
@@ -85,6 +91,7 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     }
     let shown = [[AMOUNT_FIELD, BILLED_FIELD], PRINTED_NOTE_FIELDS].concat();
     consignment.sources.push((record, shown));
+    // A financed invoice is payable to the lender until it is settled.
     let lender = sheet.lender.as_deref().and_then(parse_party);
     if let Some(lender) = lender
         && sheet.standing != InvoiceStatus::Settled
@@ -265,6 +272,7 @@ fn of_amount(
     issued: Time,
 ) -> Result<Consignment> {
     let mut consignment = of_order(pending, order, Some(issued))?;
+    // The order's payment schedule and note are not printed on its invoice.
     consignment.schedule.clear();
     for (_, fields) in &mut consignment.sources {
         fields.retain(|field| !PRINTED_NOTE_FIELDS.contains(field));
@@ -274,11 +282,13 @@ fn of_amount(
         (Some(charges), Some(amount)) if charges.currency == amount.currency => {
             let deductions = contract_deductions(pending.workspace, &order.view, charges.total, issued)?;
             let sum: i64 = deductions.iter().map(|(_, amount)| amount).sum();
+            // The deductions are shown only if they explain the invoiced amount exactly.
             if charges.total - sum == amount.amount {
                 charges.deductions = deductions;
             }
             charges.payable = amount.amount;
         }
+        // The order's prices are unknown or in another currency, or the amount is unknown: lines get no amounts.
         (charges, amount) => {
             *charges = amount.map(lump_sum);
             consignment.lines.iter_mut().for_each(|line| line.amount = None);
@@ -333,6 +343,7 @@ fn contract_deductions(
         met.is_some_and(|record| record.stored.time > issued)
     };
     let met = view.clauses.into_iter().enumerate().filter(|(index, clause)| {
+        // A clause that falls due at a time is a deposit, and any other a penalty. `met` is the share that was paid.
         let is_deposit = matches!(clause.clause.when, Condition::Due { .. });
         let is_buyers = clause.clause.debtor() == Side::Buyer;
         let counts = if is_deposit {

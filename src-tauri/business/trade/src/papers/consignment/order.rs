@@ -1,4 +1,7 @@
 //! Builds the consignment of a quotation or order, as it is now or as it was at one of its records.
+//!
+//! A consignment is the data that a trade document prints: firms, goods, terms and amounts. A document for several
+//! orders prints a term once if they agree, and otherwise with the number of each order.
 
 use super::goods;
 use crate::orders::letterhead::letterhead;
@@ -129,8 +132,10 @@ impl OrderHistory {
             return Ok(None);
         };
         let (_, terms) = prices_and_terms(pending.workspace, &last.stored.record.id(), self.view.lines.len())?;
-        // An import states the whole day of the order. A change inherits that day, but has its own date.
+        // `terms.ordered` is when the terms were first signed, which may be before this record.
         let is_changed = matches!(last.payload, Payload::ChangeAnswered(_));
+        // An import states only the order's day, stored as that day's end. A change inherits such a time, but has its
+        // own date, so there it is ignored.
         let first_signed = terms
             .ordered
             .filter(|time| !is_changed || days::end_of(days::day_of(*time)) != Ok(*time));
@@ -175,6 +180,7 @@ fn terms_of(pending: &PendingView<'_>, sheet: &OrderSheet, issued: Option<Time>)
         notify: sheet.terms.notify.clone(),
         consigned_to: sheet.terms.consignee.clone(),
         letter_of_credit: sheet.terms.letter_of_credit.clone(),
+        // The order has prices, but this device cannot read them.
         lacks_fields: view.prices.is_some() && sheet.total.is_none(),
         orders: vec![view.number.clone()],
         references: Vec::from_iter(sheet.terms.reference.clone()),

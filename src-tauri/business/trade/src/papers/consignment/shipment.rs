@@ -1,4 +1,6 @@
 //! Builds the consignment of a shipment: what is packed, at the prices of its invoices or else of its orders.
+//!
+//! A consignment is the data that a document prints: firms, goods, amounts and transport.
 
 use super::goods;
 use super::order::{OrderHistory, listed, terms_of_all};
@@ -52,9 +54,11 @@ pub fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Consignm
     let billed: Vec<&Billed> = invoices.iter().filter_map(|invoice| invoice.billed.as_ref()).collect();
     add_credit_terms(&mut consignment, &billed);
     consignment.is_void = view.stage == Stage::Cancelled;
+    // Without a balance, an invoice's private amount has not reached this device.
     consignment.lacks_fields |= invoices.iter().any(|invoice| invoice.balance.is_none());
     let packed = consignment.quantities();
     let mut found = values::by_invoices(&invoices, shipment, &packed)?;
+    // No invoices bill exactly what is packed. If some state lines, that is a discrepancy to warn of.
     if found.is_none() {
         consignment.differs_from_invoices = !billed.is_empty();
         let views = Vec::from_iter(orders.iter().map(|order| &order.view));
@@ -111,6 +115,7 @@ fn parties_and_terms(
     Ok(consignment)
 }
 
+/// Names the consignee separately only if it is another firm than the buyer. `sides` are the seller and the buyer.
 fn add_consignee(
     workspace: &Workspace,
     trade: &mut Consignment,
@@ -140,6 +145,7 @@ pub(super) fn add_shipments(
         };
         let mut packing = packing_list(workspace, &shipment)?;
         let invoices = invoices_of(pending, &shipment)?;
+        // Goods are packed and invoices state lines, but together they do not bill exactly those goods.
         trade.differs_from_invoices |= !packing.lines.is_empty()
             && invoices.iter().any(|invoice| invoice.billed.is_some())
             && values::by_invoices(&invoices, &shipment, &packed_quantities(&packing))?.is_none();
@@ -157,6 +163,7 @@ pub(super) fn add_shipments(
     Ok(())
 }
 
+/// A sum is unknown as soon as one of its parts is.
 fn add_measures(sum: &mut Measures, more: Measures) {
     let add = |sum: Option<i64>, more: Option<i64>| sum?.checked_add(more?);
     *sum = Measures {

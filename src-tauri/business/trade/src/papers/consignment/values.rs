@@ -124,7 +124,8 @@ fn part_in(whole: &Calculation, carried: &Carried) -> Result<Calculation> {
     part_for(whole, &carried.own, &earlier)
 }
 
-/// `None` unless we read the prices of all orders, and they have one currency. Goods that nobody ordered have no value.
+/// The values at the orders' prices. `None` unless we read the prices of all orders, and they have one currency. Goods
+/// that nobody ordered have no value.
 pub(super) fn by_orders(
     workspace: &Workspace,
     orders: &[&OrderView],
@@ -140,6 +141,8 @@ pub(super) fn by_orders(
     }
     let lines = parts.iter().flat_map(|whole| &whole.lines);
     let ordered = sum_by_product(lines.map(|line| (&line.product, &line.quantity)));
+    // Unless the shipment carries exactly what was ordered, each order is cut down to its share. The only shipment of a
+    // single order needs no dividing.
     if !are_same_goods(&ordered, goods) {
         parts = match (orders, parts.as_slice()) {
             ([order], [whole]) if order.shipments.len() == 1 => vec![part_for(whole, goods, &[])?],

@@ -1,4 +1,7 @@
 //! What corrections and erasures mean for issued documents.
+//!
+//! An issued document may have been sent, so it is never voided. A correction of the data behind it only makes it
+//! outdated or cancelled, and the review says so. Erasing a partner erases the personal data in stored documents.
 
 use super::{documents_of, store};
 use crate::billing::query::invoices_of_shipment;
@@ -34,6 +37,7 @@ impl CorrectionHooks for IssuedPapers {
         let subjects = affected_subjects(correction)?;
         let mut changed = stale_documents(correction.after(), &subjects)?;
         if !changed.is_empty() {
+            // What was stale in the same way before is not this correction's doing.
             let before = stale_documents(correction.before(), &subjects)?;
             changed.retain(|stale| !before.contains(stale));
         }
@@ -80,6 +84,7 @@ pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
     let mut subjects = BTreeSet::new();
     let workspace = correction.after();
     for step in &correction.added {
+        // Documents print a lot's origin, so correcting that touches every shipment of the lot.
         if let Payload::GoodsCorrected(body) = &step.payload
             && body.origin.is_some()
         {

@@ -1,5 +1,7 @@
 //! Says what differs between two states of a document. It compares them as printed, so data that the document does not
 //! show never outdates it, and whatever a layout adds is compared too.
+//!
+//! Each printed value is a fact: a label with its text. Facts are matched by label, giving `Net weight: 80 kg → 96 kg`.
 
 use crate::papers::render::TradeDocument;
 use crate::wording::{Languages, in_each_language};
@@ -26,6 +28,7 @@ fn add_table(facts: &mut Vec<(String, String)>, table: &Section, language: Langu
     let article = translate(language, "paper.article", &[]);
     let article = heads.iter().position(|head| *head == article).unwrap_or_default();
     for (index, row) in table.rows.iter().enumerate() {
+        // The last `sums` rows are totals, which have no article number.
         let is_total = index + table.sums >= table.rows.len();
         let naming = if is_total { 0 } else { article };
         let name = row.get(naming).map(|cell| text_of(&cell.lines)).unwrap_or_default();
@@ -48,6 +51,7 @@ fn facts_of(sheet: &Sheet, language: Language) -> Vec<(FactKey, String)> {
             continue;
         }
         facts.extend(section.rows.iter().flatten().map(|cell| match cell.lines.as_slice() {
+            // A box begins with its label in muted type. Text without one counts as heading.
             [(Style::Muted, label), value @ ..] => (label.clone(), text_of(value)),
             lines => (translate(language, "papers.differs.heading", &[]), text_of(lines)),
         }));

@@ -1,4 +1,7 @@
 //! Reads a document's revisions beside its present data, and compares the two.
+//!
+//! Issuing a document stores what it says as a numbered revision. If the records later give something else, the
+//! document is outdated and a new revision is due.
 
 use super::store::{self, Stored};
 use super::{differences, form};
@@ -42,6 +45,7 @@ pub(super) fn revisions_of(all: Vec<Stored>, choice: &PaperChoice) -> Vec<Revisi
     let mut revisions = Vec::<Revision>::new();
     for stored in all.into_iter().filter(|stored| stored.paper == choice.paper) {
         let head = stored.head.as_ref();
+        // The head holds the document's number, which tells an invoice's credit notes apart.
         let is_other = head
             .zip(choice.number.as_ref())
             .is_some_and(|(head, number)| head.number != *number);
@@ -86,6 +90,7 @@ impl Document {
         match &mut present {
             Ok(content) => form::reduce(content),
             Err(error) => {
+                // An issued document stays readable when its trade is cancelled or its data is missing on this device.
                 let is_gone = error.code == ErrorCode::PaperTooEarly || error.code == ErrorCode::DetailsNotHere;
                 if !is_gone || revisions.is_empty() {
                     return Err(error.clone());
@@ -192,6 +197,8 @@ impl Document {
             return Ok(None);
         };
         let number = &then.account.number;
+        // If the present data names another account, the printed one may still be valid. Only the seller can tell, by
+        // whether it is still among its own.
         let is_withdrawn = match &present.consignment.bank {
             Some(now) if now.account.number == *number => now.standing == BankStanding::Withdrawn,
             _ if !is_ours(workspace, &issued.consignment) => false,

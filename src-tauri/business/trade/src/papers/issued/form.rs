@@ -123,6 +123,7 @@ pub(super) fn reduce(content: &mut Content) {
     }
 }
 
+/// Splits a document into its two stored fields. If we are the seller (`is_ours`), our letterhead stays in the body.
 pub(super) fn write(mut content: Content, is_ours: bool) -> Result<(Body, Persons)> {
     let persons = Persons::take_from(&mut content.consignment, is_ours);
     let trade = &content.consignment;

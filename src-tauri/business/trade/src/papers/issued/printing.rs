@@ -1,4 +1,6 @@
 //! Chooses what a request to print gets, and issues it if it is new.
+//!
+//! To issue a document is to store what it says as a numbered revision, so that every reprint says the same.
 
 use super::document::{Document, Revision, next_number};
 use super::form;
@@ -120,6 +122,7 @@ fn to_issue(builder: &Builder<'_>, document: &Document, wanted: Wanted<'_>) -> R
                 .filter(is_translated)
                 .or_else(|| Some(present.clone())))
         }
+        // The revision in force is readable here and up to date, so another would only repeat it.
         (Wanted::Next, Some(issued))
             if issued.stored.content().is_some() && document.reason_to_revise(builder)?.is_none() =>
         {
@@ -156,7 +159,8 @@ fn add_revision(builder: &Builder<'_>, document: &mut Document, content: Content
     Ok(())
 }
 
-/// Stores the unsigned revisions of one kind of annotation, and warns of new ones that other devices will not have.
+/// Stores the unsigned revisions without prices (`is_logistics`) or those with them, and warns of new ones that other
+/// devices will not have. Each document comes with whether this request added a revision.
 fn save(workspace: &Workspace, documents: &[(Document, bool)], is_logistics: bool) -> Vec<PaperWarning> {
     let mut unsigned = Vec::new();
     let mut new = Vec::new();
@@ -225,6 +229,7 @@ impl Printing {
         if superseded_by.is_none() {
             self.warnings.extend(document.reason_to_revise(builder)?);
         }
+        // This device lacks some of the present data, so it cannot tell whether the revision is outdated.
         if document.issuable().is_none() && !document.is_cancelled() {
             self.warnings.push(document.warning(Code::NotCompared, ""));
         }

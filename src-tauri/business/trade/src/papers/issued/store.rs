@@ -1,4 +1,6 @@
 //! Keeps the revisions of documents as annotations, or on this device while it cannot sign one.
+//! A *revision* is a document, such as an invoice's PDF, as it was issued. It has three private fields: the head
+//! numbers it, the body holds its content, and the persons are kept apart so that they can be erased by themselves.
 
 use super::form::{self, Body, Persons};
 use crate::papers::build::Content;
@@ -135,6 +137,7 @@ pub(super) fn read(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<Sto
         let Some(paper) = paper_of(record) else { continue };
         let mut fields = readable_fields(workspace, &record.id())?;
         let mut field = |name: &str| fields.remove(name).unwrap_or_default();
+        // A revision whose persons were erased is still printed, without them.
         let erased = workspace
             .private
             .is_erased(&record.id(), PERSONS_FIELD)?
@@ -150,6 +153,8 @@ pub(super) fn read(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<Sto
     found.extend(unsigned(workspace, about)?);
     if !found.is_empty() {
         let created = creation(pending, about)?;
+        // Drops the documents of an earlier subject with this number. Without its head, a revision cannot be told
+        // apart.
         found.retain(|stored| stored.head.as_ref().is_none_or(|head| head.of == created));
     }
     Ok(found)

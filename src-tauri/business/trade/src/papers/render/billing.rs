@@ -1,4 +1,5 @@
 //! Lays out the documents that state prices: quotation, pro forma invoice, order confirmation, invoice and credit note.
+//! A *fact* is a labelled box, and `add_boxes(4, …)` sets them four to a row. Strings such as `"due"` name messages.
 
 use super::TradeKind;
 use super::boxes::Form;
@@ -70,6 +71,7 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
     let is_cancelled = form.trade.is_cancelled;
     let notes = form.trade.credit_notes.join(", ");
     let notice = |code| form.words.join("\n", |f| f.translate(code, &[("notes", &notes)]));
+    // An invoice that credit notes take back in full says so as a heading; a partial credit gets only a notice.
     if is_cancelled && !form.trade.is_void {
         let notice = Cell::new(Style::Heading, notice("cancelled-by"));
         form.sheet.add_text(notice.aligned(Align::Centre));
@@ -110,6 +112,7 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
     );
     form.add_prices(true, "to-pay");
     add_supply(form);
+    // The shipment's packages and weights would be wrong on an invoice for only a part of it.
     if form.trade.is_whole_shipment() {
         form.add_boxes(4, form.package_facts());
     }

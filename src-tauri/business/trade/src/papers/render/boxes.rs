@@ -1,4 +1,6 @@
 //! The parts that all trade documents share: letterhead, title, and the boxes for parties, transport and signature.
+//! A *fact* is a box with a label and a value, which is left out if empty; `code` names the label's message. The
+//! *issuer* is the seller, or the buyer of a purchase order. What any other firm prints is a *copy*.
 
 use super::consignment::{CARTON, Consignment, Transport};
 use super::table::text;
@@ -68,6 +70,7 @@ impl<'a> Form<'a> {
             .later_revision()
             .filter(|_| is_original)
             .map(|number| worded("revision", number));
+        // Only the weightiest status is shown: void, then superseded, then draft.
         let status = match &marks.superseded_by {
             _ if trade.is_void => Some(words.label("void")),
             Some(number) if is_original => Some(worded("superseded", number)),
@@ -305,6 +308,7 @@ impl<'a> Form<'a> {
             Mode::Rail | Mode::Truck | Mode::Air => ["departure-place", "arrival-place", "conveyance", "waybill"],
         };
         let mode = words.join(" / ", |f| f.enum_name("mode", transport.mode));
+        // The ends of the route are named only where they are not the ports of the main carriage.
         let beyond = |place, end| if place == end { String::new() } else { words.port(place) };
         vec![
             self.fact("receipt-place", beyond(&transport.from, &transport.loading)),

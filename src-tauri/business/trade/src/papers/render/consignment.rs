@@ -263,6 +263,7 @@ impl Consignment {
         self.is_cancelled = present.is_cancelled;
         self.is_incomplete = present.is_incomplete;
         self.differs_from_invoices = present.differs_from_invoices;
+        // A reprint of a cancelled invoice must not ask for the amount that was payable when it was issued.
         if present.is_cancelled
             && let (Some(charges), Some(now)) = (&mut self.charges, &present.charges)
         {

@@ -43,6 +43,7 @@ pub(super) fn sales_contract(form: &mut Form<'_>, terms: Option<&ContractTerms>)
         ];
         form.add_boxes(3, facts);
     }
+    // A firm prints only its own stamp and signature. A third firm's copy has no signature boxes.
     let of_buyer = match &form.document.printer {
         Printer::Other(_) => return,
         Printer::Buyer(stationery) => Some(stationery),
@@ -122,6 +123,7 @@ fn clauses_table(form: &Form<'_>, terms: Option<&ContractTerms>) -> Section {
         None => own.map(|line| vec![text(line).spanning(count)]).collect(),
     };
     if terms.is_none() && clauses.is_empty() {
+        // Only under CIF and CIP does the seller owe an insurance.
         let insurance = match form.trade.delivery.as_ref().map(|delivery| delivery.incoterm) {
             Some(Incoterm::CIF | Incoterm::CIP) => "standard-terms.insured",
             _ => "standard-terms.uninsured",

@@ -86,6 +86,7 @@ fn chinese_amount(whole: u64, part: u64, digits: usize) -> String {
         (0, 1..) => String::new(),
         _ => format!("{}元", chinese(whole)),
     };
+    // One 零 stands for any run of zeros before a digit, and 整 closes an amount that ends in 元 or 角.
     let mut after_zero = whole.is_multiple_of(10);
     for (place, unit) in (0..digits as u32).rev().zip(['角', '分', '厘', '毫']) {
         let digit = part / 10_u64.pow(place) % 10;

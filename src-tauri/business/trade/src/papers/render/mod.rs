@@ -159,7 +159,8 @@ impl TradeDocument {
 
     /// The PDF, made at `time`, with `evidence` embedded if given.
     pub fn to_pdf(&self, languages: Languages, time: Time, evidence: Option<&[u8]>) -> Result<Vec<u8>> {
-        // A bank compares names letter by letter, so a transliteration will not do.
+        // A bank compares names letter by letter, so a transliteration will not do. A superseded revision is printed
+        // all the same, as its names cannot be corrected.
         if let Some(name) = self
             .consignment
             .unprintable_partner()

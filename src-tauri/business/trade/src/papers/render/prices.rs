@@ -151,6 +151,7 @@ impl<'a> Form<'a> {
         self.add_price_columns(&mut table, charges);
         let amount = |amount: Option<i64>| amount.map(|amount| words.amount(amount, currency)).unwrap_or_default();
         let mut rows = self.extra_rows(charges);
+        // With rows such as discount, fees or VAT, the table first sums the goods, and the total follows those rows.
         let has_extras = !rows.is_empty() || trade.lines.is_empty();
         let first_total = if has_extras {
             trade.goods_total()
@@ -164,6 +165,7 @@ impl<'a> Form<'a> {
             amount(first_total),
         );
         let is_credit = matches!(self.document.kind, TradeKind::CreditNote);
+        // A total names its Incoterm, which says what the price includes. A credit note is no price of a delivery.
         let terms = if is_credit { String::new() } else { self.incoterm() };
         let total = format!("{} {terms}", words.label("total"));
         let total = total.trim_end().to_owned();
@@ -176,6 +178,7 @@ impl<'a> Form<'a> {
             words.label("goods-value")
         };
         let mut section = table.finish(label);
+        // Without goods, as in a credit note of a plain amount, two columns are enough.
         if trade.lines.is_empty() {
             let head = vec![strong(text(words.stacked("description"))), strong(text(currency))];
             section = Section::ruled(vec![WIDE, NUMBER], head, Vec::new());
@@ -208,6 +211,7 @@ impl<'a> Form<'a> {
         if free == 0 || !is_invoice {
             return Cell::default();
         }
+        // The customs value is without VAT and its rounding, and with the free goods.
         let tax: i64 = charges
             .added_taxes
             .iter()
@@ -261,6 +265,7 @@ impl<'a> Form<'a> {
             "" => words.label("adjustment"),
             reason => reason.to_owned(),
         };
+        // The adjustment is shown in full, and the earlier reductions that lower it in a row of their own.
         let granted = charges.adjustment + charges.deducted;
         if granted != 0 {
             rows.push(TotalRow::plain(adjustment, granted));
@@ -286,6 +291,7 @@ impl<'a> Form<'a> {
         let mut rows: Vec<_> = deductions
             .map(|(name, amount)| TotalRow::plain(one_line(name), -amount))
             .collect();
+        // Any difference that the named deductions leave gets a row, so that the column adds up.
         let rest = charges.payable - charges.total - rows.iter().map(|row| row.amount).sum::<i64>();
         if rest != 0 {
             rows.push(TotalRow::plain(

@@ -1,4 +1,5 @@
 //! Words quantities in the unit in which they were sold.
+//! Stock is counted in pieces, say, but may be sold in cartons of 12: then 24 pieces are printed as 2 cartons.
 
 use super::consignment::TradeLine;
 use crate::pricing::SellingUnit;

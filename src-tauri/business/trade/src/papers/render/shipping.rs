@@ -1,4 +1,5 @@
 //! Lays out the documents for the carrier and the receiver, which show no prices: packing list and shipping instruction.
+//! A *range* is a run of cartons with equal contents, such as numbers 1–20; a mixed range holds several products.
 
 use super::boxes::Form;
 use super::consignment::{CARTON, TradeLine};
@@ -110,6 +111,7 @@ impl PackedRow<'_> {
 
 fn centimetres(words: Languages, size: Dimensions) -> String {
     let sides = [size.length_mm, size.width_mm, size.height_mm];
+    // `quantity` takes millionths, and a millimetre is 100 000 millionths of a centimetre.
     let sides = sides.map(|mm| words.quantity(i64::from(mm) * 100_000));
     let sides = sides.into_iter().flat_map(|cell| cell.lines).map(|(_, side)| side);
     format!("{}\u{a0}cm", sides.collect::<Vec<_>>().join("×"))
@@ -218,6 +220,7 @@ fn add_pallets(form: &mut Form<'_>) {
 fn add_containers(form: &mut Form<'_>) {
     let words = form.words;
     let packing = &form.trade.packing;
+    // A space keeps the column, which would be dropped if empty, so that it can be filled in by hand.
     let or_blank = |value: &Option<String>| text(value.as_deref().unwrap_or(" "));
     let mut table = Table::new(words, &packing.containers);
     table.add_positions();

@@ -98,6 +98,7 @@ impl<'a, T> Table<'a, T> {
     /// Adds a mass with the same decimals in all rows.
     pub fn add_mass(&mut self, code: &str, grams: impl Fn(&T) -> Option<i64>, total: Option<i64>) {
         let languages = self.languages;
+        // Two decimals of a kilogram show tens of grams; one row with single grams gives all rows a third.
         let is_fine = self.items.iter().filter_map(&grams).any(|grams| grams % 10 != 0);
         let cell = |item: &T| languages.mass(grams(item), is_fine);
         self.add(NUMBER, [code, "kg"], cell, languages.mass(total, is_fine));
