@@ -44,6 +44,7 @@ impl<'a> Move<'a> {
         both.is_some_and(|(named, other)| is_same_conveyance(named, other))
     }
 
+    /// Whether the user passes on a carrier's report, which is accepted even out of sequence.
     fn is_reported(&self) -> bool {
         self.given.reported == Some(true)
     }
@@ -54,7 +55,9 @@ impl<'a> Move<'a> {
         let missed = cargo.rolled.as_ref().and_then(|rolled| rolled.from.as_ref());
         match (&cargo.conveyance, &self.given.conveyance) {
             (Some(own), Some(_)) => self.names_conveyance(Some(own)),
+            // Its next vessel is known and the action names none: a departure can only be on that vessel.
             (Some(_), None) => self.kind == Departed,
+            // Its next vessel is unknown, so any but the missed one will do.
             (None, Some(_)) => !self.names_conveyance(missed.or(self.shipment.conveyance())),
             (None, None) => false,
         }
@@ -77,6 +80,7 @@ impl<'a> Move<'a> {
         addressed.order_by_key(|cargo| cargo.status);
         let code = match addressed.first() {
             None => ErrorCode::BulkCargoRolled,
+            // After `Delivered` come the statuses of cargo that is gone, such as returned and lost.
             Some(last) if last.status > CargoStatus::Delivered => ErrorCode::BulkCargoGone,
             Some(_) => return Ok(addressed),
         };
@@ -113,9 +117,11 @@ impl<'a> Move<'a> {
         let is_history = cargo.at.as_ref().is_some_and(|at| at.time >= report.time());
         match (self.kind, cargo.status) {
             (_, status) if status >= CargoStatus::Arrived && is_history => return Ok(()),
+            // It departs from where it is, or its arrival in the port of transshipment is entered afterwards.
             (Departed, _) | (_, CargoStatus::AtTransshipment) if is_there => {}
             (Departed, CargoStatus::InTransit) => return Err(ErrorCode::BulkUnderWay.into()),
             (Departed, _) => return Err(ErrorCode::BulkElsewhere.with("place", &place.name)),
+            // It has left the port and is on its way to the destination.
             (_, CargoStatus::PickedUp) if !cargo.is_at_end => {}
             // Carriers often report only one container of a shipment.
             (_, status) if has_any_left && (CargoStatus::Booked..=CargoStatus::InTransit).contains(&status) => {}
@@ -138,6 +144,7 @@ impl<'a> Move<'a> {
     ) -> Result<Vec<&'a ContainerProgress>> {
         let mut moved = addressed.to_vec();
         moved.retain(|cargo| !is_recorded(cargo, self.kind, place));
+        // The ledger awaits this movement and nothing was rolled, so it is signed even if the log has it already.
         let is_undisputed = self.continues_ledger(place)
             && !self.is_signed(report)
             && self.shipment.containers.iter().all(|cargo| cargo.rolled.is_none());
@@ -203,6 +210,7 @@ pub(super) fn move_cargo(
     let addressed = movement.addressed()?;
     let last = addressed[0];
     let place = movement.place(last);
+    // Cargo at its destination departs again only from a place that the user names.
     if kind == Departed && given.place.is_none() && last.is_at_end && journey.is_destination(Some(&place)) {
         return Err(ErrorCode::BulkAtDestination.into());
     }

@@ -49,6 +49,7 @@ pub(crate) fn draft(
         .filter(|shipment| !is_under_way(shipment) || !is_same_place(shipment.present_place(), shipment.place()));
     let conveyance = open.first().and_then(Shipment::conveyance);
     let is_shared = open.iter().all(|shipment| shipment.conveyance() == conveyance);
+    // The vessels of containers that have missed their own, which an action can address separately.
     let rolled_onto = BTreeSet::from_iter(
         open.iter()
             .flat_map(rolled_apart)

@@ -1,4 +1,6 @@
-//! Applies one action to many shipments: previewed and confirmed once, signed as ordinary records of each shipment.
+//! Applies one action to many shipments: previewed and confirmed once, signed as ordinary records of each shipment. A
+//! shipment that does not allow the action is *passed over* with a reason, and the others go ahead. A *fingerprint* of
+//! the records ties the signing to the preview, so that nothing is signed that the user has not seen.
 
 pub mod calls;
 mod cargo_moves;
@@ -146,6 +148,7 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
         BulkAction::Deliver { at, skip_held } => movements::deliver(pending, shipment, at, *skip_held == Some(true))?,
         BulkAction::Delay(delay) => rolled_etas::delay(workspace, shipment, delay)?,
         BulkAction::EndDelay { note } => movements::end_delay(shipment, note),
+        // The latest movement is either only in the log, or else on the ledger.
         BulkAction::Undo { note } => match reports::undo(workspace, shipment)? {
             Some(step) => step,
             None => movements::undo(workspace, shipment, note)?,
@@ -176,6 +179,8 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
     }
 }
 
+/// Drafts each shipment's records, signs them all, and checks them against the rules and our role. If one record fails,
+/// all of its shipment's are dropped.
 fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let subjects = distinct_shipments(&input.shipments)?;
     check_action(&input.action)?;
@@ -255,6 +260,7 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
 }
 
 impl Prepared {
+    /// The records with their sealed values in the clear, for screening.
     fn changes(&self, workspace: &Workspace) -> Result<Vec<Change>> {
         let mut changes = Vec::new();
         for (_, (record, salted)) in &self.records {
@@ -299,6 +305,7 @@ pub(crate) fn sign(
         )?)?;
     }
     let (line_indexes, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();
+    // The private values are stored first, so that no submitted record is without them.
     private::store_openings(workspace, &records, salted)?;
     let receipts = if records.is_empty() {
         Vec::new()

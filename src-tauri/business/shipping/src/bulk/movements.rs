@@ -1,4 +1,5 @@
-//! Builds the movements, delays and corrections of a bulk action.
+//! Builds the movements, delays and corrections of a bulk action. Each function returns one shipment's `Step`: the
+//! records to sign, and the changes that the preview shows.
 
 use super::route::resolve;
 use super::shipment::Shipment;
@@ -121,6 +122,7 @@ pub(super) fn record(
 fn report_delivery(workspace: &Workspace, shipment: &Shipment, at: &EventTime) -> Result<Step> {
     let journey = shipment.journey()?;
     let is_there = shipment.containers.iter().all(|cargo| cargo.is_at_end);
+    // Reports wait in the log until the shipment has cargo, so the user is told to add that.
     if shipment.view.stage == Stage::Planned && journey.log.entries.iter().any(|report| report.awaits_cargo) {
         return Err(ErrorCode::StatusNoCargo.into());
     }
@@ -139,6 +141,7 @@ fn report_delivery(workspace: &Workspace, shipment: &Shipment, at: &EventTime) -
 pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &EventTime, skip_held: bool) -> Result<Step> {
     let view = &shipment.view;
     require_deliverable(pending, &shipment.subject, at, skip_held)?;
+    // A shortage needs a person to state how many packages were delivered.
     if view.exceptions.iter().any(|open| open.code == ExceptionCode::Shortage) {
         return Err(ErrorCode::BulkShort.into());
     }
@@ -202,6 +205,7 @@ pub(super) fn end_delay(shipment: &Shipment, note: &str) -> Step {
 
 /// Corrects the latest signed movement as not having occurred. A first ETA that was entered with it goes too.
 pub(super) fn undo(workspace: &Workspace, shipment: &Shipment, note: &str) -> Result<Step> {
+    // A packing is no movement to undo. An empty step changes nothing.
     let last = shipment
         .view
         .movements

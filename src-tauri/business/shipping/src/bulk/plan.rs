@@ -1,4 +1,5 @@
-//! Builds the amendments of a bulk action: new details, another route, cancellation.
+//! Builds the amendments of a bulk action: new details, another route, cancellation. An *amendment* is a new version of
+//! a shipment's plan. `Step::show` lists a changed field in the preview.
 
 use super::shipment::Shipment;
 use super::types::{BulkEdit, BulkValue, FreightEdit, StopChange};
@@ -64,10 +65,12 @@ pub(super) fn edit(shipment: &Shipment, us: &Party, edit: &BulkEdit) -> Result<S
                 step.show(field, before, Some(BulkValue::Text(new.clone())));
             }
         }
+        // The planned departure is that of the next leg, and cannot change while the cargo is on it.
         let next = plan.legs.get_mut(shipment.legs_done);
         if let Some(leg) = next.filter(|_| shipment.view.stage != Stage::UnderWay) {
             set_time(step, "departs", &mut leg.departs, edit.departs, &leg.from);
         }
+        // A shipment that has arrived takes no new ETA.
         let eta = edit.eta.filter(|_| !shipment.is_at_destination());
         step.eta = eta;
         set_time(step, "eta", &mut plan.eta, eta, &shipment.destination);
@@ -147,6 +150,7 @@ pub(super) fn cancel(shipment: &Shipment, us: &Party, reason: Option<String>) ->
     })
 }
 
+/// Undoes a cancellation. A plan that describes its cargo counts as packed. Other shipments show no change.
 pub(super) fn restore(shipment: &Shipment, us: &Party) -> Result<Step> {
     amend(shipment, us, |amendment, step| {
         if std::mem::take(&mut amendment.lifecycle) == Lifecycle::Cancelled {

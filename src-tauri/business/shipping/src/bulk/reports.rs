@@ -1,4 +1,5 @@
-//! Puts the reports of a bulk action into a shipment's log, lets the ledger follow them, and takes them back.
+//! Puts the reports of a bulk action into a shipment's log, lets the ledger follow them, and takes them back. The *log*
+//! holds, in sealed details, the statuses of single containers, while the ledger moves only whole shipments.
 
 use super::shipment::Shipment;
 use super::types::BulkValue;
@@ -62,6 +63,7 @@ pub(super) fn take_in(workspace: &Workspace, journey: &Journey, reports: Vec<Rep
     let before = journey.clone().with_origins(workspace)?;
     let own_records = std::mem::take(&mut step.payloads);
     let mut intake = Intake::new(&setting, &mut *step, &before, false);
+    // A source may not repeat what was taken back, but a person may enter it again.
     intake.forget_taken_back();
     intake.journey.undone.clear();
     for report in reports {
@@ -77,6 +79,7 @@ pub(super) fn take_in(workspace: &Workspace, journey: &Journey, reports: Vec<Rep
         intake.log(report)?;
     }
     own_records.into_iter().try_for_each(|payload| intake.sign(payload))?;
+    // Signs the movements that the ledger lacks, and the delivery once every container is delivered.
     intake.fill_gaps()?;
     intake.deliver_if_complete()?;
     let log = intake.journey.log.stored();
@@ -118,6 +121,7 @@ pub(super) fn undo(workspace: &Workspace, shipment: &Shipment) -> Result<Option<
     let Some(latest) = later.max_by_key(|report| report.time()) else {
         return Ok(None);
     };
+    // One movement has an entry for each container, and all of them go.
     let (undone, kept): (Vec<Report>, Vec<Report>) = journey
         .log
         .entries

@@ -1,4 +1,6 @@
-//! Gives a new ETA or a delay to the containers that were rolled onto its vessel, or else to the whole shipment.
+//! Gives a new ETA or a delay to the containers that were rolled onto its vessel, or else to the whole shipment. A
+//! container is *rolled* if it has missed its vessel. Its ETA then goes into the shipment's log of reports, since the
+//! one ETA on the ledger belongs to the containers that sailed as booked.
 
 use super::reports::{log, newest_report};
 use super::shipment::Shipment;
@@ -62,6 +64,7 @@ impl<'a> Rolled<'a> {
                     continue;
                 };
                 let mut departures = cargo.legs.iter().filter_map(|leg| leg.departed.as_ref());
+                // An ETA cannot precede a departure. A day is allowed, since either may be a date without a time.
                 if departures.any(|departed| eta.plus_millis(DAY_MILLIS) < departed.time) {
                     return Err(ErrorCode::BulkEtaEarly.into());
                 }
@@ -107,6 +110,7 @@ pub(super) fn delay(workspace: &Workspace, shipment: &Shipment, delay: &BulkDela
     let Some(rolled) = Rolled::find(shipment, delay.rolled_onto.as_ref())? else {
         return movements::delay(shipment, delay);
     };
+    // The delay is raised without its days, so that the shipment's own ETA stays.
     let mut rest = delay.clone();
     let days = i64::from(rest.days.take().unwrap_or(0));
     let mut step = movements::delay(shipment, &rest)?;

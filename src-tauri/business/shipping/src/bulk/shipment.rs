@@ -1,4 +1,5 @@
-//! Loads the shipments of a bulk action and says where their cargo is, unconfirmed records included.
+//! Loads the shipments of a bulk action and says where their cargo is, unconfirmed records included. `view` tells what
+//! the ledger knows of the whole shipment; `containers` also follow the carriers' reports.
 
 use crate::containers::types::{CargoStatus, ContainerEvent, ContainerProgress};
 use crate::containers::walk;
@@ -114,6 +115,7 @@ impl Shipment {
     /// Where a container was last reported with its cargo.
     pub(super) fn place_of<'a>(&'a self, cargo: &'a ContainerProgress) -> &'a Place {
         use StatusKind::{Booked, EmptyPickedUp, EmptyReturned, Other};
+        // Holds and the like tell the place without changing the status. Forecasts and moves of the empty box do not.
         let is_later = |event: &&ContainerEvent| {
             event.place.is_some()
                 && !event.kind.is_forecast()
@@ -121,7 +123,9 @@ impl Shipment {
                 && Some(event.at.time) > cargo.at.as_ref().map(|at| at.time)
         };
         let reported = match (self.view.stage, cargo.status) {
+            // Until the first movement is signed, the ledger's place counts.
             (Stage::Planned | Stage::Packed, _) => None,
+            // The shipment has moved without a report of this container, so it is taken to be in the port of loading.
             (_, CargoStatus::Booked | CargoStatus::EmptyPickedUp) => port_of_loading(&self.view.legs),
             _ => cargo
                 .history

@@ -1,4 +1,5 @@
-//! Lists the trains and voyages: the open shipments that name the same conveyance and leave on the same day.
+//! Lists the trains and voyages: the open shipments that name the same conveyance and leave on the same day. Such a
+//! group is a *run*. A container that has missed its run is *rolled*.
 
 use super::MAX_SHIPMENTS;
 use super::types::{Train, TrainPage, TrainRun, TrainStep};
@@ -82,6 +83,7 @@ fn show_progress(pending: &PendingView<'_>, row: &mut Row) -> Result<(u32, Train
     Ok((missed, step_of(row, last)))
 }
 
+/// Sums up a run, with the ETA and the stop that most of its shipments have. `None` if it names no conveyance.
 fn train((run, rows): shipments::LoadedRun, rolled: u32, next: TrainStep) -> Option<Train> {
     let destinations = by_frequency(rows.iter().filter_map(|row| Some(&row.transport.as_ref()?.destination)));
     let etas = by_frequency(rows.iter().filter_map(|row| row.expected.as_ref()));
@@ -153,6 +155,7 @@ pub(super) fn shipments_of(workspace: &Workspace, run: &TrainRun) -> Result<Vec<
         ..RowFilter::default()
     };
     let page = shipments::matching(workspace, filter, "open", MAX_SHIPMENTS as u32)?;
+    // An action on a run must not silently leave out some of its shipments.
     if page.rows.len() < page.total as usize {
         return Err(ErrorCode::BulkSize
             .with("expected", MAX_SHIPMENTS)

@@ -13,6 +13,7 @@ pub fn as_events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<St
     let mut events = Vec::new();
     for container in &progress.containers {
         let event = |kind: StatusKind, place: &Option<Place>, at: &EventTime| StatusEvent {
+            // An event without a number is for the whole shipment, which suits a single container.
             container: container.container.clone().filter(|_| progress.containers.len() > 1),
             kind,
             place: place.clone(),
@@ -20,6 +21,7 @@ pub fn as_events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<St
             ..StatusEvent::default()
         };
         for line in &container.history {
+            // The recipient has its own packing, `Other` is only free text, and just the current ETA is passed on.
             if !matches!(line.kind, StatusKind::Packed | StatusKind::Other | StatusKind::Eta) {
                 events.push(StatusEvent {
                     conveyance: line.conveyance.clone(),

@@ -20,9 +20,12 @@ impl ContainerProgress {
     /// the last entry of `history`.
     pub(super) fn comes_back_with(&self, journey: &Journey, report: &Report) -> bool {
         match (report.kind(), self.status) {
+            // After the empty return, gate moves are not about our cargo.
             _ if self.empty_returned.is_some() => false,
+            // Without a place, the gate may be that of the destination.
             (StatusKind::GateIn, CargoStatus::AtDestination) => report.place().is_some(),
             (StatusKind::GateIn, CargoStatus::PickedUp) => !may_be_transfer(journey, report),
+            // It left and came back on one day, and the gate-in was sorted first.
             (StatusKind::GateOut, CargoStatus::Discharged | CargoStatus::Available) => {
                 journey.main_mode() == Mode::Vessel
                     && self.back_in_terminal.is_none()

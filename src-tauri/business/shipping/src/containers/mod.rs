@@ -71,6 +71,7 @@ impl ShipmentProgress {
             .as_ref()
             .is_some_and(|port| is_same_place(port, &delivery.place));
         let is_there = |cargo: &ContainerProgress| match delivery.incoterm {
+            // Under FOB the seller delivers by loading the vessel.
             Incoterm::FOB => cargo.departed.is_some() || cargo.status >= CargoStatus::OnBoard,
             // The seller has handed a container over before it can be rolled.
             incoterm if names_origin(incoterm) => true,

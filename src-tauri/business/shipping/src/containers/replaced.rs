@@ -14,6 +14,7 @@ pub struct Replacement {
     pub new: String,
 }
 
+/// `None` unless an amendment both drops a container that has statuses and adds a new number.
 pub fn find(pending: &PendingView<'_>, payload: &Payload) -> Result<Option<Replacement>> {
     let Payload::ShipmentAmended(amendment) = payload else {
         return Ok(None);

@@ -1,4 +1,8 @@
-//! Follows one container through the reports of its shipment, in the order of their times.
+//! Follows one container through the reports of its shipment, in the order of their times. Reports are incomplete, so
+//! each is first placed in a `Section` of the route (before, at or between the ports of loading and discharge, or
+//! beyond), which decides what it means. `CargoStatus` and `Section` compare in the order of a journey. A container is
+//! *rolled* if it has missed its vessel. *Haulage* is a move to or from a port, and *on-carriage* the planned route
+//! beyond the port of discharge.
 
 use super::types::{CargoStatus, ContainerEvent, ContainerLeg, ContainerProgress, Rollover};
 use crate::journey::log::{Report, is_same_conveyance};
@@ -58,6 +62,7 @@ fn event_of(journey: &Journey, report: &Report) -> ContainerEvent {
     let is_packing = report.kind() == StatusKind::Packed && !journey.log.entries.contains(report);
     let status = report.status.clone();
     ContainerEvent {
+        // An id lets the user correct the event, which the packing and other firms' reports do not allow.
         id: (!is_packing && !journey.shared.contains(report)).then(|| report.id()),
         container: report.container.clone(),
         kind: status.kind,
@@ -108,6 +113,7 @@ impl ContainerProgress {
             return false;
         };
         match report.kind() {
+            // A report without a container is about those that sailed as booked.
             Departed | Arrived | Loaded | Discharged if report.container.is_none() && self.is_apart(journey) => true,
             Departed | Arrived => self.status == CargoStatus::Rolled && report.is_on(rolled.from.as_ref()),
             _ => false,
@@ -174,6 +180,7 @@ impl<'a> Walk<'a> {
             StatusKind::CarrierHeld | StatusKind::CarrierReleased => self.journey.is_overland(),
             _ => false,
         };
+        // Under way, these reports tell where the container is without changing its status.
         if report.place().is_some()
             && (is_passing || is_hold_or_release)
             && (CargoStatus::InTransit..=CargoStatus::AtTransshipment).contains(&self.progress.status)
@@ -205,6 +212,7 @@ impl<'a> Walk<'a> {
             is_open: true,
         });
         let open_leg = progress.legs.last().filter(|leg| leg.arrived.is_none());
+        // A rollover that is reported after the container has boarded the new vessel, or arrived, undoes nothing.
         let is_aboard = knows_vessels && open_leg.is_some_and(|leg| report.is_on(leg.conveyance.as_ref()));
         if is_aboard || progress.status >= CargoStatus::Arrived {
             return;
@@ -254,15 +262,19 @@ impl<'a> Walk<'a> {
             .any(|leg| leg.departed.is_some() || leg.arrived.is_some());
         let is_near = |port| place.is_none() || (!journey.is_overland() && is_same_country(place, port));
         journey.section_of(report).unwrap_or_else(|| match report.kind() {
+            // A second loading is a transshipment.
             Loaded if place.is_none() && has_left && !journey.is_haulage(report) => Section::Between,
+            // It still stands where it was discharged.
             _ if matches!(self.progress.status, CargoStatus::Discharged | CargoStatus::Available)
                 && report.is_at(self.progress.place.as_ref()) =>
             {
                 Section::Discharge
             }
             _ if self.progress.status >= CargoStatus::Arrived => place.map_or(Section::Discharge, |_| Section::Beyond),
+            // A direct sailing has only one discharge.
             Discharged if place.is_none() && main_carriage(legs).len() == 1 => Section::Discharge,
             Available => Section::Discharge,
+            // An unknown place in a port's country is taken for a terminal of that port.
             GateOut if has_left && is_near(port_of_discharge(legs)) => Section::Discharge,
             _ if !has_left && journey.is_haulage(report) => Section::Before,
             GateIn | GateOut | Loaded | Departed if !has_left && is_near(port_of_loading(legs)) => Section::Loading,
@@ -282,11 +294,13 @@ impl<'a> Walk<'a> {
         Some(match (report.kind(), section) {
             (StatusKind::EmptyPickedUp, _) if now == CargoStatus::Booked => CargoStatus::EmptyPickedUp,
             (StatusKind::Returned, _) => CargoStatus::Returned,
+            // "Delivered" in the port means handed to the haulier, unless the route or the signed delivery ends there.
             (Delivered, Discharge) if !is_end && journey.delivery().is_none_or(|step| !step.is_told_by(report)) => {
                 CargoStatus::PickedUp
             }
             (Delivered, _) => CargoStatus::Delivered,
             (Departed, Before) if is_waiting && !journey.movements.is_empty() => CargoStatus::InTransit,
+            // The vessel arrives to load; the container has not moved.
             (Arrived, Loading) if report.mode == Some(Mode::Vessel) => return None,
             (GateIn | Arrived | Discharged, Before | Loading) if is_waiting => CargoStatus::GateIn,
             (_, Loading | Between) if is_haulage => return None,
@@ -298,6 +312,7 @@ impl<'a> Walk<'a> {
                 now
             }
             (Arrived | Discharged | Transloaded, Between) => CargoStatus::AtTransshipment,
+            // Haulage arriving in the port counts only if the route ends there and the ledger says that it has ended.
             (Arrived, Discharge) if !is_haulage || !journey.has_on_carriage() && journey.end().is_some() => {
                 CargoStatus::Arrived
             }
@@ -330,6 +345,7 @@ impl<'a> Walk<'a> {
             self.progress.discharged = None;
             self.progress.reached_end = None;
         }
+        // Only the main carriage, from port to port, makes legs and names the vessel.
         let is_carriage = (Section::Loading..=Section::Discharge).contains(&section)
             && (CargoStatus::OnBoard..=CargoStatus::Discharged).contains(&status);
         if is_carriage {
@@ -401,6 +417,7 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// The wanted report of this container that was noted last, whatever time it states.
     fn newest(&self, is_wanted: impl Fn(&Report) -> bool) -> Option<&'a Report> {
         let own = self
             .journey
@@ -445,12 +462,14 @@ impl<'a> Walk<'a> {
                 .contains(&(progress.container.clone(), rolled.at.time));
             let mut moves = progress.legs.iter().flat_map(|leg| &leg.departed);
             let has_sailed = progress.status != CargoStatus::Rolled && moves.any(|at| at.time > rolled.at.time);
+            // A rollover needs attention until somebody settles it, or the container sails or arrives.
             rolled.is_open = !is_settled && !has_sailed && progress.status < CargoStatus::Arrived;
             let is_new = |name: &String| rolled.from.as_ref().is_none_or(|from| !is_same_conveyance(from, name));
             rolled.to = rolled.to.clone().or_else(|| progress.conveyance.clone().filter(is_new));
         } else if progress.conveyance.is_none() {
             progress.conveyance = named.and_then(|report| report.conveyance.clone());
         }
+        // Without a reported departure, the loading at the origin stands in for it once that leg is over.
         let first = progress
             .legs
             .first()
@@ -515,6 +534,7 @@ impl<'a> Walk<'a> {
                 self.newest(|report| report.kind() == kind && report.is_at(Some(place)))
                     .map(|report| report.status.at.clone())
             };
+            // The planned departure does not hold for a later vessel or another port.
             let departs = next
                 .departs
                 .filter(|_| self.progress.rolled.is_none() && from == next.from);

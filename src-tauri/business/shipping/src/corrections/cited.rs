@@ -1,5 +1,6 @@
-//! Adds to a void or correction of our movement the other movements that then count for its orders and contracts.
-//! Those keep only the first report of the goods at their place, so the record must cite the reports that replace it.
+//! Adds to a void or correction of our movement the other movements that then count for its orders and contracts. Those
+//! keep only the first report of the goods at their place, so the record must cite the reports that replace it. For
+//! example, if we void our arrival in Hamburg and the carrier has reported one too, the void cites the carrier's.
 
 use super::history::{History, stop_of};
 use base::error::Result;

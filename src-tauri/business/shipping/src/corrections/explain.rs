@@ -41,6 +41,7 @@ pub(super) fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
         effects.extend(found.map(|effect| effect.with_value("number", number_of(shipment))));
     }
     let (back, taken): (Vec<Amount>, Vec<Amount>) = stock_changes(correction).partition(|(_, (amount, _))| *amount > 0);
+    // Lots that were created for the packing, and recalled goods, get a sentence of their own when they come back.
     let mut made = back.clone();
     made.retain(|(lot, _)| shipments.iter().any(|shipment| is_made_for(lot, shipment)));
     let recalled = correction.after().node.with_outbox(|tables| {
@@ -98,6 +99,7 @@ fn shipment_effects(correction: &Plan, shipment: &Subject) -> Result<Vec<Signing
         effects.extend(lost_arrival(correction, shipment)?);
     }
     let packs = |step: &Step| step.payload.kind_id() == KindId::Packed && shipment_in(step).as_ref() == Some(shipment);
+    // Serial numbers and goods receipts stay when a packing is voided, and may disagree with the new one.
     if correction.voided.iter().any(packs) {
         let serials: ShippedSerials = details::read(workspace, shipment)?.unwrap_or_default();
         if !serials.lots.is_empty() && !are_packed(workspace, shipment, &serials)? {
@@ -123,6 +125,7 @@ fn lost_arrival(correction: &Plan, shipment: &Subject) -> Result<Option<SigningE
         let place = place_of_movement(&step.payload)?;
         let is_there = |payload: &Payload| place_of_movement(payload).is_some_and(|other| is_same_place(other, place));
         let reports = Vec::from_iter(history.records.iter().filter(|(_, payload)| is_there(payload)));
+        // The remaining reports there are all other firms' and no earlier, so the order had kept none of them.
         let are_displaced = reports.iter().all(|(record, payload)| {
             *record.party() != correction.after().party() && journey_time(payload) >= journey_time(&step.payload)
         });

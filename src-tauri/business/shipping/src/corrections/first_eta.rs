@@ -1,4 +1,5 @@
-//! When a departure is taken back, also takes back the shipment's first ETA if the two were entered together.
+//! When a departure is taken back, also takes back the shipment's first ETA if the two were entered together. That ETA
+//! was part of the same mistake, and later ETAs must not be measured against it.
 
 use crate::journey::Journey;
 use base::error::Result;
@@ -20,6 +21,7 @@ pub(crate) fn withdrawal(workspace: &Workspace, journey: &Journey, signed: Time)
     let Some((eta, leg)) = journey.plan.eta.zip(journey.plan.legs.last()) else {
         return Ok(None);
     };
+    // The plan began without an ETA, and its only change since is this one.
     let is_first = journey.etas.first() == Some(&None) && journey.eta_changes == [(eta, signed)];
     if !is_first || journey.logged().any(|report| report.kind() == StatusKind::Eta) {
         return Ok(None);
@@ -42,6 +44,7 @@ pub(super) fn follow_departures(correction: &mut Plan) -> Result<()> {
     }));
     for (shipment, signed) in departures {
         let is_waiting = super::history::state_of(correction.after(), &shipment)?.stage == Stage::Packed;
+        // The stage is `Packed` again if no movement is left. Only the planner withdraws the ETA.
         if is_waiting
             && shipment.owner() == Some(correction.after().party())
             && let Some((amendment, log)) = withdrawal(

@@ -1,4 +1,5 @@
-//! Reads the records of a shipment that are still in force while a correction is being planned.
+//! Reads the records of a shipment that are still in force while a correction is being planned. A shipment's state
+//! keeps only current values, so this also finds the earlier ones that a void must restore.
 
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -106,6 +107,7 @@ impl History {
         later
     }
 
+    /// Who had custody before a record: the planner, until a handover or a statement of custody passes it on.
     fn holder_before(&self, id: &Hash) -> Option<PartyRef> {
         let earlier = self.records.iter().take_while(|(record, _)| record.id() != *id);
         earlier.fold(None, |holder, (record, payload)| match payload {
@@ -143,6 +145,7 @@ impl History {
                     restored.packages = Some(offer.packages);
                 }
             }
+            // Only an exception that has moved the ETA needs the earlier one back.
             Payload::ExceptionRaised(raised) => restored.time = raised.expected.and(self.eta_before(&id)),
             Payload::ExceptionResolved(resolved) => {
                 restored.party = self

@@ -23,6 +23,7 @@ pub struct ShipmentCorrections;
 
 impl SigningHooks for ShipmentCorrections {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        // A void in the plan shows a correction, whose movements may belong in the middle of the journey.
         if workspace.node.planned().records().iter().any(is_void) {
             reenter::fit_into_journey(workspace, payload)?;
         }

@@ -1,4 +1,6 @@
-//! Enters again the part of a journey that was voided only because it stood in the way.
+//! Enters again the part of a journey that was voided only because it stood in the way. For example, a wrong packing
+//! can be voided only after its delivery, which is then signed again with the right number of packages. A *count* is
+//! the receiver's count of packages, and a *recount* its correction.
 
 use super::history::{History, corrected_shipments, journey_time, shipment_in, state_of, stop_of};
 use super::take_back::require_unused;
@@ -37,6 +39,7 @@ pub(super) fn fit_into_journey(workspace: &Workspace, payload: &mut Payload) -> 
         .into_iter()
         .rev()
         .find_map(|(_, payload)| stop_of(payload));
+    // `from` is set for a departure, which must leave from the last stop. An arrival must follow a departure.
     let is_next = match (from, history.state.stage) {
         (Some(from), Stage::Packed | Stage::AtPlace) => last_stop.is_none_or(|stop| is_same_place(stop, from)),
         (from, stage) => from.is_none() && stage == Stage::UnderWay,
@@ -102,6 +105,7 @@ pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
             let Some((record, payload)) = before.find(&step.record.id()) else {
                 continue;
             };
+            // A record without a time in the journey is copied only to a successor.
             let is_kept = journey_time(payload).map_or(onto != shipment, |time| Some(time) != dropped);
             if is_kept
                 && correction.target != Some(record.id())
@@ -111,6 +115,7 @@ pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
                 return Err(step.in_the_way(correction.after(), error)?);
             }
         }
+        // If the consignee loses the goods by the correction, it must not have used them.
         if before.state.is_with_consignee() && !state_of(correction.after(), &shipment)?.is_with_consignee() {
             require_unused(correction.after(), &History::load(correction.after(), &shipment)?)?;
         }
@@ -122,10 +127,12 @@ pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
 fn adapt(mut payload: Payload, onto: &Subject, state: &ShipmentState, counts: PackageCounts) -> Option<Payload> {
     let PackageCounts { wrong, right } = counts;
     let (shipment, packages) = match &mut payload {
+        // Without packages there is no journey.
         _ if state.packages == 0 => return None,
         Payload::Departed(record) => (&mut record.shipment, None),
         Payload::Arrived(record) => (&mut record.shipment, None),
         Payload::ExceptionRaised(record) => (&mut record.shipment, None),
+        // Deliveries and handovers need goods that stand at a place.
         _ if state.stage == Stage::UnderWay => return None,
         Payload::Delivered(record) if state.stage == Stage::AtPlace => {
             (&mut record.shipment, Some(&mut record.packages))
@@ -144,6 +151,7 @@ fn adapt(mut payload: Payload, onto: &Subject, state: &ShipmentState, counts: Pa
     };
     *shipment = onto.clone();
     if let Some(packages) = packages {
+        // A number that repeated the wrong count follows the right one, up to what is packed.
         *packages = state.packages.min(if *packages == wrong { right } else { *packages });
     }
     Some(payload)

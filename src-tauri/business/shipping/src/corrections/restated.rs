@@ -1,4 +1,5 @@
-//! Takes back the correction of a movement, such as one with which a status sheet overwrote its time.
+//! Takes back the correction of a movement, such as one with which a status sheet overwrote its time. The original
+//! values are signed again as a further correction, or as a new movement if it was said not to have occurred.
 
 use base::error::{ErrorCode, Result};
 use ledger::Hash;
@@ -18,6 +19,7 @@ pub(super) fn take_back(correction: &mut Plan, id: &Hash, wrong: &Corrected) -> 
     let earlier = history.iter().take_while(|decoded| decoded.stored.record.id() != *id);
     let signed = Step::read(correction.after(), &wrong.record)?.payload;
     let before = Corrections::among(earlier.map(|decoded| &decoded.payload)).apply(&wrong.record, &signed);
+    // `None` means that the movement was already corrected as not having occurred.
     let before = before.ok_or(ErrorCode::SharedVoidKind)?.into_owned();
     let (place, at) = match &before {
         Payload::Packed(body) => (&body.place, &body.at),

@@ -1,4 +1,6 @@
-//! Takes back a record about a shipment, after those that rest on it.
+//! Takes back a record about a shipment, after those that rest on it. A record *rests on* another if it cannot stand
+//! without it, as a delivery on its arrival or a goods receipt on its delivery. `is_replaced` tells that the correction
+//! enters a new record in place of the wrong one.
 
 use super::cited;
 use super::history::{History, journey_time, shipment_in, stop_of};
@@ -31,6 +33,7 @@ const MAX_REASON: usize = 500;
 pub(super) fn dependents(correction: &mut Plan, original: &Step) -> Result<()> {
     let found = match (&original.payload, shipment_in(original)) {
         (Payload::GoodsReceived(receipt), _) => {
+            // Receipts add up in their order, so the later ones for this shipment go first.
             let newest_first = goods_receipts(correction.after(), [&receipt.order], &receipt.shipment)?.into_iter();
             newest_first.take_while(|id| *id != original.record.id()).collect()
         }
@@ -61,6 +64,7 @@ fn resting_on(correction: &Plan, original: &Step, history: &History) -> Result<V
         }
         Payload::Departed(_) | Payload::Arrived(_) => resting_on_movement(workspace, history, &id)?,
         Payload::Delivered(_) => {
+            // Unless a new delivery or the consignee's receipt keeps the goods in stock, they must be unused.
             if !correction.is_replaced && !state.received {
                 require_unused(workspace, history)?;
             }
@@ -72,6 +76,7 @@ fn resting_on(correction: &Plan, original: &Step, history: &History) -> Result<V
                 Vec::new()
             }
         }
+        // Without a delivery, this receipt alone has put the goods in stock.
         Payload::ShipmentReceived(_) if state.stage != Stage::Delivered => {
             require_unused(workspace, history)?;
             Vec::new()
@@ -91,6 +96,7 @@ fn linked_orders(history: &History) -> impl Iterator<Item = &Subject> {
 /// Our later reports that depend on a departure or arrival, newest first.
 fn resting_on_movement(workspace: &Workspace, history: &History, movement: &Hash) -> Result<Vec<Hash>> {
     let place = history.find(movement).and_then(|(_, payload)| stop_of(payload));
+    // A movement that is not in the standing history has been taken back already.
     let place = place.ok_or(ErrorCode::SharedVoidAgain)?;
     let later = history.after(movement);
     let is_last_movement = later.iter().all(|(_, payload)| stop_of(payload).is_none());
@@ -103,6 +109,7 @@ fn resting_on_movement(workspace: &Workspace, history: &History, movement: &Hash
         let depends = match stop_of(payload) {
             // An order keeps only the first report of the goods at its place, so the next one must be entered again.
             Some(stop) => has_order && is_same_place(stop, place),
+            // A delivery or change of custody takes place where the last movement has left the goods.
             None => is_last_movement && matches!(payload, Payload::Delivered(_) | Payload::CustodyStated(_)),
         };
         if is_ours && depends {
@@ -146,6 +153,7 @@ fn signed_with_count(correction: &Plan, original: &Step) -> Result<Vec<Hash>> {
         return Ok(Vec::new());
     };
     let workspace = correction.after();
+    // A recount replaces earlier counts, and the records were signed with the first of them.
     let first_counted = match receipt.replaces.iter().flatten().next() {
         Some(first) => Step::read(workspace, first)?.record.claimed(),
         None => original.record.claimed(),
@@ -176,6 +184,7 @@ fn signed_with_count(correction: &Plan, original: &Step) -> Result<Vec<Hash>> {
 /// Fails, naming the record, if delivered goods were processed, packed again or written off.
 pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result<()> {
     let shipment = &history.subject;
+    // A packing too large for one record reserves its goods in parts, which affects the stock that counts them.
     let is_large = history.state.newest_reservation().is_some();
     let mut stocks = BTreeSet::from([shipment.clone()]);
     for packed in history.records.iter().flat_map(|(_, payload)| uses(payload)) {
@@ -196,6 +205,7 @@ pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result
                 None => None,
             };
             let is_released = matches!(reserved.as_deref(), Some(State::Reservation(state)) if state.released);
+            // A use that was released or voided has given the goods back.
             if !is_released && void_of(workspace, record)?.is_none() {
                 let error = UserError::relayed("logistics.void-used");
                 return Err(Step::read(workspace, &record.id())?.in_the_way(workspace, error)?);
@@ -229,6 +239,7 @@ pub(super) fn original(correction: &mut Plan, original: &Step) -> Result<bool> {
     void.restores = history.restored(original).map(Box::new);
     cited::complete_void(correction.after(), &history, &mut void)?;
     correction.add_void(void.clone())?;
+    // What one void cannot undo takes a second, marked as the rest.
     if void.overflow().is_some() {
         void.rest = Some(true);
         correction.add_void(void.clone())?;

@@ -46,9 +46,12 @@ fn list_positions(derivation: &Derivation<'_>, transport: &RowTransport, known: 
     } else {
         has_left && !transport.at_destination
     };
+    // The keeper has custody of goods that stand at their destination, or where it took them over.
     let is_kept = transport.keeper == us;
     let is_in_house = is_kept && known.is_none_or(|(view, _)| is_in_house(derivation, view));
+    // Reports may show every container delivered, returned or lost before the ledger does.
     let is_unpacked = !containers.is_empty() && containers.iter().all(|cargo| cargo.status >= CargoStatus::Delivered);
+    // Arriving is what waits at the destination, is offered to us for handover, or is due soon and not with us.
     let is_waiting = (transport.at_destination || is_any_there) && !is_in_house;
     let is_expected = transport.recipient == us || (!is_kept && is_due_soon(derivation));
     list_if(derivation, DEPARTING, !has_left);

@@ -1,4 +1,6 @@
-//! Finds the containers that stand against the delivery of a whole shipment.
+//! Finds the containers that stand against the delivery of a whole shipment. A delivery is signed for all containers at
+//! once, so it is wrong while one is lost, returned, held, still under way, back in the terminal, or *rolled*: left
+//! behind by its vessel.
 
 use super::facts::Freight;
 use crate::containers::types::{CargoStatus, ContainerProgress};

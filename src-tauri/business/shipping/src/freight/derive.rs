@@ -1,4 +1,6 @@
-//! Adds a shipment's free time and the alerts of its containers to the read model: tasks, chips and sort keys.
+//! Adds a shipment's free time and the alerts of its containers to the read model: tasks, chips and sort keys. *Free
+//! time* is the days without charge: after them, demurrage is due inside the terminal and detention outside it. A
+//! *chip* is a filter of the shipments board.
 
 use super::facts::Freight;
 use super::free_time::WARNING_DAYS;
@@ -28,6 +30,7 @@ fn add_free_time(derivation: &Derivation<'_>, time: &FreeTime, port: &Place) {
             .into_iter()
             .for_each(|end| derivation.expire_after(end))
     };
+    // The empty return comes next only once the container has left the terminal.
     let is_out = time.next.as_deref() == Some("empty-returned");
     let period = if is_out { &time.detention } else { &time.demurrage }.as_ref();
     let last_day = period.and_then(|period| period.last_day.parse::<NaiveDate>().ok());
@@ -38,6 +41,7 @@ fn add_free_time(derivation: &Derivation<'_>, time: &FreeTime, port: &Place) {
     // The days are counted again at midnight. Yesterday's end is included in case midnight has passed since the count.
     let today = day_at(derivation.workspace.clock.now(), port);
     today.pred_opt().into_iter().chain([today]).for_each(expire_with);
+    // An unreported discharge may cost nothing, so it is only watched. Related alerts share a chip.
     let (column, chip) = match code {
         "discharge-unknown" => (HomeColumn::Watch, "last-free-day"),
         "detention" => (HomeColumn::Now, "empty-to-return"),
@@ -162,6 +166,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
             derivation.relate_ranked(NUMBERED, &number_key(name), i64::MAX, None);
         }
     }
+    // Alerts are for shipments that we created, and for others only while somebody can still act on them.
     let is_our_business = derivation.is_ours() || derivation.is_open();
     let Some(port) = progress.port_of_discharge.as_ref().filter(|_| is_our_business) else {
         return;

@@ -1,4 +1,6 @@
-//! Turns a shipment's progress into the lines that the board, the map, the export and the customer's report show.
+//! Turns a shipment's progress into the lines that the board, the map, the export and the customer's report show. A
+//! *line* shows one container, or several alike. The *working status* tells where the cargo is by the carriers'
+//! reports, which is finer than the ledger's stage. *Rolled* cargo has missed its vessel.
 
 use super::free_time::{self, Terms};
 use crate::containers::summarise;
@@ -71,6 +73,7 @@ fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consign
         is_held_by_carrier: cargo.holds.iter().any(|hold| hold.kind == StatusKind::CarrierHeld),
     };
     let mut sorted = Vec::from_iter(&progress.containers);
+    // Among containers of the same rank, the rolled and the held come first.
     sorted.order_by_key(|cargo| (rank(cargo), cargo.rolled.is_none(), cargo.holds.is_empty()));
     let mut lines = Vec::from_iter(sorted.into_iter().map(line));
     let shown_values = |line: &CargoLine| {
@@ -149,6 +152,8 @@ impl Freight {
             let is_agreed = terms != Terms::default() || cargo.last_free_day.is_some();
             let is_by_sea = main.mode == Mode::Vessel;
             let is_numbered = cargo.container.is_some();
+            // A container by sea always has free time; sea cargo without a number, or a container by another mode, only
+            // if it is agreed.
             let applies = (is_by_sea && is_numbered) || (is_agreed && (is_by_sea || is_numbered));
             // The consolidator answers for the free time of a shared (LCL) container.
             !fields.is_lcl() && cargo.status != CargoStatus::Lost && applies

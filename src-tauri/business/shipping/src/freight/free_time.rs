@@ -127,6 +127,7 @@ pub(super) fn of_container(
     let has_arrived = cargo.status >= CargoStatus::Arrived;
     let is_out = cargo.status >= CargoStatus::PickedUp || cargo.empty_returned.is_some();
     let seen = day(&cargo.at).filter(|_| has_arrived && !is_out);
+    // Free time starts with the discharge. Until that is reported, the best estimate of it stands in.
     let start = day(&cargo.discharged)
         .or(day(&cargo.arrived))
         .or(seen)
@@ -138,6 +139,7 @@ pub(super) fn of_container(
     let picked_up = day(&cargo.picked_up);
     // Without a reported gate-out, `picked_up` holds the time of the delivery.
     let is_gate_out = cargo.picked_up != cargo.delivered;
+    // Today, as the end of a period that still runs; `None` once counting has stopped.
     let running = |last: NaiveDate| Some(today).filter(|_| since(last) <= MAX_OVERDUE_DAYS || !cargo.holds.is_empty());
     let demurrage = last_free.map(|last| {
         let end = if is_out {
@@ -168,12 +170,14 @@ pub(super) fn of_container(
         }
     });
     let over = |period: &Option<FreePeriod>| period.as_ref().and_then(|period| period.days_over);
+    // A return is asked for without agreed days too, but not if a delivery is all that is known.
     let is_lately_out =
         picked_up.is_some_and(|out| since(out) <= REMINDER_DAYS) && (is_gate_out || last_free.is_some());
     let days_past_free = last_free.map(since);
     let alert = if cargo.empty_returned.is_some() {
         None
     } else if is_out {
+        // `None` means that no days are being counted.
         match over(&detention) {
             Some(1..) => Some("detention"),
             None if !is_lately_out => None,
@@ -182,6 +186,7 @@ pub(super) fn of_container(
     } else {
         match (days_past_free, over(&demurrage)) {
             (_, Some(1..)) => Some("demurrage"),
+            // The estimated free time is over, but no arrival is reported.
             (Some(1..=REMINDER_DAYS), None) => Some("discharge-unknown"),
             (Some(past), _) if (-WARNING_DAYS..=0).contains(&past) => Some("last-free-day"),
             _ => None,

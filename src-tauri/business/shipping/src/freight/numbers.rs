@@ -1,4 +1,5 @@
-//! Lists a shipment in the read model under each of its numbers, since the search index has no sealed ones.
+//! Lists a shipment in the read model under each of its numbers, since the search index has no sealed ones. A lower
+//! rank is a better match, so a bill of lading is found before a seal with the same number.
 
 use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;

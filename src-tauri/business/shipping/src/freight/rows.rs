@@ -1,4 +1,5 @@
-//! Puts the working status into the rows of shipments, which the tables store without it.
+//! Puts the working status into the rows of shipments, which the tables store without it. The *working status* tells
+//! where the cargo is by the carriers' reports; a row knows only the ledger's stage.
 
 use super::facts::Freight;
 use base::error::Result;
@@ -44,6 +45,7 @@ impl Freight {
         }
     }
 
+    /// A row is late by its dates, so they are cleared once the reports show that nothing is awaited.
     fn end_delay_of(&self, row: &mut Row) {
         if self.ends_delay_of(row) {
             row.due = None;

@@ -4,7 +4,8 @@ use super::types::ShipmentStatus;
 
 /// The index of customs in [`AUTHORITIES`].
 const CUSTOMS: usize = 0;
-/// The stems that name each authority. A space is the edge of a word.
+/// The stems that name each authority: customs, veterinary, plant health, quarantine, food safety, market surveillance,
+/// and police or maritime authority. A space is the edge of a word.
 const AUTHORITIES: [&str; 7] = [
     "custom| cbp |border force|zoll| atlas |海关",
     "veterin| vet |port health| ched | gged |兽医|动检",

@@ -1,4 +1,6 @@
-//! Chooses a container's ETAs between those reported for it and that of its shipment.
+//! Chooses a container's ETAs between those reported for it and that of its shipment. An ETA is for the port of
+//! discharge (`Section::Discharge`) or for the destination after it (`Section::Beyond`). A shipment has only one signed
+//! ETA, while carriers may report both for each container.
 
 use super::log::Report;
 use super::route::{Section, main_carriage, port_of_discharge};
@@ -40,6 +42,7 @@ impl Journey {
             .eta_changes
             .iter()
             .filter(|_| !is_apart && section == self.eta_section());
+        // A signed ETA that matches no report was entered by a person.
         let edited = edits.rfind(|(eta, _)| !is_logged(*eta)).map(|(_, noted)| *noted);
         let own = self.logged_etas(section).filter(|report| report.concerns(container));
         let own = own.filter(|report| report.noted >= edited && (!is_apart || report.container.is_some()));
@@ -61,7 +64,9 @@ impl Journey {
         let own = self.etas.last().copied().flatten();
         let (time, place) = match (section, self.eta_section()) {
             (Section::Beyond, Section::Beyond) => (own, self.stops().last().copied()),
+            // The shipment's ETA is for the port, and says nothing of the destination.
             (Section::Beyond, _) => return None,
+            // An overland route has no ETA for a port.
             (_, Section::Beyond) if self.is_overland() => return None,
             (_, Section::Beyond) => (
                 self.planned_discharge().or_else(earlier),

@@ -1,4 +1,6 @@
-//! The sealed log of a shipment: what is reported of each container and what no rule needs.
+//! The sealed log of a shipment: what is reported of each container and what no rule needs. Each firm keeps its own log
+//! of *reports*, such as a carrier's "gate out at Hamburg", and the shipment's other parties read it. A *rollover* is a
+//! container missing its vessel, and a *slip* an ETA moving to a later day.
 
 use super::origin::Origin;
 use super::signed_etas::SignedEta;
@@ -230,6 +232,7 @@ impl Report {
         !self.kind().is_forecast() && !is_ahead
     }
 
+    /// A report without a container number is about all containers.
     pub fn concerns(&self, container: Option<&String>) -> bool {
         self.container.is_none() || self.container.as_ref() == container
     }
@@ -253,6 +256,7 @@ impl Report {
 
     /// Whether it says all that another says.
     pub fn covers(&self, other: &Self) -> bool {
+        // At the same place and time, other words, another authority or another vessel are still news.
         let says_more = match other.kind() {
             StatusKind::Other => self.status.text != other.status.text,
             StatusKind::Held | StatusKind::Released => {
@@ -299,6 +303,7 @@ impl StatusEvent {
             .filter(char::is_ascii_alphanumeric)
             .collect();
         let (owner, serial) = number.split_at_checked(4)?;
+        // ISO 6346: four letters that end in U, then seven characters for the serial number and check digit.
         let is_container =
             owner.bytes().all(|byte| byte.is_ascii_alphabetic()) && owner.ends_with('U') && serial.len() == 7;
         is_container.then_some(number)

@@ -1,4 +1,7 @@
-//! What is signed and logged about a shipment's journey.
+//! What is signed and logged about a shipment's journey. *Movements* (packing, departures, arrivals, delivery) are
+//! records on the ledger. The *log* holds, in sealed details, the finer *reports* of *sources* such as carriers and
+//! status sheets. [`Journey`] joins both with the plan, and fills in what a report leaves out. *Noted* is when
+//! something was entered, as opposed to when it happened.
 
 mod authorities;
 mod estimates;
@@ -186,6 +189,7 @@ impl Journey {
         Ok((state.stage != Stage::Cancelled).then_some(journey))
     }
 
+    /// Reads whether the goods were written off as lost. A delivered shipment never counts as lost.
     pub(crate) fn with_loss(mut self, pending: &PendingView<'_>) -> Result<Self> {
         self.is_lost = self.delivery().is_none() && lost_on(pending, &self.subject)?.is_some();
         Ok(self)
@@ -203,6 +207,7 @@ impl Journey {
             let gone = only_in(before, after);
             let come = only_in(after, before);
             for (old, new) in gone.iter().zip(&come) {
+                // Unequal counts are no correction of numbers, nor is a number that a later amendment has put back.
                 if gone.len() != come.len() || self.plan.containers().any(|known| known == old) {
                     continue;
                 }
@@ -324,9 +329,11 @@ impl Journey {
             _ => {}
         }
         self.movements
+            // Of movements at the same time, the packing comes first.
             .order_by_key(|step| (step.status.at.time, step.status.kind != StatusKind::Packed));
     }
 
+    /// The ETAs of a first plan get no time of noting, unless the shipment was split off another.
     fn note_etas(&mut self, payload: &Payload, claimed: Time) {
         let noted = match payload {
             Payload::ShipmentPlanned(_) if self.log.split_from.is_none() => None,
@@ -337,6 +344,7 @@ impl Journey {
         self.signed_etas.extend(etas);
     }
 
+    /// Notes a changed ETA or conveyance. Call it before the record's ETA is added to `etas`.
     fn note_changes(&mut self, payload: &Payload, noted: Time) {
         let eta = match payload {
             Payload::ExceptionRaised(raised) => raised.expected,
@@ -402,6 +410,8 @@ impl Journey {
         let legs = self.legs();
         let stops = self.stops();
         match (event.role, event.kind) {
+            // A transshipment may be anywhere. Otherwise the source's role for the place decides, else the kind:
+            // overland it means an end of the route, and by sea or air a port.
             (Some(PlaceRole::Transshipment), _) => None,
             (Some(PlaceRole::Final), _) | (None, StatusKind::Delivered) => stops.last().copied(),
             (None, StatusKind::Departed) if self.is_overland() => stops.first().copied(),
@@ -514,6 +524,7 @@ impl Journey {
         }
         let a = reported.place.as_ref()?;
         let b = signed.status.place.as_ref()?;
+        // At one place, the arrival comes before the departure.
         if is_same_place(a, b) {
             let departs = |status: &ShipmentStatus| status.kind == StatusKind::Departed;
             return Some(departs(reported).cmp(&departs(&signed.status)));

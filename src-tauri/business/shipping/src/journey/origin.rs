@@ -1,5 +1,6 @@
 //! Stores with each status how the source's words were interpreted (its *reading*), so that every computer of the firm
-//! can find the statuses to correct when a person gives those words another meaning.
+//! can find the statuses to correct when a person gives those words another meaning. If "ON RAIL" was read as *loaded*
+//! and is then defined as *departed*, the statuses made from it are found by the reading's key.
 
 use super::Journey;
 use super::log::Report;
@@ -88,6 +89,7 @@ pub(crate) struct Origin {
 }
 
 impl Origin {
+    /// None if the event rests on no reading, so that there is nothing to interpret again.
     pub(crate) fn of(event: &StatusEvent, kind: StatusKind) -> Option<Box<Self>> {
         Some(Box::new(Self {
             reading: event.reading.clone()?,
@@ -103,6 +105,7 @@ impl Report {
     /// The private fields of the movement or hold that is signed for it.
     pub(crate) fn origin_fields(&self) -> PrivateValues {
         let mut fields = PrivateValues::new();
+        // Any other status is an entry of the log, which holds its origin itself.
         if let Some(mut origin) = self.origin.clone()
             && (self.is_movement() || self.kind() == StatusKind::Held)
         {

@@ -3,7 +3,8 @@
 use formats::gazetteer::{self, is_same_place};
 use systems::shared::goods::Place;
 
-/// A place as the route names it. Off the route, a name that several trade places share means the shortest detour.
+/// The place as the route's `stops` name it. A place off the route is kept if a code or coordinates identify it. A bare
+/// name is looked up, and of several places with that name, the one with the shortest detour is taken.
 pub(super) fn on_route(place: &Place, stops: &[&Place]) -> Place {
     if let Some(stop) = stops.iter().find(|stop| is_same_place(stop, place)) {
         return (*stop).clone();

@@ -64,6 +64,7 @@ impl Journey {
         let port = self.unplanned_port(container)?;
         let mut legs = self.plan.legs.clone();
         let last = legs.iter().rposition(|leg| leg.mode == Mode::Vessel)?;
+        // The plan ended with the vessel, so a truck is assumed from the new port, and takes over the planned arrival.
         if last + 1 == legs.len() {
             let on_carriage = Leg {
                 mode: Mode::Truck,
@@ -91,6 +92,7 @@ impl Journey {
             Some(role) => role == PlaceRole::Discharge,
             None => has_gone_by_land || self.is_in_country_of_end(discharge),
         };
+        // A discharge in the country of loading does not end the voyage.
         let is_planned = legs.iter().any(|leg| discharge.is_at(Some(&leg.to)))
             || is_same_country(discharge.place(), port_of_loading(legs));
         let port = discharge.place().filter(|place| place.locode.is_some());
@@ -107,11 +109,14 @@ impl Journey {
     fn last_discharge(&self, container: Option<&String>) -> Option<(&Report, bool)> {
         use StatusKind::{Available, Discharged, EmptyReturned, GateOut, Loaded, Rolled, Transloaded};
         let mut reports = Vec::from_iter(self.logged().filter(|report| report.concerns(container)));
+        // At the same moment the discharge comes first, so that a loading or gate-out follows it.
         reports.order_by_key(|report| (report.time(), report.kind() != Discharged));
         let mut last: Option<(&Report, bool)> = None;
         for report in reports.into_iter().filter(|report| report.is_actual()) {
             let is_on_land = self.is_haulage(report) || matches!(report.kind(), Available | GateOut | EmptyReturned);
             last = match (last, report.kind()) {
+                // The first event on land shows that the cargo has left by land, if that event is at the port, or the
+                // port is in the destination's country.
                 (Some((discharge, false)), _) if is_on_land => Some((
                     discharge,
                     report.is_at(discharge.place()) || self.is_in_country_of_end(discharge),
@@ -120,6 +125,7 @@ impl Journey {
                 // Sources seldom say from what they unload at an inland terminal.
                 (Some((_, true)), Discharged) if report.mode.is_none() => last,
                 (_, Discharged) if report.place().is_some() => Some((report, false)),
+                // The cargo goes on by sea from there, so the discharge was a transshipment.
                 (Some((discharge, _)), Loaded | Transloaded | Rolled)
                     if report.place().is_none() || report.is_at(discharge.place()) =>
                 {

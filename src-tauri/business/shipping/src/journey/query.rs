@@ -25,6 +25,7 @@ pub(crate) fn read_logs(reader: &DetailsReader<'_>, shipment: &Subject, others: 
     Ok(reports)
 }
 
+/// The entries in the logs that other firms share with us.
 pub(super) fn shared_reports(
     reader: &DetailsReader<'_>,
     shipment: &Subject,
@@ -59,6 +60,8 @@ pub(super) fn reports_of_former_forwarders(
             Some(PartyRef::Party(firm)) => Some(firm),
             _ => None,
         };
+        // Each version of the plan ends the term of the forwarder before it, unless it names that firm again. Our own
+        // log is read anyway.
         replaced.extend(current.map(|firm| (firm, record.stored.record.claimed())));
         replaced.retain(|firm, _| Some(*firm) != named && *firm != reader.workspace.party());
         current = named;

@@ -1,4 +1,6 @@
-//! Joins a shipment's signed movements and holds with its logs into one history.
+//! Joins a shipment's signed movements and holds with its logs into one history. A *step* is a signed movement or hold
+//! of the whole shipment, and a *report* is a logged status, often of one container. An event that is both appears
+//! once.
 
 use super::log::Report;
 use super::route::Section;
@@ -53,6 +55,7 @@ impl Step {
 
     /// Whether a logged report tells the same event.
     pub(crate) fn is_told_by(&self, report: &Report) -> bool {
+        // A delivery or hold matches whatever place the report names; holds differ by their authority.
         let is_there =
             matches!(report.kind(), StatusKind::Delivered | StatusKind::Held) || report.is_like(&self.status);
         report.kind() == self.status.kind
@@ -68,7 +71,8 @@ impl Journey {
         self.log.entries.iter().chain(&self.shared)
     }
 
-    /// Whether the movement that was signed for a report was taken back in the shipment's history.
+    /// Whether the movement that was signed for a report was taken back in the shipment's history. Never so once a
+    /// report of that kind was removed from the log by itself.
     pub(crate) fn is_taken_back(&self, report: &Report) -> bool {
         let tells = |step: &Step| step.is_told_by(report);
         self.undone.iter().any(tells)
@@ -99,6 +103,7 @@ impl Journey {
         let untold = steps.filter(|step| !self.is_logged(step));
         let logged = self.logged().filter(|report| !self.is_taken_back(report));
         let mut reports: Vec<Report> = logged.cloned().chain(untold.map(Step::report)).collect();
+        // Reports of the same moment go by their place on the route, and then by their order at that place.
         let order = |report: &Report| {
             let usual = if rank(report.kind()) >= rank(StatusKind::Delivered) {
                 Section::Beyond

@@ -17,7 +17,8 @@ pub(crate) enum Section {
     Beyond,
 }
 
-/// The legs from the port of loading to the port of discharge; likewise for airports and rail terminals.
+/// The legs from the port of loading to the port of discharge; likewise for airports and rail terminals. Sea goes
+/// before air, and air before rail. A route with none of them is main carriage as a whole.
 pub fn main_carriage(legs: &[Leg]) -> &[Leg] {
     let by = |mode: Mode| {
         let is_by = |leg: &Leg| leg.mode == mode;
@@ -64,6 +65,7 @@ impl Journey {
         report.mode.is_some_and(|mode| match mode {
             _ if is_planned(mode) => false,
             Mode::Truck => true,
+            // These feed a port or airport, but on an overland route they carry the cargo itself.
             Mode::Rail | Mode::Barge => !self.is_overland(),
             Mode::Vessel | Mode::Air => false,
         })

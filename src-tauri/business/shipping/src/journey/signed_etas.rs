@@ -1,4 +1,6 @@
-//! The ETAs that a shipment's records have stated, each with the place that it is for.
+//! The ETAs that a shipment's records have stated, each with the place that it is for. They are the baseline against
+//! which a later ETA has slipped. A plan's own ETA names no place, so this file decides whether it means the port of
+//! discharge or the destination.
 
 use super::Journey;
 use super::route::{Section, main_carriage};
@@ -17,7 +19,7 @@ pub(crate) struct SignedEta {
 }
 
 impl Journey {
-    /// The ETAs that are in force, without those that precede the planned departure.
+    /// The ETAs that are in force, without those that precede the planned departure by a day or more.
     pub(crate) fn etas_in_force(&self, noted: Option<Time>) -> Vec<SignedEta> {
         let legs = &self.plan.legs;
         let Some((main, last)) = main_carriage(legs).last().zip(legs.last()) else {
@@ -25,7 +27,8 @@ impl Journey {
         };
         let own = self.etas.last().copied().flatten();
         let at_port = main.arrives.filter(|_| self.has_on_carriage());
-        // The shipment's own ETA is for the destination, and not for the port of discharge, in these cases.
+        // The shipment's own ETA is for the destination if there is no port, if the port has an ETA of its own, or if a
+        // source has reported that very time for a place beyond the port.
         let is_final = self.is_overland()
             || at_port.is_some()
             || self

@@ -1,4 +1,6 @@
-//! The available actions on shipments.
+//! Decides which actions a shipment's page offers. The *holder* has custody of the goods, and passes it on by an
+//! *offer* that the next holder accepts. While an offer is open, the goods can be neither packed nor moved. The *owner*
+//! is the firm that planned the shipment.
 
 use crate::freight::is_forwarder;
 use ledger::Party;
@@ -10,6 +12,7 @@ use workspace::hooks::system::AvailableAction;
 /// Each action on a shipment, with the code of the reason why `us` cannot take it, or `None` if we can.
 pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) -> Vec<AvailableAction> {
     let we = PartyRef::Party(us);
+    // A partner has no key to sign with, so the owner acts for it.
     let holds = shipment.holder == we || (owner && matches!(shipment.holder, PartyRef::Partner(_)));
     let not_holder = if holds { None } else { Some("logistics.custody") };
     let wrong_stage = |allowed: &[Stage]| {
@@ -30,6 +33,7 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
         Some(offer) if offer.to == we => None,
         Some(_) => Some("logistics.offer-not-to-you"),
     };
+    // The holder may withdraw an offer, and the firm that could accept it may decline it.
     let cannot_end_offer = if shipment.offer.is_some() && holds {
         None
     } else {
@@ -42,11 +46,12 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
     } else {
         not_involved
     };
-    // Only a void leaves a shipment on its way without anything in it.
+    // Only a void leaves a shipment on its way without anything in it. Its owner or consignor may then pack it again.
     let is_emptied = matches!(shipment.stage, Stage::UnderWay | Stage::AtPlace)
         && (owner || shipment.consignor == we)
         && shipment.packages.is_empty()
         && shipment.plan.as_ref().is_none_or(|plan| plan.cargo.is_none());
+    // A firm corrects only the movements that it has signed.
     let has_moved_it = shipment.movements.iter().any(|moved| moved.author == us.to_string());
     vec![
         (

@@ -26,6 +26,7 @@ pub fn named_by(
     };
     for container in plan.containers() {
         let found = tables.shipments_with_container(container, us)?;
+        // If this shipment has the container already, the plan does not newly name it.
         if found.iter().all(|row| row.number != plan.number) {
             let other = found.into_iter().find(|row| is_elsewhere(row, plan, now));
             busy.extend(other.map(|other| (container.clone(), other.number)));
@@ -57,6 +58,8 @@ fn is_elsewhere(row: &Row, plan: &ShipmentPlanned, now: Time) -> bool {
     };
     let start = first.departs.unwrap_or(now).to_string();
     let end = plan.eta.or(plan.due).map(|end| end.to_string());
+    // The other shipment has left before this plan ends, and will not have arrived when it starts. Times are compared
+    // as ISO texts.
     let is_under_way = other.departed.is_some()
         && (end.is_none() || other.departed < end)
         && !other.at_destination
@@ -64,11 +67,13 @@ fn is_elsewhere(row: &Row, plan: &ShipmentPlanned, now: Time) -> bool {
         && !row.has_status(Stage::Cancelled)
         && row.expected.as_deref().is_none_or(|eta| start.as_str() < eta);
     let conveyances = plan.conveyance.as_deref().zip(other.conveyance.as_deref());
+    // Groupage: shipments on the same vessel, or on a like leg, may well share a container.
     let is_shared = conveyances.is_some_and(|(ours, theirs)| is_same_conveyance(ours, theirs))
         || plan.legs.iter().any(|leg| {
             leg.mode == other.mode
                 && (is_same_place(&leg.from, &other.origin) || is_same_place(&leg.to, &other.destination))
         });
+    // One ends where the other begins, so the container may simply travel on.
     let connects = is_same_place(&first.from, &other.destination) || is_same_place(&last.to, &other.origin);
     is_under_way && !is_shared && !connects
 }

@@ -1,4 +1,6 @@
-//! Adds a shipment to the read model: its facts, its tasks, and the relations of its outlook, polling and reports.
+//! Adds a shipment to the read model: its facts, its tasks, and the relations of its outlook, polling and reports. The
+//! less a shipment concerns us, the earlier the derivation stops. `Freight` is the progress of its containers, *facts*
+//! are its columns in lists, and *chips* are the list filters that it falls under.
 
 use super::{facts, home, shared_jobs};
 use crate::freight::facts::Freight;
@@ -60,12 +62,14 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     }
     derivation.or_mark_unreadable(shared_jobs::derive(derivation, view, &fields))?;
     carried::derive(derivation, view, &fields, read.as_ref().map(|read| &read.progress));
+    // Cargo that was returned or lost will not arrive, so it needs neither tasks nor warnings of delay.
     if read.as_ref().is_some_and(Freight::is_called_off) {
         return Ok(());
     }
     if derivation.is_open() && !derivation.is_dormant() {
         derivation.or_mark_unreadable(home::add_tasks(derivation, view, found, lateness))?;
     }
+    // The containers' statuses may show that the cargo has come, although no delivery is signed.
     let is_awaited = read.is_none_or(|read| !read.ends_delay_of(row));
     outlook::derive::derive(derivation, view, &found.records, is_awaited)
 }

@@ -17,14 +17,15 @@ use workspace::read_model::{self, Derivation, Role};
 /// Lists each shipment that has no reference of its own under its subject. The data is its orders' references.
 const ORDER_REFERENCES: Role = Role::new("shipment-order-references", &[SubjectType::Shipment]);
 
-/// The day after which the delay grows daily: the deadline, or the ETA if that is later than an agreed date.
+/// The day after which the delay grows daily. With an agreed delivery date (`row.due`), a later ETA already counts as
+/// delay, which stays the same until that ETA has passed. Without one, the delay grows from the deadline.
 fn delay_grows_after(row: &Row, lateness: &Lateness) -> NaiveDate {
     let deadline = days::day_of_text(&lateness.deadline);
     let eta = lateness.eta.as_ref().filter(|_| row.due.is_some());
     eta.map_or(deadline, |eta| days::day_of_text(eta).max(deadline))
 }
 
-/// Days by which a shipment is late, or will be by its ETA.
+/// Days by which a shipment is late, or will be by its ETA; none if it is on time.
 pub fn days_late(workspace: &Workspace, row: &Row, lateness: Option<&Lateness>) -> Option<u32> {
     let lateness = lateness?;
     let arrival = delay_grows_after(row, lateness).max(days::today(workspace));

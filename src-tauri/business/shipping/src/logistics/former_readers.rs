@@ -19,6 +19,7 @@ pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<
         }
         _ => None,
     };
+    // Only a new plan can reuse a number, and only in an alliance do other firms read it.
     let Some(shipment) = shipment else { return Ok(None) };
     if !workspace
         .pending()
@@ -37,7 +38,8 @@ pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<
     Ok(None)
 }
 
-/// The firms to which a record opens its shipment. A partner counts, since it may be linked later.
+/// The firms to which a record opens its shipment. A partner (a firm without a key) counts, since it may be linked to a
+/// member later; one that is linked counts as that member.
 fn readers(workspace: &Workspace, payload: &Payload) -> Result<BTreeSet<PartyRef>> {
     let mut firms = match payload {
         Payload::HandoverOffered(offered) => vec![offered.to.clone()],

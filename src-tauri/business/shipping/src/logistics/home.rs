@@ -27,6 +27,7 @@ pub(super) fn add_tasks(
 ) -> Result<()> {
     let we = PartyRef::Party(derivation.workspace.party());
     let forwards = is_forwarder(view, derivation.workspace.party());
+    // Problems and delays concern only the firms that have a part in the transport.
     if forwards || derivation.is_ours() || [&view.holder, &view.consignor, &view.consignee].contains(&&we) {
         add_problems(derivation, view, found);
         if let Some(entry) = lateness.map(delay_entry) {
@@ -78,6 +79,7 @@ fn add_problems(derivation: &Derivation<'_>, view: &ShipmentView, found: &Pendin
         );
     }
     for exception in &view.exceptions {
+        // A shortage is not listed twice, and an exception that later events have overtaken needs no attention.
         let is_repeat = is_shortage_listed && exception.code == ExceptionCode::Shortage;
         let place = exception_place(found, &exception.record);
         if !is_repeat && !is_overtaken(view, exception, place) {

@@ -76,6 +76,7 @@ impl ReviewHooks for Logistics {
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut warnings = busy_containers::warnings(signing)?;
+        // Both say that the job exists already, so one warning is enough.
         warnings.extend(twin_jobs::warning(signing)?.or(repeated_jobs::warning(signing)?));
         warnings.extend(delivery::warnings(signing)?);
         warnings.extend(crate::containers::replaced::warning(signing)?);

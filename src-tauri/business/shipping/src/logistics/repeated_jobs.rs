@@ -1,4 +1,5 @@
-//! Warns of a new shipment that we have already under another number.
+//! Warns of a new shipment that we have already under another number. A *job* is a shipment as a forwarder enters it,
+//! and a *consolidation* is one container with the jobs of several customers.
 
 use base::error::Result;
 use formats::gazetteer::is_same_place;
@@ -22,6 +23,7 @@ fn is_same_job(row: &Row, plan: &ShipmentPlanned) -> bool {
     let reference = agree(plan.reference.as_deref(), row.reference.as_deref());
     // Without B/L numbers to compare, the same reference on an undelivered shipment decides.
     let has_same_number = bill.unwrap_or(reference == Some(true) && !row.has_status(Stage::Delivered));
+    // A stored count of 0 means that no packages are stated, so it contradicts nothing.
     let counts = plan.cargo.as_ref().zip(row.quantity.as_ref());
     let ends = plan.legs.last().zip(row.transport.as_ref());
     row.number != plan.number

@@ -1,4 +1,6 @@
-//! Finds a job that a forwarder has entered beside the shipment that it shares with its customer, and merges the two.
+//! Finds and merges *twins*: a job that we have entered as forwarder, and the shipment that our customer has booked
+//! with us for the same transport. A shared shipment that has our job number is no twin, since it is that job.
+//! `shared_jobs` decides whether two are alike.
 
 use super::shared_jobs::{Job, is_unnumbered};
 use crate::containers::events::as_events;
@@ -42,7 +44,8 @@ struct Candidate {
     job: Job,
 }
 
-/// Whether a shipment is a job that we have entered for other firms' cargo.
+/// Whether a shipment is a job that we have entered for other firms' cargo: it has no packed goods, orders or
+/// forwarder, as a shipment of our own goods would.
 fn is_own_job(workspace: &Workspace, view: &ShipmentView) -> bool {
     let us = workspace.party();
     let plan = view.plan.as_deref();
@@ -52,6 +55,7 @@ fn is_own_job(workspace: &Workspace, view: &ShipmentView) -> bool {
         && plan.is_none_or(|plan| plan.orders.is_none() && plan.forwarder.is_none())
 }
 
+/// None unless the shipment is a job of ours, or a customer's shipment that still awaits our job number.
 fn candidate(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Candidate>> {
     let workspace = pending.workspace;
     let view = shipment_view(pending, shipment)?;
@@ -93,6 +97,7 @@ fn twin_of(pending: &PendingView<'_>, known: &Candidate) -> Result<Option<Subjec
     for subject in others {
         let state = workspace.pending().state(&subject)?;
         let is_shared = matches!(state.as_deref(), Some(systems::State::Shipment(state)) if state.is_forwarded_by(&us));
+        // Twins are always one of each kind.
         if is_shared != known.is_shared
             && let Some(other) = candidate(pending, &subject)?
         {
@@ -158,6 +163,7 @@ pub(crate) fn merge(workspace: &Workspace, job: &Subject, shared: &Subject) -> R
     let ours = versions::load(workspace, job)?;
     let theirs = versions::load(workspace, shared)?;
     let own_number = PlanFields::read(workspace, &theirs.records)?.text(JOB_NUMBER);
+    // The shared shipment may have this job's number already, from a merge that failed halfway.
     let can_merge = is_own_job(workspace, &shipment_view(&pending, job)?)
         && is_forwarder(&shipment_view(&pending, shared)?, workspace.party())
         && own_number.is_none_or(|own| own == number);

@@ -74,6 +74,7 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
     let is_reached = |stop: &Option<u32>| stop.is_some_and(|stop| reached.contains(&stop));
     let next = stops.iter().rposition(is_reached).map_or(0, |last| last + 1);
     let ahead = view.legs.iter().zip(&stops).enumerate().skip(next);
+    // A stop without coordinates is left out. The last one shows the ETA, else the planned or the agreed date.
     let ahead = ahead.filter_map(|(n, (leg, stop))| {
         let planned = leg.arrives.map(|time| time.to_string());
         Some(MappedStop {
@@ -86,6 +87,7 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
             },
         })
     });
+    // It is between two places only if no status has shown it elsewhere since its signed departure.
     let departed = match moves.last() {
         Some((_, last)) if reported.is_none() && last.event == MovementKind::Departed => Some(last.at.time),
         _ => None,

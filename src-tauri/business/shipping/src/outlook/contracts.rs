@@ -1,4 +1,6 @@
-//! Finds the delivery deadlines that an arrival misses, and what their contracts then cost.
+//! Finds the delivery deadlines that an arrival misses, and what their contracts then cost. An order may name a stop on
+//! the way as its place of delivery: under DAP Hamburg, a shipment to Munich is on time if it reaches Hamburg by the
+//! deadline.
 
 use super::types::ContractAtRisk;
 use crate::containers;
@@ -79,11 +81,13 @@ fn timing(pending: &PendingView<'_>, shipment: &Subject, stop: &Place) -> Result
     let mut is_on_the_way = false;
     let mut stop_eta = None;
     for plan in records.iter().filter_map(|record| plan_of(&record.payload)) {
+        // The last leg is skipped, since it ends at the destination. The newest plan decides `is_on_the_way`.
         let leg = plan.legs.iter().rev().skip(1).find(|leg| is_same_place(&leg.to, stop));
         is_on_the_way = leg.is_some();
         stop_eta = leg.and_then(|leg| leg.arrives);
         stated.extend(stop_eta.zip(plan.eta.or_else(|| plan.legs.last()?.arrives)));
     }
+    // A place that is no stop on the way is taken to be the destination.
     if !is_on_the_way {
         return Ok(Timing::Ahead(0));
     }
@@ -127,6 +131,7 @@ pub(super) fn deadlines(
             continue;
         };
         let mut tracked = order.shipments.iter();
+        // No deadline is at risk once the goods have arrived or the order is complete, or if it is between other firms.
         let is_there = tracked.any(|sent| sent.subject == *shipment && sent.arrived.is_some());
         if is_there || order.complete || ![&order.buyer, &order.seller].contains(&&us) {
             continue;
@@ -181,6 +186,7 @@ pub(crate) fn contracts_at_risk(
             _ => Bps(0),
         };
         let share = share_until(charged_until);
+        // `share` is the part of the order's total that the delay will cost, and `accrued` what it has cost so far.
         let accrued = share_until(earliest);
         found.push(ContractAtRisk {
             subject: deadline.subject,

@@ -30,6 +30,7 @@ fn run_of(row: &Row) -> Option<Run> {
     Some((transport.conveyance.clone()?, transport.run.clone().unwrap_or_default()))
 }
 
+/// `is_awaited` is false once the containers' statuses show that the shipment can no longer be late by its own dates.
 pub(crate) fn derive(
     derivation: &Derivation<'_>,
     view: &ShipmentView,
@@ -39,6 +40,8 @@ pub(crate) fn derive(
     let Some(journey) = Journey::unfinished(view, records) else {
         return Ok(());
     };
+    // With an agreed delivery date, cargo is awaited until it is delivered, and then needs no warning. Without one, it
+    // stops being awaited at the port, where it may still miss an order's deadline further on.
     if derivation.is_open() && (is_awaited || view.due.is_none()) {
         derive_missed_deadlines(derivation, &journey)?;
         derive_long_stay(derivation, &journey)?;
@@ -51,6 +54,7 @@ fn derive_missed_deadlines(derivation: &Derivation<'_>, journey: &Journey) -> Re
     // A deadline that has passed is listed with its order or contract.
     for deadline in deadlines(derivation.pending, derivation.subject, |by| !derivation.is_past(by))? {
         if deadline.is_missed(arrival) {
+            // Negated, since the lowest rank is listed first.
             let rank = -arrival.map_or(0, Time::millis);
             let data = json!([deadline.number, deadline.party, deadline.by]).to_string();
             derivation.relate_ranked(MISSES_DEADLINE, deadline.subject.as_str(), rank, Some(data));
@@ -60,6 +64,7 @@ fn derive_missed_deadlines(derivation: &Derivation<'_>, journey: &Journey) -> Re
 }
 
 fn derive_long_stay(derivation: &Derivation<'_>, journey: &Journey) -> Result<()> {
+    // A shipment that starts at a border station is not held up there.
     if !journey.has_moved {
         return Ok(());
     }

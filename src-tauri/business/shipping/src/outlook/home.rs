@@ -1,4 +1,5 @@
-//! Warns on Home of long stays at borders, and of deadlines that are about to be missed.
+//! Warns on Home of long stays at borders, and of deadlines that are about to be missed. It groups the relations that
+//! `derive` has stored. A *run* is one trip of a train or vessel.
 
 use super::derive::{LONG_STAY, MISSES_DEADLINE, Run};
 use base::error::{Result, UserError};

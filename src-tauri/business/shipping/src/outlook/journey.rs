@@ -76,6 +76,7 @@ fn stop_after(view: &ShipmentView, arrival: &MovementView) -> Stop {
     }
 }
 
+/// The ETA that a record states: that of a reported delay, or of a version of the plan.
 fn stated_eta(record: &DecodedRecord) -> Option<Time> {
     match &record.payload {
         Payload::ExceptionRaised(exception) => exception.expected,

@@ -82,6 +82,7 @@ fn transfer(view: &ShipmentView, (incoterm, named): Terms) -> Option<RiskTransfe
             .position(|leg| matches!(leg.mode, Mode::Vessel | Mode::Barge)),
         DAP | DPU | DDP => Some(view.legs.len()),
     };
+    // A rule for sea freight names no point on a route without a vessel or barge.
     let Some(usual) = usual else {
         return Some(RiskTransfer {
             incoterm,
@@ -97,12 +98,14 @@ fn transfer(view: &ShipmentView, (incoterm, named): Terms) -> Option<RiskTransfe
         Some((None, place)) => (place, usual + usize::from(is_at_end)),
         None => (stops[usual].clone(), usual),
     };
+    // Under DPU the seller also unloads, so the arrival alone does not pass the risk.
     let on_arrival = matches!(incoterm, DAP | DDP);
     // The risk has passed once the goods leave that stop, or under DAP and DDP once they arrive there.
     let proves_transfer = |moved: &&MovementView| match (moved.event, index_of(&moved.place)) {
         (MovementKind::Packed, _) => false,
         (MovementKind::Delivered, _) => true,
         (event, Some(at)) => at > index || (at == index && (on_arrival || event == MovementKind::Departed)),
+        // A movement off the route shows that the goods have left the origin, and by vessel that they are on board.
         (_, None) => index == 0 || (!is_at_end && moved.mode == Some(Mode::Vessel)),
     };
     Some(RiskTransfer {

@@ -1,4 +1,6 @@
-//! A count in progress. It is stored as a draft, so Home lists it and its photos outlast a restart.
+//! A count in progress. It is stored as a draft, so Home lists it and its photos outlast a restart. A *mark* is the
+//! code on a package, and an *item* is a unit with a serial number. A scanned package or item that does not belong to
+//! the shipment is *foreign*.
 
 use super::expected::Expected;
 use super::types::{CountEntry, CountOf, CountProgress, PackageCondition};
@@ -27,9 +29,11 @@ pub(super) struct Count {
     #[serde(skip)]
     pub(super) is_stored: bool,
     #[serde(skip)]
+    /// It only builds pallets, and ends in no receipt.
     pub(super) is_repacking: bool,
     /// Oldest first.
     pub(super) entries: Vec<CountEntry>,
+    /// A list of marks that replaces the shipment's own.
     pub(super) pasted: Vec<String>,
     /// The pallet that scans go on.
     pub(super) pallet: Option<u32>,
@@ -47,6 +51,7 @@ impl Count {
         let is_repacking = of.repack.unwrap_or_default();
         // The parties of the sample share one store.
         let name = format!("{} {} {is_repacking}", workspace.party(), of.shipment);
+        // Our former party, if we had one, is hashed, so that the count keeps its draft when the firm moves.
         let id = Hash::of(workspace::alias::as_before(workspace, &name)?.as_bytes()).to_string();
         let stored = workspace.local_store.get(drafts::NAMESPACE, &id)?;
         let form = stored.and_then(|mut draft| draft.get_mut("form").map(Value::take));
@@ -167,6 +172,7 @@ impl Count {
                     entry.condition = PackageCondition::Good;
                 }
                 Some(mark) => entry.mark.clone_from(mark),
+                // An unlisted mark is foreign only if the list covers every package.
                 None if expected.knows_marks() => entry.condition = PackageCondition::Foreign,
                 None => {}
             }

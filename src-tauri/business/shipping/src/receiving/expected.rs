@@ -1,4 +1,5 @@
-//! What a count is compared with: the shipment's packages and items, and its seals and weight at departure.
+//! What a count is compared with: the shipment's packages and items, and its seals and weight at departure. A *mark* is
+//! the code on a package, and an SSCC is the GS1 number on a shipping label.
 
 use super::count::tally;
 use super::query;
@@ -103,6 +104,7 @@ impl Expected {
         let pending = workspace.pending();
         let us = PartyRef::Party(workspace.party());
         let view = shipment_view(&pending, shipment)?;
+        // A customer without a key signs no packing, so its return is received while it is only planned.
         let is_open_return = view.stage == Stage::Planned
             && matches!(view.consignor, PartyRef::Partner(_))
             && view.consignee == us
@@ -120,6 +122,7 @@ impl Expected {
                 .filter(|item| item.subject.is_a(SubjectType::Item));
             items.extend(serialised.map(|item| (item.subject.clone(), package.mark.clone())));
         }
+        // Our partial receipts, signed while further containers were awaited.
         let mut parts = super::query::receipts(workspace, shipment)?;
         parts.retain(|part| part.party == workspace.party().to_string() && part.receipt.awaited.is_some());
         let mut expected = Self {
@@ -198,6 +201,7 @@ impl Expected {
 
     /// If a scanned mark is from one of our labels without an SSCC, the marks of all the shipment's labels.
     pub(super) fn plain_codes(&self, mark: &str) -> Option<Vec<String>> {
+        // The labels' codes are only a fallback for a shipment without a full list of marks.
         let is_open = self.pasted.is_empty() && !self.knows_marks() && self.packages as usize <= MAX_ENTRIES;
         if !is_open || !mark.starts_with(&self.view.number) {
             return None;
@@ -210,6 +214,7 @@ impl Expected {
         marks.iter().any(|one| one == mark).then_some(marks)
     }
 
+    /// Whether every package has a known mark. Only then can an unknown code be called foreign.
     pub(super) fn knows_marks(&self) -> bool {
         self.marks.len() >= self.packages as usize
     }

@@ -65,6 +65,7 @@ fn with_count<T>(
         _ => Arc::new(Expected::load(workspace, &of.shipment, &count.pasted)?),
     };
     *latest = Some((count.id.clone(), height, Arc::clone(&expected)));
+    // Repacking puts every scan on a pallet, so it starts with the next free number.
     if count.is_repacking && count.pallet.is_none() {
         count.pallet = Some(expected.last_pallet.saturating_add(1));
     }
@@ -95,6 +96,7 @@ pub(crate) fn sheet(workspace: &Workspace, of: &CountOf) -> Result<CountSheet> {
 pub(crate) fn scan(workspace: &Workspace, of: &CountOf, code: &str) -> Result<ScanAnswer> {
     with_count(workspace, of, true, |count, expected| {
         let mut reloaded = None;
+        // One of our own plain labels shows how all packages are marked, so those marks become the expected list.
         if let Some(marks) = expected.plain_codes(&scan::read_mark(code)?) {
             count.pasted = marks;
             count.match_marks(reloaded.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
@@ -206,6 +208,7 @@ pub(crate) fn sign(
 ) -> Result<SignResult> {
     with_count(workspace, of, false, |count, expected| {
         let mut changes: Vec<Change> = repacking(workspace, &of.shipment, count)?.into_iter().collect();
+        // A receipt needs something counted: scans, or a typed number of packages.
         if !count.is_repacking && (!count.entries.is_empty() || input.unscanned.is_some()) {
             let receipt = receipt::build(workspace, count, expected, input)?;
             let (mut steps, _) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
@@ -231,6 +234,7 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
     let mut receipts = query::receipts(workspace, shipment)?;
     for receipt in &mut receipts {
         let record = receipt.record.parse().map_err(|_| ErrorCode::BadRecord)?;
+        // A corrected receipt keeps the files of those that it replaces, but only if the same firm signed them.
         for version in receipt.receipt.replaces.iter().flatten().chain([&record]) {
             if find_record(workspace, version)?.is_some_and(|found| found.party().to_string() == receipt.party) {
                 receipt.documents.extend(attachments::for_record(workspace, version)?);

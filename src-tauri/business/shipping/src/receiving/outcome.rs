@@ -68,6 +68,7 @@ pub struct ReportedCounts(pub BTreeMap<String, CountedPackages>);
 impl Details for ReportedCounts {
     const NAME: &'static str = "reported_counts";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    // Concurrent changes merge partner by partner. A count is taken whole, and no conflict is shown to the user.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Map(&Shape::Atomic)));
 }
 
@@ -82,6 +83,7 @@ impl ReportedCounts {
     }
 }
 
+/// A partial receipt has no shortage, so what it counted is also what it expected.
 fn add_part(whole: &mut GoodsReceipt, part: GoodsReceipt) {
     whole.expected = whole.expected.saturating_add(part.counted);
     whole.counted = whole.counted.saturating_add(part.counted);

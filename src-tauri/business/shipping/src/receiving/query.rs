@@ -36,6 +36,7 @@ pub(crate) struct Repacking {
 impl Details for Repacking {
     const NAME: &'static str = "repacking";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    // Concurrent changes merge pallet by pallet, matched by number, as long as no package ends up on two pallets.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         to_fields: |value| json!({ "repacked": value["pallets"] }),
         to_value: |fields| json!({ "pallets": rows(&fields["repacked"]) }),
@@ -58,6 +59,7 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
     let pending = workspace.pending();
     let mut authors: BTreeSet<Party> = details::other_parties(workspace, shipment)?.into_iter().collect();
     authors.insert(workspace.party());
+    // A former holder may have signed a receipt too.
     for link in shipment_view(&pending, shipment)?.custody {
         if let PartyRef::Party(former) = link.to {
             authors.insert(former);

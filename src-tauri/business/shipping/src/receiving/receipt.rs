@@ -1,4 +1,5 @@
-//! Compares a count with what was sent.
+//! Builds a goods receipt by comparing a count with what was sent: packages, seals and weight. A scanned package that
+//! is not of the shipment (*foreign*) counts as surplus.
 
 use super::count::{Count, tally};
 use super::expected::{Expected, split_list};
@@ -70,6 +71,7 @@ fn now_at(workspace: &Workspace, expected: &Expected, place: &Place) -> EventTim
     EventTime { time, zone }
 }
 
+/// Intact if each seal that was found is among those sent, ignoring case and punctuation. Not all need be found.
 fn compare_seals(sent: &[String], found: &[String], is_broken: bool) -> SealFinding {
     let key = |seal: &str| seal.to_uppercase().replace(|c: char| !c.is_alphanumeric(), "");
     if is_broken {
@@ -98,6 +100,7 @@ pub(super) fn build(
         .place
         .clone()
         .map_or_else(|| likely_place(workspace, expected), Ok)?;
+    // An open return has no recorded contents to fall short of, so the scanned items decide the number of packages.
     let (sent, found) = if expected.is_open_return {
         let packages = tally(count.items().step_by(ITEMS_PER_PACKAGE));
         (packages, packages)
@@ -116,6 +119,7 @@ pub(super) fn build(
     let seals_found: Vec<String> = split_list(input.seals.as_deref().unwrap_or_default())
         .map(str::to_owned)
         .collect();
+    // The weight at departure is that of the whole shipment, so a part cannot be compared with it.
     let is_whole = !is_part && expected.counted_before == 0;
     let weights = expected.gross_grams.zip(input.gross_grams).filter(|_| is_whole);
     let remarks = input.remarks.as_deref().unwrap_or_default().trim().lines();

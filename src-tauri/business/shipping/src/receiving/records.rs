@@ -1,4 +1,6 @@
-//! The ordinary records that follow from a receipt: arrival, change of custody, delivery and exceptions.
+//! The ordinary records that follow from a receipt: arrival, change of custody, delivery and exceptions. They are
+//! signed only as far as we may: as the firm that holds the goods, is offered them, forwards them, or acts for a
+//! partner without a key.
 
 use super::count::Count;
 use super::expected::Expected;
@@ -131,6 +133,7 @@ fn taking_over(
     let id = |record: &String| record.parse().map_err(|_| ErrorCode::BadRecord);
     let is_at_end = view.legs.last().is_some_and(|leg| is_same(&leg.to, &receipt.place));
     if view.stage == Stage::Delivered {
+        // The delivery is signed already. If only its sender vouches for it (`single_sourced`), we confirm it.
         let delivery = view.custody.last().filter(|link| link.single_sourced && link.to == us);
         // Our confirmation would contradict a receipt of fewer packages.
         let Some(delivery) = delivery.filter(|link| link.packages == receipt.counted) else {
@@ -158,6 +161,7 @@ fn taking_over(
             packages: receipt.counted,
             remark: (receipt.short > 0).then_some(remark),
         };
+        // Accepting is also the delivery if we are the consignee, or receive at the destination for a partner.
         let is_for_us = view.consignee == us || (is_at_end && matches!(view.consignee, PartyRef::Partner(_)));
         let may_deliver = is_for_us && view.stage == Stage::AtPlace && is_same(&offer.place, &receipt.place);
         return Ok((vec![Payload::HandoverAccepted(accepted)], may_deliver));
@@ -168,6 +172,7 @@ fn taking_over(
     }
     let mut steps: Vec<Payload> = arrival(expected, receipt).into_iter().collect();
     let has_arrived = !steps.is_empty() || view.stage == Stage::AtPlace;
+    // A partner cannot sign an offer, so we state that it has handed the goods to us.
     if acts_for_holder && receipt.counted > 0 {
         steps.push(Payload::CustodyStated(CustodyStated {
             shipment,
@@ -271,6 +276,7 @@ pub(super) fn steps(
     delivers: Option<bool>,
 ) -> Result<(Vec<Payload>, bool)> {
     let note = notes(workspace, receipt.expected.saturating_add(expected.counted_before))?;
+    // A partial receipt only raises its findings; custody and delivery wait for the last container.
     if receipt.awaited.is_some() {
         return Ok((exceptions(expected, receipt, note), false));
     }

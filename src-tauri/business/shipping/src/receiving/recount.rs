@@ -19,6 +19,8 @@ pub(crate) fn receipt_in(step: &Step) -> Option<(&Subject, GoodsReceipt)> {
     Some((&step.payload.annotation()?.about, receipt))
 }
 
+/// Voids the receipt, and builds the new one from the typed number of packages (`unscanned`), which is therefore
+/// required. Place and time stay, since the goods were received only once.
 pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: ReceiptInput) -> Result<Review> {
     let mut correction = Plan::replacing(workspace, Some(corrects))?;
     let found = correction.voided.last().and_then(receipt_in);
@@ -39,6 +41,7 @@ pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: Re
     if right.damaged >= wrong.damaged {
         right.damaged_marks = wrong.damaged_marks;
     }
+    // The new count has no scans, so the foreign packages that were scanned are added again.
     right.surplus += super::count::tally(wrong.surplus_marks.iter());
     right.surplus_marks = wrong.surplus_marks;
     right.serials = wrong.serials;

@@ -1,4 +1,5 @@
-//! Finds out what a scanned code is, and adds it to a count.
+//! Finds out what a scanned code is, and adds it to a count. A code may be a package's mark, a pallet's label (which
+//! counts all packages on it) or an item's serial number. What does not belong to the shipment is entered as *foreign*.
 
 use super::count::Count;
 use super::expected::{Expected, MAX_ENTRIES, split_list};
@@ -68,6 +69,7 @@ fn look_up(workspace: &Workspace, expected: &Expected, code: &str) -> Result<Opt
     let mut rows = workspace.node.rows(&query)?.rows;
     rows.retain(|row| row.number.split_once('.').is_some_and(|(_, serial)| serial == code));
     Ok(match rows.as_slice() {
+        // Several products may share a serial number, and then it names none.
         [row] => Some(row.subject.clone()),
         _ => None,
     })
@@ -91,6 +93,7 @@ fn identify_item(workspace: &Workspace, expected: &Expected, item: Subject) -> R
     let sold = last.as_deref().and_then(systems::State::shipment);
     let is_returned = expected.view.packages.is_empty()
         && sold.is_some_and(|sold| sold.delivered && *sold.consignee == expected.view.consignor);
+    // Scanning an item counts its package too.
     let mut entries: Vec<_> = package.iter().map(|mark| ((*mark).clone(), None)).collect();
     entries.push((names::row(workspace, &item)?.number, Some(item)));
     Ok(Found {
@@ -111,6 +114,7 @@ fn identify(workspace: &Workspace, expected: &Expected, code: &str, mark: &str) 
     match look_up(workspace, expected, code.trim())? {
         Some(item) if item.is_a(SubjectType::Item) => identify_item(workspace, expected, item),
         shipment => {
+            // An unlisted code counts as a package, unless it names another shipment or all our marks are known.
             let belongs_to = shipment.filter(|shipment| *shipment != expected.shipment);
             Ok(Found {
                 entries: vec![(mark.to_owned(), None)],

@@ -29,6 +29,7 @@ pub(super) fn divide(
     cartons: u32,
     [rest, part]: [&mut ShipmentPlanned; 2],
 ) -> Result<[PrivateValues; 2]> {
+    // The packages of loose cargo that move. Loose cargo is only a number in the plan, without a packing.
     let mut pieces = 0;
     if let (Some(kept), Some(moved)) = (&mut rest.cargo, &mut part.cargo) {
         // Something must move, and some loose cargo must stay.
@@ -38,6 +39,7 @@ pub(super) fn divide(
         kept.packages -= pieces;
         moved.packages = pieces;
     }
+    // Each side must get more than nothing.
     let share = |all: i64, given: Option<i64>, field: &str| {
         let by_packages = i128::from(all) * i128::from(pieces + cartons) / i128::from(journey.packages.max(1));
         let moved = given
@@ -56,6 +58,7 @@ pub(super) fn divide(
         [kept.gross_grams, moved.gross_grams] = share(all, input.gross_grams, "gross_grams")?.map(Some);
     }
     let texts = fields.all().iter().filter(|(_, text)| !text.is_empty());
+    // The old shipment keeps its fields and needs only the changed ones; the new one starts with a copy of all.
     let mut sides: [PrivateValues; 2] = [
         PrivateValues::new(),
         texts.map(|(name, text)| (name.clone(), text.as_str().into())).collect(),
@@ -136,6 +139,7 @@ impl Packings {
         )?;
         let moved = std::collections::BTreeSet::from_iter(parts[1].packages.iter().flat_map(|package| package.marks()));
         let marks = view.packages.iter().flat_map(|package| package.marks());
+        // A package whose mark is an SSCC already got none from us.
         let mut labels = Vec::from_iter(
             marks
                 .filter(|mark| Sscc::parse(mark).is_err())

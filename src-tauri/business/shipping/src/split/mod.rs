@@ -1,4 +1,6 @@
-//! Moves containers or a part of the packages to a new shipment, and takes that back.
+//! Moves containers or a part of the packages to a new shipment, and takes that back. A typical cause is a *rollover*:
+//! the carrier leaves one of three containers for a later vessel. The old shipment's log notes each split with its
+//! records, so that a *join* can undo it.
 
 pub mod calls;
 mod cargo;
@@ -65,6 +67,7 @@ fn plan_for(journey: &Journey, containers: &[ContainerProgress]) -> ShipmentPlan
             .filter_map(|progress| progress.container.clone())
             .collect(),
     );
+    // They have missed the planned vessel, so its name and schedule do not apply to them.
     if containers.iter().all(|progress| progress.is_apart(journey)) {
         plan.conveyance = None;
         plan.eta = None;
@@ -111,6 +114,7 @@ fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Resu
     if kept.is_empty() || (moved.is_empty() && (kept.len() > 1 || journey.packages == 0)) {
         return Err(ErrorCode::SplitPart.at("containers"));
     }
+    // Only packages move, so both shipments have the progress of the one unit.
     if moved.is_empty() {
         moved.clone_from(&kept);
     }
@@ -220,6 +224,8 @@ fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> R
     let before = Journey::load_for_change(correction.after(), shipment)?;
     let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     let kept = walk::all(&before);
+    // Whether a container that stays has made this movement too. One that is beyond *on board* has made all movements
+    // up to the port of loading, reported or not.
     let has_reached = |step: &Step, progress: &ContainerProgress| {
         let at = |leg: &crate::containers::types::ContainerLeg| match step.status.kind {
             StatusKind::Departed => leg.departed.is_some() && step.report().is_at(leg.from.as_ref()),
@@ -246,6 +252,7 @@ fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> R
     intake.journey.log.split_into.push(split);
     intake.release_if_free()?;
     intake.deliver_if_complete()?;
+    // If all that stays was rolled, the split has dealt with that rollover.
     if kept.iter().all(|progress| progress.rolled.is_some()) {
         settle(&mut intake.journey);
     }
@@ -261,6 +268,7 @@ fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
         journey.log.split_from.as_ref().ok_or(ErrorCode::SplitClosed)?,
     )?;
     let mut old = Journey::load_for_change(workspace, &whole)?;
+    // Only the newest split can be undone, and only if the whole is undelivered and the part was not split again.
     let is_open = old.delivery().is_none() && journey.log.split_into.is_empty();
     let split = old
         .log
@@ -272,6 +280,7 @@ fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
     let is_repacked = pending.history(&whole)?.iter().any(|decoded| {
         matches!(decoded.payload, Payload::Packed(_)) && !split.records.contains(&decoded.stored.record.id())
     });
+    // The packings from before the split would be added to a newer one.
     if is_repacked && !split.packings.is_empty() {
         return Err(ErrorCode::SplitClosed.into());
     }
@@ -375,6 +384,7 @@ pub fn without_split_off(pending: &PendingView<'_>, shipment: &Subject, plan: &m
         let has_count_before_split = splits
             .iter()
             .any(|split| split.packages_before == Some(listed.packages));
+        // The row still describes the whole, so its figures would undo the split.
         if lists_more || has_count_before_split {
             listed.packages = own.packages;
             listed.gross_grams = own.gross_grams;

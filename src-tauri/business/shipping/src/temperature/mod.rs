@@ -1,4 +1,6 @@
-//! A shipment's temperature series and limits, as sealed details shared with its parties, and the excursions in them.
+//! A shipment's temperature series and limits, as sealed details shared with its parties, and the excursions in them. A
+//! *series* is the readings of one data logger, each a time in seconds and a temperature. An *excursion* is a stretch
+//! beyond a limit.
 
 pub mod calls;
 pub mod logger;
@@ -37,6 +39,7 @@ pub const DETAILS: &[Declaration] = &[
 /// Maximum series of one firm for one shipment.
 const MAX_SERIES: usize = 20;
 
+/// Concurrent changes merge field by field, as long as the minimum does not exceed the maximum.
 impl Details for TemperatureLimits {
     const NAME: &'static str = "temperature_limits";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
@@ -89,6 +92,7 @@ impl TemperatureLog {
     }
 }
 
+/// Concurrent changes merge as a set of series, without those that another continues, if the result is not too large.
 impl Details for TemperatureLog {
     const NAME: &'static str = "temperature_log";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
@@ -114,6 +118,7 @@ struct StoredSeries {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     periods: Vec<Period>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// How many of its values may hide an excursion.
     unclear: Option<u32>,
 }
 
@@ -201,6 +206,7 @@ fn excursions(readings: &[(i64, i32)], limits: TemperatureLimits) -> Vec<Tempera
             continue;
         };
         let Some(too_warm) = is_too_warm(first) else { continue };
+        // An excursion lasts until the first reading after it.
         let to = readings.get(end).or(run.last()).map_or(from, |after| after.0);
         let values = run.iter().map(|(_, value)| *value);
         let peak = values.fold(first, if too_warm { i32::max } else { i32::min });
@@ -246,6 +252,7 @@ fn build_page(workspace: &Workspace, shipment: &Subject, ours: FirmData) -> Resu
             Err(_) => incomplete = true,
         }
     }
+    // Our limits apply to all series; without any, those of the first other party that has some.
     let mut stated = firms.iter().filter_map(|(_, data)| data.limits);
     let limits = stated.find(|limits| limits.min.or(limits.max).is_some());
     let mut series = Vec::new();

@@ -1,4 +1,6 @@
-//! Signs the events of several shipments. An event that the rules refuse becomes a conflict and does not hold up the others.
+//! Signs the events of several shipments. A *line* is one event of a file or feed, with its outcome. In each *round*
+//! the records are drafted and checked against the rules. A refused line becomes a conflict, and its shipment is
+//! drafted again without it, so that it does not hold up the others.
 
 use super::intake::{Intake, Sink, Taken};
 use super::judge::Setting;
@@ -50,6 +52,7 @@ struct Work {
     /// By index of the line.
     refusals: BTreeMap<usize, UserError>,
     drafted: Vec<Drafted>,
+    /// The rules accept all of `drafted`, so it needs no further round.
     is_valid: bool,
 }
 
@@ -247,6 +250,7 @@ fn order_for_intake(lines: &mut Lines) {
             StatusKind::GateOut if time < discharged => Turn::DeliveryOrEarlyGateOut,
             _ => Turn::Event,
         };
+        // A release follows its hold, and a departure follows the loading, even if both have the same time.
         let is_last_of_its_moment = matches!(kind, StatusKind::Released | StatusKind::Departed);
         (turn, time, is_last_of_its_moment)
     });
@@ -283,6 +287,7 @@ impl Work {
             later if later.container != event.container && later.container.is_some() && event.container.is_some() => {
                 false
             }
+            // A retraction names its event by place and time, wherever in the source it stands.
             later if later.withdrawn => later.place == event.place && later.time == event.time,
             _ => {
                 other > index && event.kind.is_forecast() && line.reported.as_ref().map(|status| &status.place) == place
@@ -304,6 +309,7 @@ impl Work {
         let Some(newest) = own.filter_map(|(_, line)| actual_time(line)).max() else {
             return Ordering::Equal;
         };
+        // A source that lags behind the known events must not replace a newer ETA.
         let mut known = self.journey.reports();
         known.retain(|report| report.concerns(eta.container.as_ref().or(self.journey.plan.container.as_ref())));
         let logged = known
@@ -346,6 +352,9 @@ impl Work {
             .ok_or_else(|| ErrorCode::StatusTime.with("value", &line.event.time))?;
         let mut report = Report::of_event(&line.event, status, intake.setting.now);
         report.source.clone_from(&intake.sink.round.source);
+        // A container that the plan lacks is added only if the plan began without any, or the source names all planned
+        // ones too. One that is logged but not planned was dropped from the plan. In a consolidation it may be another
+        // shipment's.
         let is_listed = self.journey.is_booking || self.journey.plan.containers().all(|known| named.contains(known));
         let was_dropped = self
             .journey
@@ -358,6 +367,7 @@ impl Work {
             &mut report,
             is_listed && !was_dropped && !self.is_consolidated && !line.event.withdrawn,
         )?;
+        // A delivery of only some packages waits for a person, unless the user has chosen to overwrite.
         let part = intake.sink.round.sent.hold_back(&self.journey, &self.lines, line);
         Ok((report, refusal.or(part.filter(|_| !intake.overwrite))))
     }
@@ -409,6 +419,7 @@ impl Work {
         } = intake;
         if journey.log != self.journey.log {
             let change = details::change(workspace, &journey.subject, &journey.log.stored())?;
+            // If lines exist only in the log, its refusal must make them conflicts. Otherwise the log is optional.
             let signed = if logged.is_empty() {
                 sink.try_sign(change).map(drop)
             } else {

@@ -1,4 +1,6 @@
-//! Enters, corrects and removes the statuses of containers by hand.
+//! Enters, corrects and removes the statuses of containers by hand. A status is a *report* in the shipment's log. The
+//! signed movements and holds (*steps*) follow from the reports, so removing a report also takes back the steps that
+//! rest on it.
 
 use super::intake::{Intake, Sink, Taken};
 use super::judge::Setting;
@@ -30,6 +32,7 @@ impl Sink for Steps<'_> {
         Ok(self.0.add(vec![change])?.pop().ok_or(ErrorCode::StatusGone)?)
     }
 
+    /// None if a rule of logistics refuses the record, which is only inferred and so may be left out.
     fn try_sign(&mut self, change: Change) -> Result<Option<Hash>> {
         match self.sign(change) {
             Err(refusal) if refusal.code.as_str().starts_with("logistics.") => Ok(None),
@@ -114,6 +117,7 @@ fn sign_again(intake: &mut Intake<'_, Steps<'_>>, first: &Journey, wrong: &Repor
                 && (!report.is_movement() || report.is_like(&step.status) || step.is_told_by(report))
         })
     };
+    // Reports of a lost step leave the log, since they would count as repeats when they are taken in again.
     let mut reports = Vec::from_iter(intake.journey.log.entries.extract_if(.., is_affected));
     lost.retain(|step| {
         step.report() != *wrong
@@ -179,6 +183,7 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
         conveyance,
         ..StatusEvent::default()
     });
+    // A typed ETA is for the port of discharge, if the route has one.
     let role = (!intake.journey.is_overland()).then_some(PlaceRole::Discharge);
     let eta = given(&entry.eta).map(|time| StatusEvent {
         kind: Eta,
@@ -202,6 +207,7 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
                 by_hand: true,
                 ..Report::of_event(&event, status.clone(), now)
             };
+            // `Greater`: what a person types counts as newer than any known source.
             if let Taken::Conflict { reason, .. } = intake.take(report, Ordering::Greater)? {
                 return Err(*reason);
             }
@@ -237,12 +243,15 @@ fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Repo
         .entries
         .retain(|known| known.container != wrong.container || !wrong.covers(known));
     journey.log.removed_entries.push(wrong.clone());
+    // The arrival of several containers is signed with the last, so it rests on the earlier arrivals too.
     let has_waited = |step: &Step| {
         journey.is_shared_end(&wrong)
             && wrong.is_like(&step.status)
             && wrong.time() <= step.status.at.time
             && journey.is_logged(step)
     };
+    // A step goes if it was inferred from the wrong report, or no other report tells it. A delivery needs every
+    // container, so it goes with any one's.
     let rests = |step: &&Step| match step.status.kind {
         StatusKind::Delivered => wrong.kind() == StatusKind::Delivered,
         StatusKind::Packed => false,
@@ -292,6 +301,7 @@ fn restore_plan(correction: &mut Plan, journey: &Journey, wrong: &Report) -> Res
         .reports()
         .iter()
         .any(|report| report.is_actual() && report.is_on(plan.conveyance.as_ref()));
+    // The vessel goes back if the report named it before the plan did, and no actual event names it.
     if let [.., (former, _), (_, noted)] = journey.conveyances.as_slice()
         && wrong.is_on(plan.conveyance.as_ref())
         && wrong.noted <= Some(*noted)

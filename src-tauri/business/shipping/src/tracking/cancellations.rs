@@ -26,7 +26,8 @@ impl<S: Sink> Intake<'_, S> {
     /// Removes the cancelled event from the log if the source may overwrite, and otherwise reports a conflict.
     pub(super) fn cancel(&mut self, cancelled: &Report, report: Report) -> Result<Taken> {
         use StatusKind::{Arrived, Delivered, Departed, Held, Released, Rolled};
-        // An event with a ledger record of its own can be corrected only on the shipment's page.
+        // An event with a ledger record of its own, or whose time was used to sign a movement (`stands_in`), can be
+        // corrected only on the shipment's page.
         let has_record = cancelled.stands_in
             || matches!(
                 cancelled.kind(),

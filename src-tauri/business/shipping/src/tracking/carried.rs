@@ -16,7 +16,7 @@ use workspace::query::names;
 use workspace::query::plan_fields::PlanFields;
 use workspace::read_model::{self, Derivation, Role};
 
-/// By the carrier's name in lower case, which may be empty.
+/// Lists shipments under their carrier's name in lower case, which may be empty. The data is the `CarriedShipment`.
 const CARRIED_BY: Role = Role::new("carried-by", &[SubjectType::Shipment]);
 /// How long after a delivery the return of an empty container is awaited; a shipper's own never comes back.
 const RETURN_MILLIS: i64 = 60 * DAY_MILLIS;
@@ -93,6 +93,7 @@ pub(crate) fn derive(
     let more = plan.into_iter().flat_map(|plan| plan.more_containers.iter().flatten());
     let mut containers = Vec::from_iter(view.container.iter().chain(more).cloned());
     let moves = || view.movements.iter().map(|moved| moved.at.time);
+    // Only full containers by sea go back to the carrier; with groupage (LCL) the container is not ours to return.
     let has_empties =
         !containers.is_empty() && !fields.is_lcl() && view.legs.iter().any(|leg| leg.mode == Mode::Vessel);
     let is_recent = |last: Time| !derivation.is_past(last.plus_millis(RETURN_MILLIS));
@@ -102,6 +103,7 @@ pub(crate) fn derive(
     };
     let bill_of_lading = fields.text("master_bill").or_else(|| plan?.bill_of_lading.clone());
     let booking = fields.text("booking");
+    // A carrier can be asked only by container, B/L or booking number.
     if !is_awaited || (containers.is_empty() && bill_of_lading.is_none() && booking.is_none()) {
         return;
     }
@@ -109,6 +111,7 @@ pub(crate) fn derive(
     let returned = all.filter(|container| container.empty_returned.is_some());
     let returned: Vec<String> = returned.filter_map(|container| container.container.clone()).collect();
     containers.retain(|container| !returned.contains(container));
+    // All containers are back, so nothing more will be reported.
     if containers.is_empty() && !returned.is_empty() {
         return;
     }

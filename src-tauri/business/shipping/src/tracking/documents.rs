@@ -1,4 +1,7 @@
 //! Compares the B/L and booking of a status event with those of a shipment, since containers are used again.
+//!
+//! An event that names our container under another bill of lading (B/L) is about another trip. A B/L number is a
+//! *series* of letters and a *serial*. The carrier issues the *master* bill, and a forwarder the *house* bill.
 
 use crate::journey::types::StatusEvent;
 use systems::logistics::records::ShipmentPlanned;
@@ -70,6 +73,7 @@ impl Documents {
     pub(super) fn of(plan: &ShipmentPlanned, fields: &PlanFields) -> Self {
         let masters = listed(fields.text("master_bill").as_ref());
         let mut houses = listed(plan.bill_of_lading.as_ref());
+        // The plan's B/L is a house bill only if it is not the master entered twice.
         houses.retain(|house| !masters.iter().any(|master| is_same_document(house, master)));
         Self {
             has_house_and_master: !houses.is_empty() && !masters.is_empty(),
@@ -85,6 +89,7 @@ impl Documents {
         let bills = [listed(event.bill_of_lading.as_ref()), listed(event.house_bill.as_ref())].concat();
         let bookings = listed(event.booking.as_ref());
         let mut own = self.bills.iter().chain(&self.bookings).chain(&self.tracking);
+        // One shared number is enough, in any column: sources mix up B/L and booking.
         if own.any(|own| bills.iter().chain(&bookings).any(|named| is_same_document(own, named))) {
             return None;
         }

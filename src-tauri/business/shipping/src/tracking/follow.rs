@@ -1,5 +1,9 @@
 //! Lets the ledger follow the log: departures and arrivals that a carrier skipped, the arrival and delivery of the last
 //! container, and the vessel, ETA and containers of the plan.
+//!
+//! The *log* keeps carriers' reports for each container, while the ledger has one signed series of movements for the
+//! whole shipment. If only "discharged at Hamburg" is reported, an arrival there is signed with that time, and the
+//! discharge *stands in* for the arrival until a better report comes.
 
 use super::intake::{Intake, Sink, Taken};
 use super::judge::Verdict;
@@ -15,6 +19,7 @@ use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::{Mode, Place};
 use workspace::records::compose::PrivateValues;
 
+/// A plan keeps its first container apart from the others, and has no list if there are no others.
 pub(crate) fn set_containers(plan: &mut ShipmentPlanned, containers: Vec<String>) {
     let mut containers = containers.into_iter();
     plan.container = containers.next();
@@ -50,9 +55,11 @@ impl Journey {
                 StatusKind::Arrived | StatusKind::Discharged => self.is_destination(known.place()),
                 kind => kind == StatusKind::Delivered && self.units().len() > 1,
             });
+        // Without any such entry, there is no need to follow each container.
         proofs.clone().next()?;
         let times: Option<Vec<_>> = walk::all(self).into_iter().map(|cargo| cargo.reached_end).collect();
         let last = times?.into_iter().max()?;
+        // Among entries of that time: the one already used, or else the most direct proof.
         let best = proofs
             .filter(|(_, known)| known.time() == last)
             .max_by_key(|(_, known)| {
@@ -96,6 +103,7 @@ impl Journey {
                 && !later.is_at(report.place())
                 && self.section_of(later).is_none_or(|section| section > Section::Loading)
         };
+        // A signed movement that came from the log may be another container's, so only the others count.
         let is_untold = |step: &&Step| {
             !self
                 .logged()
@@ -126,6 +134,7 @@ impl<S: Sink> Intake<'_, S> {
             return Ok(None);
         };
         let can_add = self.is_ours() && systems::shared::codes::ContainerNumber::parse(&container).is_ok();
+        // A plan without containers has none to contradict, so the report counts for the whole shipment.
         if known.is_empty() && !(can_add && is_further) {
             report.container = None;
         } else if can_add && (is_further || self.overwrite) {
@@ -169,6 +178,7 @@ impl<S: Sink> Intake<'_, S> {
         };
         let correction = self.case(better).correction(step, Some(better.status.at.clone()), None);
         let own = &self.journey.log.entries[index];
+        // Another container on another vessel says nothing about the time of this movement.
         let is_other_vessel = own.container != better.container
             && own.conveyance.is_some()
             && better.conveyance.is_some()
@@ -189,6 +199,8 @@ impl<S: Sink> Intake<'_, S> {
         self.journey.find_port();
         for index in 0..self.journey.log.entries.len() {
             let known = &self.journey.log.entries[index];
+            // The arrival at the destination waits for the last container, below. A rollover (a missed vessel) refutes
+            // the loading before it.
             let is_open = !self.journey.is_destination(known.place()) && !self.is_rolled_since(known);
             if let Some(kind) = self.journey.proved_by(known).filter(|_| is_open) {
                 self.sign_for(index, kind, known.status.place.clone())?;
@@ -216,6 +228,7 @@ impl<S: Sink> Intake<'_, S> {
         let signed = signed
             .find(|status| movement.is_like(status))
             .map(|status| status.at.time);
+        // A movement that was undone is signed again, since this entry is a new proof of it.
         let is_signed = match (signed, self.case(&movement).movement()) {
             (Some(time), _) if is_end && movement.time() < time => {
                 self.replace_stand_in(&movement)?
@@ -332,6 +345,7 @@ impl<S: Sink> Intake<'_, S> {
         self.fill_gaps()?;
         let journey = &self.journey;
         let before = self.before;
+        // The plan's vessel and ETA are derived again only after news, and only by the firm that planned it.
         let is_changed =
             journey.log != before.log || (!journey.is_overland() && journey.movements.len() != before.movements.len());
         if !is_changed || !self.is_ours() {
@@ -340,6 +354,7 @@ impl<S: Sink> Intake<'_, S> {
         let mut containers = walk::all(journey);
         let mut plan = journey.current_plan();
         let mut private = PrivateValues::new();
+        // A container that alone missed its vessel must not change the vessel or ETA of the rest.
         containers.retain(|progress| !progress.is_apart(journey));
         let is_new = |name: &String| {
             plan.conveyance

@@ -1,4 +1,8 @@
 //! Takes in the reports of one shipment, from a source or by hand: each goes into its log, onto the ledger, or both.
+//!
+//! A *report* is one status, such as "container X discharged at Hamburg". The ledger knows only the whole shipment's
+//! movements (departure, arrival, delivery), holds and plan; the private *log* keeps all other detail. The *journey* is
+//! both together. A report that contradicts them is a *conflict*, which a person may settle by overwriting.
 
 use super::judge::{Case, Setting, Verdict};
 use crate::containers::types::{CargoStatus, ContainerProgress};
@@ -28,11 +32,13 @@ pub(crate) trait Sink {
 
 /// What became of a report.
 pub(crate) enum Taken {
-    /// With a remark.
+    /// Logged or signed, with an optional remark for the user.
     New(Option<ErrorCode>),
+    /// Nothing changed, with an optional remark on why.
     Repeat(Option<ErrorCode>),
     Conflict {
         reason: Box<UserError>,
+        /// The known status that the report contradicts.
         signed: Option<Box<ShipmentStatus>>,
         can_overwrite: bool,
     },
@@ -108,6 +114,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         Ok(true)
     }
 
+    /// Fails while the log has not arrived from another device, since writing it would drop its entries.
     pub(crate) fn log(&mut self, report: Report) -> Result<Taken> {
         if self.journey.is_log_missing {
             return Err(ErrorCode::DetailsNotHere.into());
@@ -117,6 +124,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         Ok(Taken::New(None))
     }
 
+    /// Acts on a verdict. A conflict that offers a record is settled by signing it, if the source may overwrite.
     pub(super) fn carry_out(&mut self, verdict: Verdict, report: Report) -> Result<Taken> {
         match verdict {
             Verdict::Log => self.log(report),
@@ -190,6 +198,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         if report.by_hand && !kind.is_forecast() {
             self.forget_taken_back();
         }
+        // The same words, container and time mark one row of a source, whatever kind it was read as.
         let is_same_row = |known: &Report| {
             known.status.text.is_some()
                 && known.status.text == report.status.text
@@ -213,6 +222,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         if let Some(conflict) = self.check_port(&mut report).or_else(|| self.out_of_sequence(&report)) {
             return Ok(conflict);
         }
+        // A report's text may call off the container's latest event.
         if let Some(cancelled) = self.cancelled_by(&report) {
             return self.cancel(&cancelled, report);
         }
@@ -257,6 +267,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         let logged = entries.iter().position(|known| self.repeats(known, &report));
         let movements = &self.journey.movements;
         let stand_in = logged.and_then(|index| movements.iter().find(|step| step.rests_on(&entries[index])));
+        // If a movement was inferred from the event, as an arrival from a discharge, that movement is undone.
         let signed = stand_in.map_or(report, Step::report);
         let taken = self.carry_out(self.case(&signed).withdrawal(), signed)?;
         Ok(match (logged, taken) {
@@ -275,10 +286,13 @@ impl<'a, S: Sink> Intake<'a, S> {
         let departs = report.kind() == StatusKind::Departed;
         match journey.section_of(report) {
             _ if report.place().is_none() => false,
+            // Trains and trucks pass places that the plan does not name.
             None if journey.is_overland() => true,
+            // Haulage to or from the main carriage counts only on a planned leg of another mode.
             section if journey.is_haulage(report) => {
                 section.is_some() && journey.mode_at(&report.status) != journey.main_mode()
             }
+            // A vessel arrives at the port of loading, and leaves that of discharge, without the goods.
             Some(Section::Loading) => departs || journey.main_mode() != Mode::Vessel,
             Some(Section::Discharge) => !departs || journey.is_overland(),
             _ => true,
@@ -319,6 +333,7 @@ impl<'a, S: Sink> Intake<'a, S> {
             )));
         }
         self.journey.log.remove(|known| *known == former);
+        // The signed movement gets the new time too, unless another entry still vouches for the old one.
         let is_only_its =
             |step: &&Step| step.is_told_by(&former) && !self.journey.logged().any(|other| step.is_told_by(other));
         if let Some(step) = self.journey.movements.iter().find(is_only_its) {
@@ -360,18 +375,23 @@ impl<'a, S: Sink> Intake<'a, S> {
         if is_other_vessel && !journey.is_overland() && journey.logged().any(is_later_vessel) {
             signed.conveyance = None;
         }
+        // An arrival record has no vessel, and no record has the role (such as transshipment) of an unplanned port.
         let loses_vessel = is_other_vessel && (signed.conveyance.is_none() || report.kind() == StatusKind::Arrived);
         let loses_role = report.role.is_some() && journey.stops().into_iter().all(|stop| !report.is_at(Some(stop)));
         let is_lossy = !journey.is_overland() && (loses_vessel || loses_role);
         let is_partial = self.is_partial(&report);
+        // A step is "untold" if it is this event and the log has no entry for it: it was signed for all containers.
         let is_untold = |step: &Step| step.is_told_by(&report) && !journey.logged().any(|known| step.is_told_by(known));
         let is_of_log = |step: &Step| report.is_like(&step.status) && journey.is_logged(step);
+        // Every arm that does not return goes on to log the report.
         match self.case(&signed).movement() {
             // The arrival of several containers at the destination is signed with the last of them, by `fill_gaps`.
             Verdict::Sign(_) if is_shared_end => {}
+            // Forgetting the undone movements lets `fill_gaps` sign that arrival again.
             Verdict::Conflict(ErrorCode::StatusUndone, ..) if is_shared_end && self.overwrite => {
                 self.journey.undone.clear()
             }
+            // The signed arrival came from other containers' entries, so this one's time does not contradict it.
             _ if is_shared_end && journey.movements.iter().any(is_of_log) => {}
             Verdict::Sign(record) if is_partial || is_lossy => self.sign(*record)?,
             Verdict::Conflict(ErrorCode::StatusUndone, _, Some(record)) if is_partial && self.overwrite => {
@@ -392,6 +412,7 @@ impl<'a, S: Sink> Intake<'a, S> {
     fn departure(&mut self, report: Report) -> Result<Taken> {
         let taken = self.movement(report.clone())?;
         let journey = &self.journey;
+        // With several containers, a departure that names none does not show that the held one has left.
         let may_release =
             journey.is_overland() && self.is_ours() && (report.container.is_some() || journey.units().len() == 1);
         if !may_release || journey.holds.is_empty() || !matches!(taken, Taken::New(_)) {
@@ -399,6 +420,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         }
         let mut holds = self.progress_until(&report).holds;
         holds.retain(|hold| hold.kind == StatusKind::Held);
+        // Leaving proves nothing for a hold without a place, at this station, or announced for the destination.
         let mut places = holds.iter().map(|hold| hold.place.as_ref());
         if !holds.is_empty()
             && places.all(|place| place.is_some() && !report.is_at(place) && !journey.is_destination(place))
@@ -418,6 +440,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         let section = journey.section_of(&report);
         let is_abroad = report.place().is_some_and(|place| place.country.is_some())
             && !is_same_country(report.place(), journey.stops().last().copied());
+        // A place off the route passes, unless it is in another country and the goods have not arrived yet.
         let is_short_of_destination = match section {
             _ if is_end => false,
             Some(section) => section < Section::Discharge,
@@ -427,6 +450,7 @@ impl<'a, S: Sink> Intake<'a, S> {
             let reason = UserError::relayed("logistics.destination");
             return Ok(Taken::conflict(reason, None, false));
         }
+        // Goods that moved along their route afterwards cannot have been delivered then.
         let is_later = |later: &&Report| {
             later.is_movement()
                 && later.kind() != StatusKind::Delivered
@@ -452,6 +476,8 @@ impl<'a, S: Sink> Intake<'a, S> {
             return self.await_cargo(report);
         }
         let is_partial = self.is_partial(&report);
+        // A delivery is signed at once only for the whole shipment, after its arrival at the destination. The other
+        // arms log it, and `deliver_if_complete` signs it with the arrival that it needs.
         match self.case(&report).movement() {
             _ if is_partial && self.journey.delivery().is_some() => return Ok(Taken::Repeat(None)),
             _ if is_partial => {}
@@ -471,6 +497,7 @@ impl<'a, S: Sink> Intake<'a, S> {
     /// The hold of one container among several is also logged, since the exception does not name the container.
     fn hold(&mut self, report: Report) -> Result<Taken> {
         let verdict = self.case(&report).hold();
+        // A signed hold without an entry in the log covers all containers, so this report adds nothing.
         let is_signed = |(hold, _): &(Step, bool)| {
             hold.is_told_by(&report) && !self.journey.logged().any(|known| hold.is_told_by(known))
         };
@@ -488,6 +515,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         // A release is always logged, because the record that ends a hold has no time.
         let taken = self.log(report)?;
         if let Verdict::Sign(record) = verdict
+            // The one exception stands for all containers, and stays open while any is held.
             && !self.is_held()
         {
             self.sign(*record)?;
@@ -509,6 +537,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_partial = self.is_partial(&report);
         let is_like = |known: &&Report| known.is_like(&report.status) && known.concerns(report.container.as_ref());
         let earlier = Vec::from_iter(journey.log.entries.iter().filter(is_like));
+        // On a sea route with a port before the destination, the plan's one ETA could mean either place.
         let is_plain = self.is_ours()
             && !is_partial
             && journey.is_destination(report.place())
@@ -523,6 +552,7 @@ impl<'a, S: Sink> Intake<'a, S> {
             .iter()
             .max_by_key(|known| known.noted)
             .map(|known| known.status.at.clone());
+        // The ETA that holds for the reported place, and whether the container has got there already.
         let (current, is_over) = match journey.of_container(container).section_of(&report) {
             Some(Section::Discharge) => (progress.eta, progress.status >= CargoStatus::Arrived),
             Some(Section::Beyond) if journey.is_destination(report.place()) => {
@@ -538,12 +568,14 @@ impl<'a, S: Sink> Intake<'a, S> {
         let was_known = earlier.iter().any(|known| self.repeats(known, &report));
         // A container keeps its own ETA, since that of the shipment follows the latest.
         let is_current = current.as_ref().is_some_and(|current| report.is_then(current));
+        // Nothing is new if the goods are there, the ETA is unchanged, or an older source repeats a former ETA.
         if is_over
             || (is_current && (was_known || !is_partial))
             || (was_known && age == Ordering::Less && !self.overwrite)
         {
             return Ok(Taken::Repeat(None));
         }
+        // A person decides if the source is older, or is no newer and returns to a former ETA.
         if !self.overwrite && !is_current && (age == Ordering::Less || (was_known && age == Ordering::Equal)) {
             return Ok(Taken::conflict(ErrorCode::StatusOldEta, current.as_ref(), true));
         }
@@ -554,6 +586,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         self.log(report)
     }
 
+    /// Whether we planned the shipment, and so may amend its plan.
     pub(super) fn is_ours(&self) -> bool {
         self.journey.is_planned_by(self.setting.us)
     }

@@ -1,4 +1,7 @@
 //! Compares a status event with what is signed, and builds its record.
+//!
+//! Each judgement returns a [`Verdict`] and changes nothing. The *journey* holds a shipment's signed records (*steps*)
+//! and its private log, which keeps reports that have no record, such as those of single containers.
 
 use super::unknown_ports;
 use crate::journey::log::Report;
@@ -143,12 +146,14 @@ impl Case<'_> {
             let correction = self.correction(step, Some(status.at.clone()), None);
             return conflict(ErrorCode::StatusOtherTime, &step.status, Some(correction));
         }
+        // The same kind at the very same time is one event with another place. A shared day proves no such thing.
         let is_exact = !self.is_day;
         if let Some(step) = alike().find(|step| is_exact && step.status.at.time == status.at.time) {
             let correction = self.correction(step, None, Some(place.clone()));
             return conflict(ErrorCode::StatusOtherPlace, &step.status, Some(correction));
         }
         let mode = self.report.mode.unwrap_or_else(|| journey.mode_at(status));
+        // Where the event lies on the route, relative to a step. A delivery's order is checked by the caller.
         let order = |step: &Step| journey.order(status, mode, step).filter(|_| !is_delivery);
         let mut at = status.at.clone();
         // Dates without a time of day produce equal times, and the rules would then order the events as they were
@@ -170,6 +175,7 @@ impl Case<'_> {
         };
         match journey.movements.iter().find(contradicts) {
             Some(step) => {
+                // No source can overrule these two: nothing moves before the packing or after the delivery.
                 let is_fixed = matches!(step.status.kind, StatusKind::Packed | StatusKind::Delivered);
                 conflict(ErrorCode::StatusOrder, &step.status, (!is_fixed).then_some(record))
             }
@@ -177,6 +183,7 @@ impl Case<'_> {
         }
     }
 
+    /// The record is marked as `reported`, so the rules accept it although the movement before it may be missing.
     pub(super) fn movement_record(&self, place: Place, at: EventTime, mode: Mode) -> Payload {
         let shipment = self.journey.subject.clone();
         let reported = Some(true);
@@ -211,6 +218,7 @@ impl Case<'_> {
     pub(super) fn eta(&self, age: Ordering) -> Verdict {
         let journey = self.journey;
         let status = self.status;
+        // A shipment that has reached its end needs no ETA.
         if journey.end().is_some() {
             return Verdict::Repeat;
         }
@@ -235,7 +243,9 @@ impl Case<'_> {
         });
         let was_known = journey.etas.iter().filter_map(as_status).any(|old| self.is_then(&old));
         match (current, age, was_known) {
+            // An older source repeats a former ETA.
             (Some(_), Ordering::Less, true) => Verdict::Repeat,
+            // An older source with an unknown ETA, or a return to a former one by a source that is no newer.
             (Some(current), Ordering::Less, _) | (Some(current), Ordering::Equal, true) => {
                 conflict(ErrorCode::StatusOldEta, &current, Some(record))
             }
@@ -258,6 +268,8 @@ impl Case<'_> {
             let is_lifted = |known: &Report| {
                 known.kind() == StatusKind::Released && (open.status.at.time..at).contains(&known.time())
             };
+            // It is a hold of its own if another authority imposed it, or a release lies between the two. It is then
+            // only logged, since one open exception already shows the shipment as held.
             let is_further = !self.status.has_authority_of(&open.status) || journey.logged().any(is_lifted);
             return if is_others(open) || is_further {
                 Verdict::Log

@@ -1,4 +1,8 @@
 //! Finds the shipments of status events by their numbers.
+//!
+//! An event may name a container, a bill of lading (B/L), a booking or our own number, and none is unique. Containers
+//! are used again. In groupage, several shipments (*jobs*), each with a *house* bill, share a container and the
+//! carrier's *master* bill. A shipment that was split (the *whole*) shares its numbers with its *parts*.
 
 use super::documents::Documents;
 use super::types::StatusLine;
@@ -213,6 +217,7 @@ impl Index {
         let by_reference = self.with_number(event.reference.as_ref(), &[NumberKind::Reference]);
         let journeys_of =
             |set: &BTreeSet<&Subject>| Vec::from_iter(set.iter().filter_map(|subject| self.journeys.get(*subject)));
+        // These numbers belong to one trip, unlike a container or a reference.
         let has_document = [&by_bill, &by_house, &by_booking, &by_number]
             .iter()
             .any(|set| !set.is_empty());
@@ -265,6 +270,7 @@ impl Index {
         if event.house_bill.is_some() && by_house.is_empty() && by_number.is_empty() && has_houses {
             return Err(ErrorCode::StatusUnknown.into());
         }
+        // A match by container or reference alone must fit the event's documents and, below, its time.
         if !has_document {
             self.drop_contradicted(&mut journeys, event)?;
         }
@@ -294,6 +300,7 @@ fn without_other_parts<'a>(journeys: Vec<&'a Journey>, event: &StatusEvent, at: 
             let is_over = whole
                 .delivery()
                 .is_some_and(|step| step.status.at.time.plus_millis(DAY_MILLIS) < at);
+            // An event that names the original's own number always stays with it.
             let is_of_part = event.number.as_ref() != Some(&whole.plan.number)
                 && (is_over || (is_aboard(part) && !is_aboard(whole)));
             others.insert(if is_of_part { &whole.subject } else { &part.subject });
@@ -362,6 +369,7 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
         Some(end) if end.kind == StatusKind::Delivered => at <= end.at.time,
         Some(arrival) => at <= arrival.at.time.plus_millis(MARGIN_MILLIS),
     };
+    // Prefer a trip that is still running, except for an empty's return, which follows the end of its trip.
     if event.kind != EmptyReturned && journeys.iter().any(is_running) {
         journeys.retain(is_running);
     }
@@ -378,6 +386,7 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
             .is_none_or(|(start, latest)| (latest.millis() - start.millis()).abs() < 2 * MARGIN_MILLIS)
     });
     let first = *journeys.first().ok_or(ErrorCode::StatusOtherJourney)?;
+    // Shipments travel together if they start from one port at about the same time.
     let travels_with_first = |other: &&Journey| {
         let starts = first.start().zip(other.start());
         let ports = port_of_loading(&first.plan.legs).zip(port_of_loading(&other.plan.legs));
@@ -391,6 +400,7 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
     Err(ErrorCode::StatusAmbiguous.with("value", numbers.join(", ")))
 }
 
+/// Looks up bare numbers of any kind.
 fn index_of(workspace: &Workspace, numbers: &[String]) -> Result<Index> {
     let event = |number: &String| StatusEvent {
         number: Some(number.clone()),
@@ -427,6 +437,7 @@ fn is_on_next_trip(journey: &Journey, event: &StatusEvent, at: Time, begins: boo
         .logged()
         .filter(|known| known.kind() == StatusKind::EmptyReturned && known.concerns(container.as_ref()));
     let is_returned = returns.any(|known| is_over(known.time()) && journey.start() < Some(known.time()));
+    // A gate-in after the delivery may be the empty's return, so it does not prove a new trip.
     (is_returned && !event.kind.is_forecast())
         || (begins
             && event.kind != StatusKind::GateIn

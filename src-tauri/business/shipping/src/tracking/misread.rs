@@ -1,6 +1,10 @@
 //! Takes back the statuses that were signed under an earlier meaning of their words, and takes their events in again.
 //!
 //! The events wait among the open problems meanwhile, so neither a crash nor a conflict loses one.
+//!
+//! A *reading* is the meaning given to a source's words. If "放行" was read as a departure and a person changes that to a
+//! release, each such departure is taken back and comes in again as a release. A report's *origin* keeps the reading
+//! and what else the source said, so that its event can be rebuilt.
 
 use super::types::{StatusLine, StatusProblem, StatusResolution};
 use super::{by_hand, problems};
@@ -33,6 +37,7 @@ pub fn reread(event: &StatusEvent, changed: &ChangedReadings) -> Option<StatusEv
 /// The event under another meaning of its reading; none unless that names one kind of status.
 pub fn with_meaning(event: &StatusEvent, meaning: &str) -> Option<StatusEvent> {
     let used = event.reading.as_ref()?;
+    // Qualifiers are words beside the status, such as "expected", which change its kind under any meaning.
     let kind = used
         .qualifiers
         .iter()
@@ -45,6 +50,7 @@ pub fn with_meaning(event: &StatusEvent, meaning: &str) -> Option<StatusEvent> {
     let is_nowhere =
         matches!(kind, StatusKind::Departed | StatusKind::Arrived) && event.place.is_none() && event.role.is_none();
     Some(StatusEvent {
+        // A chosen meaning names one event, so any further event of the same text stays mere text.
         kind: if is_nowhere || used.is_further {
             StatusKind::Other
         } else {
@@ -111,9 +117,11 @@ fn wrong_reports(journey: &Journey, changed: &ChangedReadings) -> Vec<(Report, O
     reports
 }
 
+/// Each misread status, with its event rebuilt under the new meaning.
 fn replacements(journey: &Journey, changed: &ChangedReadings) -> Vec<(ShipmentStatus, StatusEvent)> {
     let mut found = Vec::new();
     for (report, origin) in wrong_reports(journey, changed) {
+        // A report of another kind than its origin was only inferred, and the source has no event for it.
         if report.kind() != origin.kind {
             continue;
         }
@@ -145,6 +153,7 @@ pub fn list(
     Ok(replacements(&Journey::load_for_change(workspace, shipment)?, changed))
 }
 
+/// The correction that removes the misread reports, from the last to the first.
 fn plan_removal(workspace: &Workspace, before: &Journey, changed: &ChangedReadings, reason: &str) -> Result<Plan> {
     let shipment = &before.subject;
     let mut correction = Plan::with_reason(workspace, Some(reason))?;
@@ -185,6 +194,7 @@ pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedRea
     });
     let waiting = Vec::from_iter(waiting);
     let local_store = &workspace.local_store;
+    // Problems that were open before must survive the clean-up after a failure.
     let earlier = BTreeSet::from_iter(local_store.newest_keys(STATUS_PROBLEMS_NAMESPACE, u32::MAX)?);
     let submit = || -> Result<()> {
         private::store_openings(workspace, &records, salted)?;

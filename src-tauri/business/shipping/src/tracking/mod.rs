@@ -105,6 +105,7 @@ fn run(workspace: &Workspace, events: &[StatusEvent], overwrite: bool, source: O
 impl StatusLine {
     /// The line of an event that has no shipment yet.
     fn unmatched(event: &StatusEvent) -> Self {
+        // The id ignores the row and the reading, so that the same event is recognised in the next file.
         let content = json!(StatusEvent {
             row: 0,
             reading: None,

@@ -1,4 +1,7 @@
 //! Keeps the delivery of some packages from counting as that of the whole shipment.
+//!
+//! If 10 packages were sent and a source reports 6 delivered on Monday and 4 on Tuesday, only Tuesday's line delivers
+//! the shipment. With Monday's line alone, a person has to decide.
 
 use super::intake::Taken;
 use super::matching::{Lines, Matched};
@@ -37,6 +40,7 @@ impl PackagesSent {
     pub(super) fn hold_back(&self, journey: &Journey, lines: &Lines, line: &StatusLine) -> Option<Taken> {
         let (time, _) = counted(line)?;
         let sent = *self.0.get(&line.event.row)?;
+        // A set, so that a row which the source lists twice counts once.
         let parts = BTreeSet::from_iter(lines.iter().filter_map(|(_, other)| counted(other)));
         let delivered: u64 = parts.iter().filter(|(at, _)| *at <= time).map(|(_, count)| count).sum();
         if delivered >= sent {

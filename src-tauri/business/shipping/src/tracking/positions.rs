@@ -50,6 +50,7 @@ impl<'a> Positions<'a> {
         if !matches!(state.stage, Stage::AtPlace | Stage::UnderWay) {
             return None;
         }
+        // Each firm with a stake in the shipment may keep a status log for it.
         let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| {
             lookups.value(pending.state(other))
         });
@@ -59,6 +60,7 @@ impl<'a> Positions<'a> {
             shipment,
             others.into_iter().collect(),
         )))?;
+        // An empty container or a missed vessel does not show where the goods are.
         let is_laden = |report: &Report| {
             !matches!(
                 report.kind(),
@@ -74,6 +76,7 @@ impl<'a> Positions<'a> {
             let is_open = |id| state.exceptions.iter().any(|open| open.record == id);
             statuses.extend(records.iter().filter_map(|record| open_hold(record, is_open)));
         }
+        // Only what happened after the last movement can show a further place.
         statuses.retain(|status| Some(status.at.time) > state.last);
         statuses.order_by_key(|status| status.at.time);
         let mut placed = statuses
@@ -81,6 +84,7 @@ impl<'a> Positions<'a> {
             .filter_map(|one| Some((one.place.as_ref()?, one.at.time)));
         let (place, _) = placed.clone().next_back()?;
         let (_, since) = placed.find(|(other, _)| is_same_place(other, place))?;
+        // The state keeps less of a place than a report does; its name and code are what is compared.
         let last = state.place.as_ref().map(|last| Place {
             name: last.name.clone(),
             locode: last.locode.clone(),

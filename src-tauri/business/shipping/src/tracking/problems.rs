@@ -70,12 +70,14 @@ pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -
 pub fn forget_reread(workspace: &Workspace, source: &str, lines: &[StatusLine]) -> Result<()> {
     let mut found = workspace.local_store.list_as::<StatusProblem>(PROBLEMS)?;
     let ids: BTreeSet<&String> = lines.iter().map(|line| &line.id).collect();
+    // A problem whose id is still among the lines is unchanged, and one without text has no words to reinterpret.
     found.retain(|(id, problem, _)| !ids.contains(id) && problem.line.event.text.is_some());
     if found.is_empty() {
         return Ok(());
     }
     let keys = |source: &str, event: &StatusEvent| {
         let numbers = event.identifiers();
+        // Cuts off the UTC offset, which may change with the reading of the place.
         let time = event.time.get(.."2027-03-15T08:30:00".len()).unwrap_or(&event.time);
         [json!(event.place), json!([source, event.row])]
             .map(|at| json!([numbers, event.text, time, event.withdrawn, at]).to_string())
@@ -138,6 +140,7 @@ pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &Status
             if view.plan.as_ref().is_none_or(|plan| plan.more_containers.is_none()) {
                 event.container = None;
             }
+            // The person's choice replaces every number that could match another shipment.
             (event.bill_of_lading, event.house_bill, event.booking, event.reference) = (None, None, None, None);
             event.number = Some(view.number.clone());
             event.error.take_if(|error| error.code == ErrorCode::StatusWhichVoyage);
@@ -161,6 +164,7 @@ pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &Status
             .map(|problem| problem.line.id.clone())
             .filter(|id| !applied.contains(id))
     };
+    // An event with a new meaning is not remembered as dismissed, since its old meaning may be restored.
     let dismissed = done().filter(|id| !reread.contains_key(id));
     workspace
         .local_store

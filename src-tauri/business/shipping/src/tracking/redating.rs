@@ -1,4 +1,7 @@
 //! Takes in a discharge or a gate-out. Free time goes by the first of each, so a corrected day must replace it.
+//!
+//! Free time is the number of days that a container may stay at or outside the terminal without charge. A gate-out is
+//! its pick-up from the terminal.
 
 use super::intake::{Intake, Sink, Taken};
 use crate::journey::log::Report;
@@ -15,6 +18,7 @@ impl<S: Sink> Intake<'_, S> {
             if !self.overwrite {
                 return Ok(Taken::conflict(ErrorCode::StatusOtherTime, Some(&former.status), true));
             }
+            // An arrival that was signed with the time of the former discharge moves with it.
             if let Some(arrival) = self.journey.movements.iter().find(|step| step.rests_on(&former)) {
                 let correction = self
                     .case(&report)
@@ -65,6 +69,7 @@ impl<S: Sink> Intake<'_, S> {
         let last = former.time().max(report.time());
         let separates = |other: &Report| match (report.kind(), other.kind()) {
             _ if !other.concerns(report.container.as_ref()) => false,
+            // A container can leave twice if it came back, and be discharged twice if it was taken on.
             (GateOut, GateIn | EmptyReturned) => (first..=last).contains(&other.time()),
             (StatusKind::Discharged, GateOut | Loaded | Delivered) => (first..last).contains(&other.time()),
             _ => false,

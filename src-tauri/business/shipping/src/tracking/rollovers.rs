@@ -1,4 +1,7 @@
 //! Logs that a container has missed its vessel, as reported or as seen from its loading on another.
+//!
+//! Carriers call this a *rollover*. In its report, `former` is the missed vessel and `conveyance` the new one, if
+//! known. A *feeder* is a small vessel that brings containers to the ocean-going *mother vessel*.
 
 use super::intake::{Intake, Sink, Taken};
 use crate::containers::types::CargoStatus;
@@ -24,6 +27,7 @@ impl<S: Sink> Intake<'_, S> {
 
     /// Whether a later rollover at its place shows that a loading or departure came to nothing.
     pub(super) fn is_rolled_since(&self, report: &Report) -> bool {
+        // A rollover onto the report's own vessel confirms the report, unless that is also the missed vessel.
         let undoes = |roll: &Report| {
             roll.time() >= report.time()
                 && roll.is_at(report.place())
@@ -63,6 +67,8 @@ impl<S: Sink> Intake<'_, S> {
             .at
             .as_ref()
             .is_some_and(|at| report.time() < at.time.plus_millis(NOTICE_MILLIS));
+        // The place for a report without one: unknown long after sailing, the port of loading while the container has
+        // not reached it, and otherwise where it was last seen.
         let here = match until.status {
             CargoStatus::InTransit if !is_recent && !report.by_hand => None,
             CargoStatus::Booked | CargoStatus::EmptyPickedUp => port_of_loading(&self.journey.plan.legs).cloned(),
@@ -98,6 +104,7 @@ impl<S: Sink> Intake<'_, S> {
         let container = report.container.as_ref().or(journey.plan.container.as_ref());
         let now = walk::follow(journey, &reports, container);
         let is_noticed = now.status == CargoStatus::Rolled && self.rollovers().any(|roll| roll.concerns(container));
+        // Nothing is to infer if it has sailed, its rollover is logged, or it is known to be on this vessel.
         if now.status > CargoStatus::OnBoard
             || is_noticed
             || (now.status == CargoStatus::OnBoard && report.is_on(now.conveyance.as_ref()))
@@ -114,6 +121,7 @@ impl<S: Sink> Intake<'_, S> {
             former: gone.and_then(|gone| gone.conveyance.clone()).or(booked),
             ..report.clone()
         };
+        // Without a vessel that left first or a missed departure date (ETD), the other name may be the feeder's.
         if roll.former.is_some() {
             (roll.status.kind, roll.status.text) = (StatusKind::Rolled, None);
             self.inferred.push(roll.status.clone());

@@ -13,10 +13,13 @@ use formats::status_words::StatusKind;
 use workspace::query::days::day_of_event;
 
 /// The status that a report proves at least, and the furthest status that the container can have had at that time.
+/// `None` if the report has no fixed place in the order. An earlier report cannot prove more than a later one allows: a
+/// gate-out proves `PickedUp`, so no discharge, which allows only `Discharged`, can follow it.
 fn bounds(journey: &Journey, report: &Report) -> Option<(CargoStatus, CargoStatus)> {
     use CargoStatus::{
         Arrived, Booked, Delivered, Discharged, EmptyPickedUp, EmptyReturned, InTransit, OnBoard, PickedUp,
     };
+    // The main carriage, as opposed to a truck, train or barge that only serves it.
     let is_carriage = !journey.is_haulage(report);
     Some(match (report.kind(), journey.section_of(report)) {
         (StatusKind::EmptyPickedUp, _) => (Booked, EmptyPickedUp),
@@ -41,6 +44,7 @@ impl<S: Sink> Intake<'_, S> {
     pub(super) fn delivery_of_rolled(&self, report: &Report) -> Option<Taken> {
         let journey = &self.journey;
         let is_of_all = report.container.is_none() && journey.units().len() > 1;
+        // A person's word is taken, and a shipment that is delivered already needs no protection.
         if !is_of_all || report.by_hand || self.overwrite || journey.delivery().is_some() {
             return None;
         }
@@ -58,10 +62,12 @@ impl<S: Sink> Intake<'_, S> {
     pub(super) fn out_of_sequence(&self, report: &Report) -> Option<Taken> {
         let journey = &self.journey;
         bounds(journey, report)?;
+        // A source may be allowed to win, but a typed day is always checked.
         if self.overwrite && !report.by_hand {
             return None;
         }
         let mut known = journey.reports();
+        // A report without a container speaks for each one only as long as none has missed its vessel.
         let is_together = journey.units().len() == 1 || known.iter().all(|other| other.kind() != StatusKind::Rolled);
         known.retain(|other| {
             let is_of_all = is_together && (other.container.is_none() || report.container.is_none());

@@ -1,4 +1,6 @@
 //! Reads a truck's departure from the port of discharge as the gate-out, which some carriers report in no other way.
+//!
+//! The gate-out is the container's pick-up from the terminal, which ends the days counted for demurrage.
 
 use super::types::StatusLine;
 use crate::journey::Journey;
@@ -49,9 +51,11 @@ fn is_gate_out(journey: &Journey, listed: &[Report], report: &Report) -> bool {
     let has_left = known
         .iter()
         .any(|other| is_truck_departure(other) && other.time() < report.time());
+    // A report that is logged as a departure stays one, or importing it again would add an event.
     if has_left || journey.logged().any(|other| other.covers(report)) {
         return false;
     }
     let gate_outs = Vec::from_iter(known.into_iter().filter(|other| other.kind() == StatusKind::GateOut));
+    // A gate-out in other words shows that the carrier does report them; one in the same words was read here.
     gate_outs.is_empty() || gate_outs.iter().any(|other| other.status.text == report.status.text)
 }

@@ -97,6 +97,7 @@ impl<S: Sink> Intake<'_, S> {
         }
         let place = report.place()?;
         let port = possible_port(&self.journey, place)?;
+        // After the discharge, free time has begun and the place does not matter.
         if self.progress_until(report).status >= CargoStatus::Discharged {
             return None;
         }

@@ -1,4 +1,7 @@
 //! Indexes the shipments that status reports cover by the names of their customers, and tells namesakes apart.
+//!
+//! A status report tells one customer where its shipments are. The customer is the consignor, the consignee, or the
+//! free text that an imported sheet gave as `customer`. *Namesakes* are different partners with the same name.
 
 use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Subject};
@@ -31,6 +34,7 @@ pub(super) fn is_named(name: &LocalText, key: &str) -> bool {
     name.texts().any(|text| name_key(text) == key)
 }
 
+/// Indexes a partner of ours under its name in each language, so that namesakes can be found.
 pub(crate) fn derive_partner(derivation: &Derivation<'_>) {
     let row = derivation.row;
     let names = row.name.texts().filter(|_| derivation.is_ours());
@@ -43,6 +47,7 @@ pub(crate) fn derive_partner(derivation: &Derivation<'_>) {
 /// Indexes a shipment under its customers, or under the empty name if it cannot be read.
 pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     let related = relate_to_customers(derivation);
+    // Only a shipment that is unfinished or our own could be missing from a report.
     if related.is_err() && (derivation.is_open() || derivation.is_ours()) {
         derivation.relate_ranked(IMPORTED_FOR, "", 0, None);
     }

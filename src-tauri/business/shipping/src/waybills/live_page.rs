@@ -40,6 +40,7 @@ struct Link {
 impl Details for Linked {
     const NAME: &'static str = "tracking_link";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    /// Of two concurrent changes, the later wins whole: a shipment has one link.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -62,6 +63,7 @@ impl Link {
         ))
     }
 
+    /// Whether the uploaded page still shows the present status.
     fn state(&self, pending: &PendingView<'_>, website: &Website, shipment: &Subject) -> Result<PageState> {
         KIND.uploaded_state(pending.workspace, website, shipment, &|shown: Hash| {
             let current = self.version(pending.workspace, &query::read(pending, shipment)?)?;
@@ -97,6 +99,7 @@ pub(super) fn set(workspace: &Workspace, shipment: &Subject, language: Option<St
     if let Some(language) = language {
         website::connected(workspace)?.ok_or(ErrorCode::TrackingLinkNoWebsite)?;
         issuer(workspace, &language)?;
+        // A change of language keeps the address that the customer has.
         let token = match Link::read(workspace, shipment)? {
             Some(known) => known.token,
             None => Hash(node::random()?).to_string()[..32].to_owned(),
@@ -106,6 +109,7 @@ pub(super) fn set(workspace: &Workspace, shipment: &Subject, language: Option<St
     sign_changes(workspace, vec![details::change(workspace, shipment, &Linked { link })?]).map(drop)
 }
 
+/// Where the page lies on the website; `None` if none is uploaded.
 fn uploaded_path(workspace: &Workspace, shipment: &Subject) -> Result<Option<String>> {
     Ok(KIND
         .upload(workspace, shipment)?
@@ -133,6 +137,7 @@ pub fn page(pending: &PendingView<'_>, shipment: &Subject) -> Result<Page> {
     let workspace = pending.workspace;
     let uploaded = uploaded_path(workspace, shipment)?;
     let link = Link::read(workspace, shipment)?;
+    // A page without files asks for the deletion of what is uploaded.
     let Some(link) = link.filter(|link| uploaded.as_ref().is_none_or(|path| *path == link.path())) else {
         return Ok(Page {
             files: Vec::new(),

@@ -190,7 +190,7 @@ fn goods(trade: &Consignment, fields: &PlanFields) -> (Vec<WaybillGoods>, Measur
     goods.extend(description.map(|description| WaybillGoods {
         name: LocalText::in_all_languages(&description),
         tariff: None,
-        // An import keeps words for which it knows no code.
+        // Only a two-letter package code counts: an import keeps the words for which it knows no code.
         kind: fields.text("package_type").filter(|kind| kind.len() == 2),
         measures: cargo,
     }));

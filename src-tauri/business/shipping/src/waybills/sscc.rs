@@ -1,4 +1,7 @@
 //! Issues SSCCs from the firm's GS1 Company Prefix, each once.
+//!
+//! An SSCC is GS1's 18-digit number of a carton or pallet: extension digit, prefix, serial reference and check digit.
+//! Only one computer issues from a series, since two that are offline would print the same numbers.
 
 use super::types::SsccSettings;
 use base::error::{ErrorCode, Result};
@@ -35,6 +38,7 @@ pub(super) struct Counter {
 impl Details for Counter {
     const NAME: &'static str = "sscc_counter";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    /// The later counter wins whole, with the key of the computer that wrote it.
     const MERGE: Merge = Merge::Latest;
 }
 

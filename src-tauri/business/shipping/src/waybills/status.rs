@@ -35,6 +35,7 @@ pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
         }
     }
     all.extend(IMPORTED_FOR.targets(workspace, "")?.into_iter().map(|(name, _)| name));
+    // Spellings that differ only in case or spaces are one customer. The empty name marks unreadable shipments.
     let distinct: BTreeMap<String, String> = all.into_iter().map(|name| (name_key(&name), name)).collect();
     Ok(distinct.into_values().filter(|name| !name.is_empty()).collect())
 }
@@ -91,6 +92,7 @@ fn shipments_of(workspace: &Workspace, key: &str) -> Result<Vec<Waybill>> {
 pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Result<GeneratedFile> {
     let issuer = issuer(workspace, &request.language)?;
     let key = name_key(&request.customer);
+    // The request may give a label such as "Acme (DE)", which picks one of several partners named Acme.
     let mut several = namesakes(workspace)?.into_values().flatten();
     let chosen = several.find(|namesake| name_key(&namesake.label) == key);
     let key = chosen.as_ref().map_or(key, |namesake| name_key(&namesake.name));
@@ -102,6 +104,7 @@ pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Re
         .flat_map(firms)
         .filter(|(who, name)| is_meant(who) && is_named(name, &key));
     let named: BTreeMap<String, &LocalText> = named.map(|(who, name)| (names::id_of(who), name)).collect();
+    // A report on two firms of one name would show each the other's shipments.
     if waybills.is_empty() || named.len() > 1 {
         let code = if waybills.is_empty() {
             ErrorCode::WaybillNoCustomer

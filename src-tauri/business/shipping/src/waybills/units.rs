@@ -1,4 +1,7 @@
 //! Describes the single packages and pallets of a shipment, for labels and the pallet list.
+//!
+//! A package's *position* is its index among all of the shipment. A *range* is a run of like cartons in the packing
+//! list. An SSCC is GS1's serial number of a shipping unit; a label without one shows a *plain* code of our own.
 
 use super::render::labels::{LabelCode, ShippingLabel};
 use super::render::model::{HandlingUnit, Waybill};
@@ -68,6 +71,7 @@ impl<'a> Packages<'a> {
         let goods = &self.waybill.goods;
         let packed = quantities.into_iter();
         let packed = packed.filter_map(|(line, sum)| Some((goods.get(line)?.name.clone(), Some(sum))));
+        // Loose cargo, which the packing list lacks, is described by the line of goods after that list's lines.
         let has_cargo = !unknown.is_empty() || ranges().any(|range| range.is_none());
         let cargo = goods.get(self.waybill.packing.lines.len()).filter(|_| has_cargo);
         // From the totals of the ranges, since the mass of one carton may be rounded.
@@ -104,6 +108,7 @@ pub(super) fn pallets(workspace: &Workspace, waybill: &Waybill) -> Result<Vec<Ha
     let mut pallet_of: Vec<Option<u32>> = packages.ranges.iter().map(|range| (*range)?.pallet).collect();
     // For each pallet, the positions of its known packages and the marks of its unknown ones.
     let mut loads: BTreeMap<u32, (Vec<usize>, Vec<String>)> = BTreeMap::new();
+    // Pallets recorded at the receipt take precedence over those of the packing list.
     for pallet in receiving::query::pallets(workspace, &waybill.view.subject)? {
         for mark in pallet.marks {
             match packages.positions.get(&mark) {
@@ -171,6 +176,7 @@ pub(super) fn labels<'a>(
 ) -> Result<Vec<ShippingLabel<'a>>> {
     let on_pallets = request.paper == TransportPaper::PalletLabels;
     let read = if on_pallets { pallet_labels } else { package_labels };
+    // Two requests at once must not issue the same numbers.
     let issuing = workspace.extension::<sscc::Issuing>();
     let _guard = issuing.0.lock();
     let mut count = 0;

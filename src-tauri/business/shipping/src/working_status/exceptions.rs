@@ -4,6 +4,9 @@
 //! - The next movement overtakes a delay.
 //! - Any other exception, such as a hold, may be announced for a place ahead or keep only a part of the goods. It is
 //!   overtaken only when all the goods have left its place.
+//!
+//! An exception is a reported incident. It stays open on the ledger until someone signs its resolution, so without
+//! these rules last week's delay would still be shown as a problem after the goods have moved on.
 
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -38,6 +41,7 @@ pub(crate) fn is_overtaken(view: &ShipmentView, exception: &ExceptionView, place
     }
     let mut later = view.movements.iter().filter(|moved| moved.at.time > exception.at.time);
     if exception.code == ExceptionCode::Delay {
+        // Packing is listed among the movements, but takes the goods nowhere.
         return later.any(|moved| moved.event != MovementKind::Packed);
     }
     // A departure proves that all the goods have left only if they travel as one unit.
@@ -61,6 +65,7 @@ pub(crate) fn read(
         return Ok(None);
     };
     let is_under_way = view.stage != Stage::Delivered;
+    // A filing is a customs declaration. Its hold counts like an exception, until the delivery ends it.
     let held_filings = view.filings.iter().filter(|one| is_under_way && one.held.is_some());
     let mut open = saturating_u32(held_filings.count() as u64);
     let mut overtaken = Vec::new();
@@ -69,7 +74,7 @@ pub(crate) fn read(
         if is_over {
             overtaken.push(exception.record.clone());
         }
-        // An overtaken hold still counts as open until the delivery.
+        // A departure only suggests that a hold is over, so an overtaken hold counts as open until the delivery.
         if !is_over || (is_under_way && exception.code == ExceptionCode::Held) {
             open += 1;
         }

@@ -4,6 +4,9 @@
 //! - The ledger's stage names the status where it says at least as much as the container's status.
 //! - Customs holds and lateness are shown beside the status until the shipment is delivered.
 //! - A shipment is late once its agreed date (or else its earliest ETA) has passed, or if an ETA is after that date.
+//!
+//! The *stage* is the ledger's coarse state of the whole shipment, such as "under way". A container's `CargoStatus`
+//! comes from carriers' reports, is finer ("discharged"), and is ordered from booking to the return of the empty box.
 
 pub(crate) mod exceptions;
 
@@ -45,8 +48,8 @@ pub(crate) fn is_awaited(cargo: &ContainerProgress, has_agreed_date: bool) -> bo
         || (cargo.status < CargoStatus::Delivered && (has_agreed_date || cargo.final_eta.is_some()))
 }
 
-/// A sort key that puts the container that is furthest behind first. Of two with the same status, one that has gone
-/// back (to the terminal, or empty after its delivery) comes first.
+/// A sort key that puts the container that is furthest behind first. Statuses after the delivery count as delivered. Of
+/// two that are equal so, one that has gone back (to the terminal, or empty after its delivery) comes first.
 pub(crate) fn rank(cargo: &ContainerProgress) -> (CargoStatus, bool) {
     let has_gone_back = cargo.back_in_terminal.is_some() || cargo.status > CargoStatus::Delivered;
     (cargo.status.min(CargoStatus::Delivered), !has_gone_back)
@@ -66,6 +69,7 @@ fn named(group: &str, code: &str) -> WorkingStatus {
 impl Consignment {
     /// The status that these containers show together. Only a cancelled shipment has no containers.
     pub(crate) fn status_of(&self, containers: &[ContainerProgress]) -> WorkingStatus {
+        // `last` is the container that is furthest behind.
         let Some(last) = containers.iter().min_by_key(|cargo| rank(cargo)) else {
             return named("states", "cancelled");
         };
@@ -81,6 +85,7 @@ impl Consignment {
             count: saturating_u32(alike.count() as u64),
             total: saturating_u32(containers.len() as u64),
             is_held: is_open && (self.is_filing_held || has_hold(StatusKind::Held)),
+            // Unlike a customs hold, the carrier's is not hidden by the stage.
             is_held_by_carrier: has_hold(StatusKind::CarrierHeld),
             lateness: self.lateness(containers).filter(|_| is_open),
             eta_slip: eta_slips::worst(containers.iter().filter_map(|cargo| cargo.eta_slip.clone())),
@@ -92,17 +97,20 @@ impl Consignment {
     /// names the station at which a train stands.
     pub(crate) const fn is_told_by_stage(&self, status: CargoStatus) -> bool {
         match (self.stage, status) {
+            // One stage cannot describe containers that differ.
             _ if self.is_mixed => false,
             (Stage::Planned | Stage::Packed, CargoStatus::Booked)
             | (Stage::UnderWay, CargoStatus::InTransit)
             | (Stage::Delivered, CargoStatus::Delivered) => true,
             (Stage::AtPlace, CargoStatus::AtTransshipment | CargoStatus::Arrived | CargoStatus::AtDestination) => {
+                // By sea or air, "at a place" would hide whether that is a transshipment or the end of the voyage.
                 !matches!(self.mode, Mode::Vessel | Mode::Air)
             }
             _ => false,
         }
     }
 
+    /// The code and label of one container's status: the stage's where that says as much, and otherwise its own.
     fn name(&self, cargo: &ContainerProgress) -> WorkingStatus {
         if cargo.back_in_terminal.is_some() {
             return named("states", BACK_IN_TERMINAL);
@@ -112,6 +120,7 @@ impl Consignment {
             Stage::Planned if is_told_by_stage => named("states", "planned"),
             Stage::Packed if is_told_by_stage => named("states", "packed"),
             Stage::UnderWay if is_told_by_stage => WorkingStatus {
+                // The code is that of the container's status; only the label is the stage's.
                 code: "in-transit".to_owned(),
                 ..named("states", "under-way")
             },
@@ -123,6 +132,7 @@ impl Consignment {
         }
     }
 
+    /// `None` if no container is still awaited, no date is known, or the date can still be met.
     fn lateness(&self, containers: &[ContainerProgress]) -> Option<Lateness> {
         let awaited = Vec::from_iter(containers.iter().filter(|cargo| is_awaited(cargo, self.due.is_some())));
         if awaited.is_empty() {
@@ -132,6 +142,7 @@ impl Consignment {
         let latest = etas.clone().max();
         let deadline = self.due.or(etas.min())?;
         let is_past = deadline < self.now;
+        // Only an agreed date can be missed in advance: a later ETA breaks no promise.
         let will_be_late = self.due.is_some() && latest > self.due;
         (is_past || will_be_late).then(|| Lateness {
             deadline: deadline.to_string(),
@@ -154,6 +165,7 @@ pub(crate) fn of_parcel(
         return Ok(None);
     }
     let order = if_on_this_device(consumers::read(pending, order))?.flatten();
+    // The order's status describes only the shipment that it names, not another one planned for it.
     let own = order.filter(|order| order.shipment.as_ref() == Some(shipment));
     Ok(own.map(|order| named("states", order.stage.name())))
 }

@@ -82,7 +82,8 @@ pub(super) fn times(
     let stated = chosen
         .transpose()?
         .or_else(|| texts.find_map(|text| offset_in(text, first)));
-    // A logger's clock does not follow summer time or the journey.
+    // A logger's clock does not follow summer time or the journey. Without a stated zone, the offset at the shipment's
+    // origin at the first reading holds for all rows.
     let common = stated.unwrap_or_else(|| first - zones::to_utc(first, setting.origin).0);
     let zone_column = table.columns(Role::Zone).next();
     let time = |((row, date), local): ((&Vec<Cell>, Option<ParsedDate>), Option<NaiveDateTime>)| {
@@ -93,6 +94,7 @@ pub(super) fn times(
             .or_else(|| zone_column.and_then(|_| offset_in(zone, local)));
         if own.is_none() {
             report.zone.get_or_insert_with(|| zones::offset_text(common));
+            // The zone is a guess if the file states none, or if the row names one that was not understood.
             report.zone_assumed |= setting.zone.is_none() && (stated.is_none() || !zone.is_empty());
         }
         Some(local.and_utc().timestamp() - own.unwrap_or(common).num_seconds())

@@ -77,6 +77,7 @@ fn add_report(data: &mut LoggerData, report: Fields<'_>, inherited: &Inherited) 
     };
     let period = span.zip(degrees(low).zip(degrees(high)));
     let period = period.map(|((from, to), (min, max))| Period { from, to, min, max });
+    // An excursion may be hidden: a mean says nothing of the extremes, and one extreme says nothing of the other.
     let is_partial = match period {
         Some(_) => low == "meanValue",
         None => span.is_some() && members.iter().any(|member| *member != "value"),

@@ -51,7 +51,7 @@ pub(super) fn line(row: &[Cell]) -> String {
         .to_owned()
 }
 
-/// Whether a row has a date, and so is no header.
+/// Whether a row has a date, and so is no header. A date has at least four digits and a separator.
 fn is_dated(row: &[Cell]) -> bool {
     let may_be_date = |text: &str| (4..text.len()).contains(&text.bytes().filter(u8::is_ascii_digit).count());
     let mut cells = row.iter().filter(|cell| may_be_date(&cell.text));
@@ -72,6 +72,7 @@ fn role(title: &str, cells: &[&str]) -> Role {
     let has_unit = !Words::of(title).units("(|[").is_empty()
         || readings.iter().any(|reading| reading.unit.is_some() && has_fractions);
     let is_unit = |text: &&str| text.len() > 1 && Words::of(text).as_unit().is_some();
+    // A title such as `Probe 2` or `Sensor A` names one channel of values, and not a column of device names.
     let is_numbered = words.0.last().is_some_and(|last| last.len() == 1) && !words.has("/");
     let is_measured = words.has(TEMPERATURE) || has_unit;
     let roles = [
@@ -108,7 +109,8 @@ fn role(title: &str, cells: &[&str]) -> Role {
 }
 
 impl<'a> Table<'a> {
-    /// The table that begins with the first of these rows, and runs to their end.
+    /// The table that begins with the first of these rows, and runs to their end. None unless that row names a time,
+    /// some column holds numbers, and one of the first three rows below has a time.
     fn at(rows: &'a [Vec<Cell>]) -> Option<Self> {
         let (header, mut rows) = rows.split_first()?;
         let names_time = |cell: &Cell| {

@@ -142,6 +142,7 @@ pub fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerData> {
         series.periods.sort_unstable();
         series.periods.dedup();
         series.unclear += lost;
+        // EPCIS names its sensors, but a table may mix two in one column.
         if !is_epcis {
             let neighbours = series.readings.iter().zip(series.readings.iter().skip(1));
             let of_two_sensors =

@@ -1,4 +1,5 @@
-//! Reads a logger's tables into series, one for each device and channel, and accounts for every row.
+//! Reads a logger's tables into series, one for each device and channel, and accounts for every row. A *channel* is a
+//! column of temperatures, and the *preamble* is the text above a table, which may state unit, time zone and device.
 
 use super::layout::{self, DEVICE, Role, Table, line, text_at};
 use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, UNIT, Words, hundredths};
@@ -93,6 +94,7 @@ impl Channel {
         let title = &table.titles[column];
         let cells = |column: usize| table.rows.iter().map(move |row| text_at(row, column));
         let words = Words::of(title);
+        // Among `Probe A` and `Probe B`, the C of `Probe C` is no unit, so a unit counts only in brackets.
         let are_lettered = table.titles.iter().any(|title| title.ends_with(" B"));
         let after = if are_lettered {
             "(|[".to_owned()
@@ -140,6 +142,7 @@ fn channels(table: &Table<'_>, preamble: &Preamble, data: &mut LoggerData) -> Ve
             .take(5)
             .all(|(at, row)| number(row, column) == Some(at))
     };
+    // Less certain columns are read only if no surer one exists, and never one that numbers the rows.
     for role in [Role::Value, Role::Numbers] {
         let is_needed = channels.is_empty();
         for channel in of(role).filter(|channel| !counts_rows(channel.column)) {
@@ -183,6 +186,7 @@ fn devices(table: &Table<'_>, times: &[Option<i64>]) -> Vec<String> {
                 }
             }
             let found = distinct(&longer);
+            // Devices that log at the same moments are plain to see, so fewer changes of name suffice.
             let needed = if has_ties { order.len() / 4 } else { order.len() * 2 / 3 };
             let takes_turns = found * 2 <= order.len() && turns > needed.max(found);
             // Under a device's title, a column with another small number in each row only counts the rows.
@@ -232,6 +236,7 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
                 .unit_column
                 .map(|column| text_at(row, column))
                 .filter(|text| !text.is_empty());
+            // Whether the row holds another measure, such as humidity. A unit in a row holds for the rows below too.
             let is_other = match unit_text.map(|text| (Words::of(text), text)) {
                 Some((words, _)) if words.has(OTHER_MEASURES) => true,
                 Some((words, text)) => {
@@ -253,6 +258,8 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
                 data.add(&name, None, || line(row));
                 continue;
             };
+            // The cell's unit goes first, then the file's, then the user's. Celsius is assumed only if the file is
+            // silent.
             let unit = match (reading.unit, &stated, setting.unit) {
                 (Some(unit), ..) | (None, &Some(Stated::Unit(unit)), _) => unit,
                 (None, Some(Stated::Unclear(text)), None) => {
@@ -285,6 +292,7 @@ pub(super) fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerDat
     let mut parts = Vec::new();
     for table in &tables {
         preamble.update(&table.preamble);
+        // A summary only repeats values of the log, but may state its unit or zone.
         if has_log && table.is_summary() {
             preamble.update(&table.titles);
             table.rows.iter().for_each(|row| data.note_skipped(&line(row)));

@@ -82,6 +82,7 @@ impl Message {
         let event = read::status_event(source, saturating_u32(self.count as u64));
         let event = event.filter(|_| is_version_2 || !origin.is_plan);
         let containers = read::containers(source);
+        // One event for each container. In 3.0 the first keeps the plain id, by which a retraction finds it.
         for at in 0..containers.len().clamp(1, MAX_EVENTS + 1) {
             let mut origin = origin.clone();
             let container = containers.get(at).cloned();
@@ -175,6 +176,8 @@ fn with_containers(versions: &[Version], is_answer: bool) -> Result<Vec<Version>
     for version in versions {
         let event = &version.event;
         let is_unnamed = documents(event).next().is_none();
+        // It concerns all containers if we asked for them, or if the message leaves no choice: it has one document or
+        // one container, and the event names no other document.
         let is_of_all = is_answer || (is_unnamed && named == 1) || (vessels.len() == 1 && (is_unnamed || named == 0));
         let own = documents(event)
             .chain(is_of_all.then_some(""))
@@ -185,6 +188,7 @@ fn with_containers(versions: &[Version], is_answer: bool) -> Result<Vec<Version>
         if containers.iter().any(is_on_it) {
             containers.retain(|container| is_on_it(container) || vessels[container].is_empty());
         }
+        // In an answer, an event of all containers stays one event about the number that was asked for.
         if containers.is_empty() || (is_answer && containers.len() == vessels.len()) {
             assigned.push(version.clone());
             continue;

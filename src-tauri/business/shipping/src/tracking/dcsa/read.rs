@@ -1,4 +1,5 @@
-//! Turns a DCSA event into a status event. Every member is optional in the standard, so none is relied on.
+//! Turns an event of DCSA Track & Trace, the container carriers' standard, into a status event. Every member is
+//! optional in the standard, so none is relied on. An event is actual (`ACT`), estimated (`EST`) or planned (`PLN`).
 
 use super::{EQUIPMENT_CODES, MODES};
 use crate::journey::types::StatusEvent;
@@ -24,6 +25,7 @@ pub(super) fn code<'a>(source: &'a Value, pointer: &str) -> &'a str {
 /// The event without its container; none if it says nothing about the progress of goods.
 pub(super) fn status_event(source: &Value, row: u32) -> Option<StatusEvent> {
     let withdrawn = source["isRetracted"] == true;
+    // Without a classification it becomes an error line. A retraction may lack one, and is then matched by its id.
     if !source["eventClassification"].is_object() {
         let id = line(source, "/eventID", 100).unwrap_or_default();
         let error = if withdrawn {
@@ -48,6 +50,7 @@ pub(super) fn status_event(source: &Value, row: u32) -> Option<StatusEvent> {
     let is_nowhere = matches!(subtype(source), "DEPA" | "ARRI") && place.is_none() && role(source).is_none();
     Some(StatusEvent {
         row,
+        // Transport document; booking; forwarder's or shipper's number; customer's, consignee's or order reference.
         bill_of_lading: reference(source, &["TRD"]),
         booking: reference(source, &["BKG"]),
         number: reference(source, &["FF", "SI"]),
