@@ -2,6 +2,9 @@
 //!
 //! The bundled packs are `assets/rules/*.json`. Law changes faster than releases, so users can edit a copy and pass it
 //! to [`check_with_packs`](crate::checks::check_with_packs) and [`landed_cost`](crate::duty::landed_cost).
+//!
+//! H1 is the EU's full import declaration, and H7 its short one for low-value consignments. IOSS is the scheme under
+//! which import VAT is paid with the purchase. An item is the goods that count as one, such as for a duty per item.
 
 use formats::day::Day;
 use serde::{Deserialize, Serialize};
@@ -449,6 +452,7 @@ impl Packs {
         let eu = &self.eu;
         let (area, rules): (_, Vec<&RuleInfo>) = match regime {
             Regime::EuH7 | Regime::EuH1 => {
+                // Only changes of duties, procedure codes and product identifiers begin an edition.
                 let duties = eu.duties.iter().map(|duty| &duty.rule);
                 let codes = eu.procedures.iter().map(|procedure| &procedure.rule);
                 let numbers = eu.product_numbers.iter().map(|numbers| &numbers.rule);

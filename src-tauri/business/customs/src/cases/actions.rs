@@ -1,4 +1,8 @@
 //! The available actions on filings and the answers they await.
+//!
+//! A filing is a customs declaration, owned by its declarant. The authority may request documents, hold, release or
+//! refuse the goods, and answers appeals. These conditions mirror the ledger's rules, so that no button offers a record
+//! that would be refused.
 
 use ledger::Party;
 use systems::KindId;
@@ -31,9 +35,11 @@ pub(crate) fn filing_actions(view: &FilingView, us: &Party) -> Vec<AvailableActi
     let unless = |allowed: bool, rule: &'static str| if allowed { None } else { Some(rule) };
     if view.owner == us.to_string() {
         let is_undecided = view.status.is_undecided();
+        // A held filing may be corrected but not withdrawn.
         let can_amend = is_undecided || view.status == FilingStatus::Held;
         let has_request = view.requests.iter().any(|request| request.open);
         let mut decisions = view.decisions.iter();
+        // Only a decision against the goods can be appealed, and each only once.
         let can_appeal = decisions.any(|decision| decision.decision.holds_goods() && decision.appeal.is_none());
         return vec![
             (KindId::DocumentSupplied, unless(has_request, "customs.request-gone")),

@@ -1,4 +1,7 @@
 //! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
+//!
+//! A *case* is a declaration (a draft, or a signed *filing*) with the *findings* from comparing it with order, invoice,
+//! waybill and certificates. Each finding has risk points, whose sum ranks the officer's worklist.
 
 use super::earlier::earlier_declarations;
 use super::filings::{find_filing, undecided_filings};
@@ -31,7 +34,7 @@ use workspace::reads::if_on_this_device;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
 
-/// The points of a finding of this level.
+/// A contradiction outweighs two missing documents, and a missing document two matters that only merit a look.
 pub(crate) const fn risk_points(level: FindingLevel) -> u32 {
     match level {
         FindingLevel::Contradiction => 20,
@@ -206,6 +209,7 @@ pub(crate) fn declarant_findings(
 fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents: TradeDocuments) -> Result<CaseFile> {
     let today = Day::local(workspace.clock.now());
     let day = documents.declaration.as_ref().and_then(|declared| declared.date);
+    // Certificates are judged as of the first version. Only one on this ledger has a subject as its number.
     let filed = view.versions.first().and_then(|version| version.at.parse().ok());
     let mut certificates = Vec::new();
     for document in &documents.certificates {
@@ -215,6 +219,7 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
         }
     }
     let packs = rule_files::packs(workspace)?;
+    // The legal bases that an officer can cite today for a decision under this customs procedure.
     let bases = packs.bases.iter();
     let bases = bases.filter(|basis| basis.rule.is_in_force(today) && basis.regimes.contains(&view.declaration.regime));
     let origins = lot_origins(workspace, cargo)?;
@@ -261,6 +266,7 @@ fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Resul
         for badge in badges::of(workspace, subject)? {
             match found.iter_mut().find(|known| is_same_badge(known, &badge)) {
                 None => found.push(badge),
+                // A citation adds no goods to a badge that is known already.
                 Some(_) if cited.contains(subject) => {}
                 // The disclosure names the lot where the issuer has named its product.
                 Some(known) if lots.contains(subject) && known.goods.iter().any(is_product) => {}
@@ -277,12 +283,13 @@ fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Resul
     Ok(found)
 }
 
+/// Whether two badges show one certificate: the same copy of an outside one, or the same subject of this ledger.
 fn is_same_badge(one: &Badge, other: &Badge) -> bool {
     let is_same_copy = one.key.is_some() && one.key == other.key && one.valid_until == other.valid_until;
     is_same_copy || (one.certificate.is_some() && one.certificate == other.certificate) || one == other
 }
 
-/// The landed cost, with the user's overrides and duty rates.
+/// The cost of the goods with duty and VAT, under the user's overrides and rates. `None` unless they enter the EU.
 fn landed_cost(
     workspace: &Workspace,
     documents: &TradeDocuments,
@@ -296,6 +303,7 @@ fn landed_cost(
     };
     rule_files::fill_rates(workspace, &mut consignment.goods, day)?;
     let mut landed = duty::landed_cost(&consignment, day, &packs);
+    // A full declaration (H1) pays duty on its customs value, so without that value the sum is only an estimate.
     let is_estimate =
         |declared: &DeclarationDocument| declared.regime == Some(Regime::EuH1) && declared.customs_value.is_none();
     landed.complete &= !documents.declaration.as_ref().is_some_and(is_estimate);
@@ -388,6 +396,7 @@ fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>
             at: view.at,
             origin: view.origin,
         }),
+        // We see only the facts that the lot's owner has disclosed, and not its record.
         Some(View::Disclosed(goods)) if lot.is_a(SubjectType::Lot) => {
             let place = goods.place();
             goods.facts.map(|facts| CaseOrigin {

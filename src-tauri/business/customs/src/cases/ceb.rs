@@ -69,6 +69,7 @@ pub(super) fn export_obstacles(
         .declaration
         .as_ref()
         .and_then(|declared| declared.regime);
+    // General trade (0110) is declared on the form, and has no such messages.
     let is_ecommerce_export = regime.is_some_and(|regime| regime.is_chinese() && regime != Regime::Cn0110);
     if !is_ecommerce_export {
         return Ok(Vec::new());
@@ -246,6 +247,7 @@ pub(crate) fn default_particulars(
 /// Brand and materials, as the tariff of China asks for them.
 fn brand_and_materials(goods: &Goods) -> String {
     let page = goods.product.listing_page.as_ref().map(|(_, page)| page);
+    // 无品牌 means "no brand".
     let brand = page
         .and_then(|page| page.brand.clone())
         .unwrap_or_else(|| "无品牌".to_owned());

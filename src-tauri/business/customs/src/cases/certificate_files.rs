@@ -77,6 +77,7 @@ pub(super) fn derive_reminder(derivation: &Derivation<'_>, view: &FilingView) ->
     for certificate in &cited_certificates(view) {
         has_file |= has_issuers_file(derivation, certificate)?;
     }
+    // Remind only if we have a file, and a shared note on the shipment can reach the declarant.
     if !has_file || !other_parties(workspace, &view.shipment)?.contains(&declarant) {
         return Ok(());
     }
@@ -206,6 +207,7 @@ pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Certifica
 /// Sends the files that the subject's other parties lack, as shared notes. Of our scans, only the chosen ones go.
 pub(super) fn send(workspace: &Workspace, subject: &Subject, scans: &[String]) -> Result<Done> {
     let mut allowed = list(workspace, subject)?.files;
+    // Our scans are in internal notes, so each needs the user's consent once.
     allowed.retain(|file| !file.internal || file.sent || scans.contains(&file.id));
     let unsent = allowed.iter().filter(|file| !file.sent);
     let mut ids: Vec<String> = unsent.map(|file| file.id.clone()).collect();

@@ -1,4 +1,7 @@
 //! The filings that we have closed. The read model holds what searches and comparisons need of them.
+//!
+//! "We" are the customs authority. Closed filings serve the officer's search, the look-up by MRN (the reference number
+//! that customs give a declaration), and the usual prices against which undervaluation is detected.
 
 use super::actions::is_open_case;
 use super::filings::TYPES;
@@ -44,6 +47,7 @@ pub(crate) fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> D
             (Field::Declarant, Some(declarant.to_owned())),
             (Field::Importer, importer.and_then(|firm| firm.name.clone())),
             (
+                // Only in an EU declaration is the importer's number an EORI, the EU's number of a trader.
                 Field::Eori,
                 importer.and_then(|firm| firm.number.clone()).filter(|_| is_european),
             ),
@@ -79,10 +83,12 @@ pub(crate) fn filing_offence(view: &FilingView) -> Option<bool> {
     Some(last.decision == Decision::Refuse || view.decisions.iter().any(|decision| decision.at_fault))
 }
 
+/// Enters a closed filing in the three indexes above.
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView, declared: &DeclarationDocument) -> Result<()> {
     // The declarant's name may change, so queries add it.
     let lines = filing_lines(declared, "");
     let mrn = recorded_mrn(derivation.pending, view)?;
+    // Lower ranks come first, so the time is negated.
     let rank = view
         .decisions
         .last()
@@ -96,6 +102,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView, declared: &
     if let Some(mrn) = &mrn {
         derivation.relate_ranked(BY_MRN, mrn, rank, lines.text(0, Field::Importer).map(str::to_owned));
     }
+    // The prices of a faulty or withdrawn filing must not count as usual.
     if filing_offence(view) == Some(false) {
         for (key, prices) in Prices::collect((0..lines.rows.len()).map(|row| (0, &lines, row))).by_goods() {
             derivation.relate_ranked(BY_GOODS, key, rank, Some(json!(prices).to_string()));
@@ -117,7 +124,7 @@ pub(crate) fn accepted_prices(model: ReadModel<'_>, key: &str) -> Result<Vec<(Ve
         .collect()
 }
 
-/// The firm of each closed filing that has this MRN.
+/// The importer of each closed filing that has this MRN, or its declarant if it names none.
 pub(crate) fn firms_with_mrn(workspace: &Workspace, model: ReadModel<'_>, mrn: &str) -> Result<Vec<(String, Subject)>> {
     let mut found = Vec::new();
     for related in model.related(BY_MRN.name, mrn, 0, u32::MAX)?.rows {

@@ -8,9 +8,9 @@ use systems::shared::goods::{Mode, Unit};
 use systems::shared::order_terms::Incoterm;
 use systems::shared::places;
 
-/// The unit code of 千克.
+/// The unit code of the kilogram (千克).
 const KILOGRAM: &str = "035";
-/// The unit codes that are preferred where several mean the same.
+/// The unit codes that are preferred where several mean the same: piece (个), pair (双) and set (套).
 const USUAL_UNITS: &[&str] = &["007", "025", "006"];
 /// One mode for each code of 运输方式.
 const MODES: [Mode; 4] = [Mode::Vessel, Mode::Rail, Mode::Truck, Mode::Air];

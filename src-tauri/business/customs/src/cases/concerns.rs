@@ -49,6 +49,7 @@ pub(super) struct Settled {
 impl Details for Settled {
     const NAME: &'static str = "settled_concerns";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    /// Concurrent changes are merged key by key, so what two colleagues have settled adds up.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[("keys", Shape::Set)]));
 }
 
@@ -58,6 +59,7 @@ enum Part {
     Authority,
     /// A declarant that sends or receives the goods.
     Trader,
+    /// A declarant that acts for others.
     Broker,
 }
 
@@ -87,6 +89,7 @@ fn watching_part(derivation: &Derivation<'_>, view: &FilingView) -> Result<Optio
     };
     let us = PartyRef::Party(us);
     let has_authority = view.declaration.authority.is_some();
+    // A broker has no lots to warn it. It watches until the delivery, and beyond if an authority has the filing.
     if *shipment.consignor != us && *shipment.consignee != us {
         return Ok((has_authority || !shipment.delivered).then_some(Part::Broker));
     }
@@ -103,6 +106,8 @@ fn is_news(concern: &Concern, view: &FilingView, part: Part) -> bool {
         | ConcernKind::Counterfeit
         | ConcernKind::FailedInspection
         | ConcernKind::RevokedCertificate => true,
+        // An officer needs other filings' decisions while this one is open, and a broker until the release. A trader
+        // sees them on its shipment.
         ConcernKind::Seizure | ConcernKind::Refusal | ConcernKind::Hold => match part {
             Part::Authority => !has_ended(view) && concern.subject != view.subject,
             Part::Broker => view.status != FilingStatus::Released,
@@ -151,6 +156,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<b
         return Ok(false);
     }
     let is_reopened = is_unsettled && !is_open_case(view);
+    // An open case is also marked if recalls could not be read, lest the officer take silence for safety.
     if is_reopened || (is_open_case(view) && (is_recall_unknown || !found.is_empty())) {
         let desk = DeskConcerns {
             found,

@@ -16,10 +16,12 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Some(View::Filing(view)) = derivation.view()? else {
         return Ok(());
     };
+    // We are the authority to which the declaration is addressed.
     let is_assigned = view.declaration.authority == Some(derivation.workspace.party());
     if is_assigned && actions::is_open_case(view) {
         derivation.relate(AWAITING_US, "");
     }
+    // A new concern, such as a recall, puts a released case back on the worklist and keeps it out of the closed ones.
     let is_reopened = concerns::derive(derivation, view)?;
     certificate_files::derive_reminder(derivation, view)?;
     holds::derive(derivation, view);
@@ -30,6 +32,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if is_assigned && !actions::is_open_case(view) && !is_reopened {
         closed::derive(derivation, view, &declared)?;
     }
+    // We are the declarant. The MRN is the reference number that customs gave the declaration.
     if derivation.is_ours() {
         if let Some(mrn) = numbers::recorded_mrn(derivation.pending, view)? {
             derivation.relate(DECLARED_MRN, &mrn);

@@ -27,6 +27,7 @@ pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<Fili
         return Ok(found);
     }
     let pending = workspace.pending();
+    // Files come with the declaration's versions, with answers to requests, and with the notes of either side.
     let mut records = Vec::new();
     for decoded in pending.history(filing)? {
         let record = decoded.stored.record;
@@ -36,6 +37,7 @@ pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<Fili
             Payload::FilingAmended(body) if body.declaration.authority.is_some() => {}
             Payload::FilingMade(_) | Payload::FilingAmended(_) if *record.party() == workspace.party() => {}
             Payload::DocumentSupplied(_) => {
+                // An answer whose text has not reached this device is listed as `None`.
                 if record.commits().iter().any(|commitment| commitment.name == "note") {
                     let note = read_private_field::<String>(workspace, &record.id(), "note")?;
                     found.answers.insert(record.id().to_string(), note);

@@ -1,5 +1,8 @@
 //! Prefills a customs declaration from the order, shipment and trace. Each cell cites its source record, and missing
 //! values are listed.
+//!
+//! A *regime* is the kind of declaration, such as the EU's H1 or China's 0110. The *side* is the border at which it is
+//! made: export from China or import into Europe. *Persons* are the exporter and consignee, kept in a private field.
 
 use super::enclosed::EnclosedFields;
 use super::goods::creating_record_id;
@@ -126,6 +129,7 @@ pub(crate) fn prefill(
         private.insert(import_form::FIELD.to_owned(), json!(form));
     }
     private.insert("persons".to_owned(), json!(persons));
+    // Only a regime that declares a customs value needs the Incoterm, which says what costs the price includes.
     if let Some(incoterm) = Basis::for_regime(regime).and(builder.cargo.incoterm()) {
         private.insert("valuation".to_owned(), json!({ "incoterm": incoterm }));
     }
@@ -194,6 +198,7 @@ fn export_modes(cargo: &Cargo, day: Day, packs: &Packs) -> Vec<ExportModes> {
     let orders = &cargo.documents.orders;
     let yuan = orders.iter().all(|order| order.currency.as_deref() == Some("CNY"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
+    // The modes' value limits are in fen (0.01 yuan), so a value in another currency counts as unknown.
     let fen = worth
         .filter(|_| yuan && !orders.is_empty())
         .and_then(|worth| worth.to_minor(2));
@@ -284,6 +289,7 @@ impl DraftBuilder<'_> {
             self.track_cell(&format!("{cell}.name"), source, person.name.is_some());
             self.track_cell(
                 &format!("{cell}.address"),
+                // An address from an earlier filing must not cite the profile as its source.
                 source.filter(|_| addressed),
                 person.address.is_some(),
             );
@@ -296,6 +302,7 @@ impl DraftBuilder<'_> {
             consignee: Some(consignee),
             consumer: Some(matches!(self.regime, Regime::EuH7 | Regime::Cn9610 | Regime::Cn1210)),
             euro: None,
+            // The number for the Import One-Stop Shop applies only to low-value imports.
             ioss: previous
                 .iter()
                 .find_map(|persons| persons.ioss.clone())
@@ -346,6 +353,7 @@ impl DraftBuilder<'_> {
         }))
     }
 
+    /// One line of goods. Its cells cite the records that defined the product, listed it, made the lot or packed it.
     fn draft_line(&mut self, at: usize, ioss: bool) -> Result<Value> {
         let line = &self.cargo.goods[at];
         let product = &line.product.view;
@@ -369,6 +377,7 @@ impl DraftBuilder<'_> {
         let defined = line.product.record;
         let listed = page.map(|(record, _)| *record);
         let produced = line.record;
+        // H1 needs the EU's longer tariff code; the others start from the product's HS code.
         let tariff = match self.regime {
             Regime::EuH1 => line.product.eu_tariff(&self.pending)?,
             _ => product.hs.clone(),
@@ -435,7 +444,7 @@ impl DraftBuilder<'_> {
         self.cargo.documents.waybill.as_ref()?.gross?.to_minor(3)
     }
 
-    /// An unused reference derived from the shipment's number.
+    /// An unused reference from the shipment's number and the regime. Empty, for the user to fill, if 99 are taken.
     fn unused_reference(&self, us: &Party) -> String {
         let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
         let number: String = self.cargo.shipment.number.chars().map(plain).collect();

@@ -1,4 +1,7 @@
 //! Finds the earlier declarations that the checks for reused transport documents and split consignments need.
+//!
+//! One waybill under two declarations may mean that goods are declared twice. Several small imports for one buyer may
+//! be one consignment, split to stay under the low-value limit. Both indexes rank by negated time: newest first.
 
 use super::filings::{TYPES, order_numbers};
 use super::rule_files;
@@ -32,6 +35,7 @@ fn document_target(declared: &DeclarationDocument) -> Option<String> {
     Some(format!("{border} {}", number.to_ascii_uppercase()))
 }
 
+/// Indexes a filing, unless it was withdrawn or refused: its goods may then rightly be declared again.
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView, declared: &DeclarationDocument) -> Result<()> {
     if matches!(view.status, FilingStatus::Withdrawn | FilingStatus::Refused) {
         return Ok(());
@@ -62,6 +66,7 @@ fn last_use(model: ReadModel<'_>, current: &DeclarationDocument, until: i64) -> 
     let Some(target) = document_target(current) else {
         return Ok(None);
     };
+    // Skips the filings made after `until`.
     let mut offset = model.count_below(BY_DOCUMENT.name, &target, -until)?;
     while let Some(related) = model.related(BY_DOCUMENT.name, &target, offset, 1)?.rows.pop() {
         let earlier: EarlierDeclaration = data_of(&related)?;
@@ -92,6 +97,7 @@ pub(crate) fn earlier_declarations(
     // One day more, since the check counts calendar days.
     let span = (i64::from(u16::try_from(days).unwrap_or(u16::MAX)) + 1) * DAY_MILLIS;
     let rank = -until.unwrap_or_else(|| workspace.clock.now()).millis();
+    // The window also reaches forward, since a filing made before `until` may have been amended after it.
     let start = model.count_below(IMPORTS.name, declarant, rank - span)?;
     let end = model.count_below(IMPORTS.name, declarant, rank + span)?;
     for related in model

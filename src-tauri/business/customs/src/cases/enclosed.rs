@@ -1,6 +1,9 @@
 //! Forwards the prices and payments of goods with their declaration, as an enclosed invoice would (Implementing
 //! Regulation (EU) 2015/2447, Article 145), so that the authority can detect undervaluation. The field is derived and
 //! cannot be edited.
+//!
+//! A record holds only a salted hash of a private field. An *opening* is the value with its salt, so customs can check
+//! a forwarded price against the signed order or invoice.
 
 use super::filings::shipment_orders;
 use base::error::Result;
@@ -94,6 +97,7 @@ impl Enclosure {
                 continue;
             };
             let openings = openings_of(workspace, &record, &[AMOUNT_FIELD, BILLED_FIELD])?;
+            // An invoice's openings are enclosed as JSON text, unlike those of prices and payments.
             let texts = openings.iter().map(|opening| Value::String(opening.to_string()));
             self.add(texts.collect(), &invoice.number);
         }

@@ -1,4 +1,7 @@
 //! Reads filings: by subject, by MRN, and those that await our decision; and the orders of their shipments.
+//!
+//! A filing is a signed customs declaration, and its MRN the reference number that customs gave it. An order
+//! *subscribes* to the shipment that carries its goods, so a shipment's subscribers name its orders.
 
 use base::error::{ErrorCode, Result};
 use ledger::Subject;

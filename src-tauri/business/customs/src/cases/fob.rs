@@ -1,4 +1,7 @@
 //! Converts an order and declaration to FOB values, as China's customs messages require.
+//!
+//! FOB (free on board) is the goods' value at the port of export, without the freight and insurance beyond it. A CIF
+//! price of 1,100 with 90 of freight and 10 of insurance is declared as 1,000.
 
 use crate::trade_documents::costs::Cost;
 use crate::trade_documents::{DeclarationDocument, Order, TradeDocuments};
@@ -18,6 +21,7 @@ pub(super) fn convert_to_fob(documents: &mut TradeDocuments) -> Vec<UserError> {
         return Vec::new();
     };
     let incomplete = |field: &str| ErrorCode::FobIncomplete.at(field);
+    // Without a valuation the prices stay as they are. Only a missing Incoterm is then an error.
     let Some(valuation) = Valuation::from_declared(declared) else {
         if declared.incoterm.is_none() {
             return vec![incomplete("declaration.incoterm")];
@@ -29,6 +33,7 @@ pub(super) fn convert_to_fob(documents: &mut TradeDocuments) -> Vec<UserError> {
         .or(declared.freight);
     // Invoiced freight has the insurance in it.
     declared.insurance = Some(valuation.sum_of(&[Cost::Insurance]).unwrap_or_default());
+    // The value could not be computed: name the missing costs, or the costs as a whole if none is missing.
     if valuation.value.is_none() {
         let mut fields: Vec<String> = valuation.missing_costs().map(Cost::field_path).collect();
         if fields.is_empty() {

@@ -1,4 +1,8 @@
 //! Reads the boxes and cells of an export declaration, and converts them to and from the particulars of its messages.
+//!
+//! *Boxes* are the fields of the form's head, and *cells* those of one product. *Particulars* are what China's
+//! e-commerce customs messages (CEB) need beyond the declaration. The tariff prescribes one or two *statutory units*
+//! for each kind of goods; a *factor* converts the declared quantity into such a unit.
 
 use super::codes::{POST, mode_of, unit_code, unit_name};
 use super::types::{DeclarationBox as B, DeclarationCell as C, DeclarationDetails};
@@ -77,6 +81,7 @@ pub(super) fn apply_details(particulars: &mut Particulars, details: &Declaration
             *target = party;
         }
     }
+    // The shipper's credit code (China's company number) is the sender's only if they are the same firm.
     if particulars.sender.number.is_none() && particulars.sender.name.as_ref() == boxes.get(&B::Shipper) {
         particulars.sender.number = boxes.get(&B::CreditCode).cloned();
     }
@@ -92,6 +97,7 @@ pub(super) fn apply_details(particulars: &mut Particulars, details: &Declaration
     }
     let transport = text_of(boxes, B::Transport);
     particulars.transport = mode_of(transport).unwrap_or(particulars.transport);
+    // Post is a choice in the transport box but no mode of transport, so it has a flag of its own.
     particulars.by_post = (transport == POST).then_some(true);
     let cells_of = |line: &DeclaredLine| cells.get(line.item.as_deref()?).copied();
     let column = |cell: C| -> Vec<String> {
@@ -120,6 +126,7 @@ pub(crate) fn boxes_of(particulars: &Particulars) -> Boxes {
         (B::Office, particulars.office.clone()),
         (B::Exchange, particulars.exchange.clone()),
     ]);
+    // The office of exit is filled in only where it differs from the office of declaration.
     if particulars.border != particulars.office {
         boxes.insert(B::Border, particulars.border.clone());
     }

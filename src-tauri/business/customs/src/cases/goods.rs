@@ -1,4 +1,7 @@
 //! Groups the goods of a shipment into customs declaration lines, by product and country of origin.
+//!
+//! The goods are known from the shipment's packages, from a supplier's file or our receipt, or else are assumed from
+//! its orders. The first six digits of a tariff code (the HS code) hold worldwide; further digits are regional.
 
 use super::types::AssumedGoods;
 use ::goods::supply_chain::products::articles::{our_product, shipped_product, units_fit};
@@ -114,6 +117,7 @@ impl Product {
 
     /// Net mass of a quantity in grams.
     fn net_grams(&self, quantity: &Quantity) -> Option<i64> {
+        // A unit of mass gives the mass itself; for any other unit the product must state it.
         let one = quantity.unit.grams().or(self.view.net_grams)?;
         prorate(one, quantity.millionths()?, 1_000_000)
     }
@@ -142,6 +146,7 @@ pub(super) fn prorate(number: i64, part: i64, whole: i64) -> Option<i64> {
     i64::try_from(share).ok()
 }
 
+/// One unknown mass makes the sum unknown, since a partial sum would declare too little.
 fn checked_sum(one: Option<i64>, other: Option<i64>) -> Option<i64> {
     one?.checked_add(other?)
 }
@@ -242,7 +247,8 @@ pub(super) fn add_advised_masses(lines: &mut [Goods], advised: &[AdvisedMass]) {
             own.iter()
                 .try_fold(0_i64, |sum, mass| sum.checked_add(part(mass).filter(|part| *part > 0)?))
         };
-        if total(&|mass| Some(mass.quantity.millionths_in(unit))) == line.quantity.millionths() {
+        let covers_whole_line = total(&|mass| Some(mass.quantity.millionths_in(unit))) == line.quantity.millionths();
+        if covers_whole_line {
             line.net = line.net.or(total(&|mass| mass.net_grams));
             line.gross = line.gross.or(total(&|mass| mass.gross_grams));
         }
@@ -270,6 +276,7 @@ fn lines_from_lots(pending: &PendingView<'_>, lots: Vec<SentGoods>) -> Result<Ve
             continue;
         };
         lines[at].add_quantity(&sent.sent);
+        // Without packages the gross mass is unknown, not zero.
         lines[at].gross = None;
         if let Some(lot) = &sent.lot {
             lines[at].add_lot(pending, lot)?;
@@ -388,6 +395,7 @@ fn distribute_gross_mass(lines: &mut [Goods], inside: &[(usize, Option<i64>)], g
     let whole: Option<i64> = inside.iter().map(|(_, net)| *net).sum();
     for (at, net) in inside {
         let part = match (inside.len(), gross) {
+            // A package's only content takes all of it, even if its net mass is unknown.
             (1, gross) => gross,
             (_, Some(gross)) => net.zip(whole).and_then(|(net, whole)| prorate(gross, net, whole)),
             (_, None) => None,

@@ -1,4 +1,7 @@
 //! The holds of a declarant's other goods, which add to the risk of a case.
+//!
+//! A hold is any decision of customs that stopped goods, so neither a release nor an inspection. A case is a filing as
+//! the officer sees it.
 
 use super::actions::has_ended;
 use super::filings::TYPES;
@@ -47,6 +50,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
             reason: decision.reason.clone(),
             at: decision.at.clone(),
         };
+        // Low ranks come first: holds with points get negative ones, so `MAX_HOLDS` cuts off the others first.
         let group = if counts { 0 } else { i64::MAX };
         let rank = group - decision.at.time.millis();
         derivation.relate_ranked(HOLDS, &view.owner, rank, Some(json!(hold).to_string()));
@@ -55,6 +59,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
 
 /// The holds that count for a filing, the newest first.
 pub(super) fn declarant_holds(workspace: &Workspace, view: &FilingView) -> Result<Vec<CaseHold>> {
+    // The filing's own holds are left out below, so read enough rows to make up for them.
     let limit = saturating_u32((MAX_HOLDS + view.decisions.len()) as u64);
     let related = HOLDS.page(workspace, &view.owner, 0, limit)?.rows;
     let others = related.iter().filter(|related| related.subject != view.subject);

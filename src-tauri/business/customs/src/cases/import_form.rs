@@ -1,4 +1,8 @@
 //! Completes a declaration to the EU: proposes its private field `import_form`, and lists all its data elements.
+//!
+//! A data element is one box of an EU data set: H1 (the full declaration), H7 (low-value goods) or ENS (the entry
+//! summary before arrival). The form holds those that a user enters. A draft starts from the records and the codes of
+//! an ordinary purchase, and the entries of our earlier filings override these.
 
 use super::enclosed::parse_record_id;
 use super::rule_files;
@@ -141,6 +145,7 @@ pub(super) fn propose(
         let values = members.split(' ').filter_map(|name| before.get_key_value(name));
         form.extend(values.map(|(name, value)| (name.clone(), value.clone())));
     }
+    // Drop the entries that neither this regime's data set nor the entry summary asks for.
     let column = if regime == Regime::EuH7 { Column::H7 } else { Column::H1 };
     let applies = |name: &String| {
         let mut rows = ENTERED.iter().filter(|row| row.0 == name.as_str());
@@ -163,6 +168,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let shipment = &cargo.shipment;
     let packs = rule_files::packs(workspace)?;
     let country = |who: &PartyRef| names::row(workspace, &names::subject_of(who)).map(|row| row.country);
+    // The rule pack has a VAT rate for each member state.
     let is_member = |code: String| packs.eu.vat_rates.iter().any(|rate| rate.country == code);
     let us = PartyRef::Party(workspace.party());
     // Only a firm in the EU can declare there.
@@ -171,6 +177,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     } else {
         NamedParty::default()
     };
+    // The first leg that ends in the EU is the one that crosses its border.
     let entering = shipment
         .legs
         .iter()
@@ -178,6 +185,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let codes = entering.map(|leg| BorderCodes::of(leg.mode));
     let delivery = common_delivery(cargo);
     let invoices: Vec<_> = cargo.shipment_orders.iter().flat_map(|order| &order.invoices).collect();
+    // The form has room for one invoice, so among several the user must choose.
     let only_invoice = match invoices.as_slice() {
         [invoice] => Some(invoice.number.clone()),
         _ => None,
@@ -242,6 +250,8 @@ pub(crate) fn typed_elements(workspace: &Workspace, input: &FilingInput) -> Resu
     complete(&cargo, &documents, &form.unwrap_or_default(), None)
 }
 
+/// Adds the form's entries, the shipment's elements and each item's statistical value (its customs value in euros) to
+/// what the documents state. `record` is the source of the entries; a draft has none.
 fn complete(cargo: &Cargo, documents: &TradeDocuments, form: &ImportForm, record: Option<Hash>) -> Result<Declaration> {
     let mut declaration = eu::write(documents)?;
     let entered = ENTERED.iter().filter_map(|row| form.get_key_value(row.0));

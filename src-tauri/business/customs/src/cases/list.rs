@@ -1,4 +1,7 @@
 //! The client, value and MRN by which declarations are listed, sorted and found.
+//!
+//! The MRN (Master Reference Number) is the number under which customs accepted a declaration. A declaration has a
+//! client if a broker filed it for another firm.
 
 use super::filings::{TYPES, find_filing};
 use super::numbers::recorded_mrn;
@@ -19,6 +22,7 @@ use workspace::read_model::{self, Derivation, Role};
 
 /// Filings by their client's name and by MRN.
 const SEARCH_KEYS: Role = Role::new("filing-search-key", TYPES);
+/// Lets the node search and sort by values that only the read model holds. Filings have no filter chips in it.
 const INDEX: SealedIndex = SealedIndex {
     numbers: SEARCH_KEYS.name,
     chips: "",
@@ -81,7 +85,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView, declared: &
     Ok(())
 }
 
-/// A page of filings. A plain list does not wait for the read model.
+/// A page of filings. Only a search or a sort by client or MRN needs the read model, and waits for it.
 pub fn rows(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
     if !query.text.is_empty() || INDEX.sort_keys.contains(&query.sort.as_str()) {
         query.documents.sealed = Some(INDEX);

@@ -1,4 +1,6 @@
 //! Checks MRN and EORI numbers, and keeps the MRN of a filing as details that its declarant and authority share.
+//!
+//! The MRN (Master Reference Number) identifies an accepted declaration, and the EORI number a trader in the EU.
 
 use super::filings::find_filing;
 use base::error::{ErrorCode, Result};
@@ -22,6 +24,7 @@ pub(crate) struct Acceptance {
 impl Details for Acceptance {
     const NAME: &'static str = "customs_acceptance";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    /// Concurrent edits merge field by field, and the MRN is the only field.
     const MERGE: Merge = Merge::Fields(&Shape::FLAT);
     const IS_SHARED: bool = true;
 }
@@ -89,6 +92,7 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
         match DetailsReader::new(pending.workspace)?.read_of::<Acceptance>(&author, &view.subject) {
             Ok(Some(accepted)) if !accepted.mrn.is_empty() => return Ok(Some(accepted.mrn)),
             Err(error) if error.code != ErrorCode::DetailsNotHere => return Err(error),
+            // This author has no number, took it back, or its details are not on this computer.
             _ => {}
         }
     }

@@ -110,6 +110,7 @@ fn is_packing(decoded: &DecodedRecord) -> bool {
     matches!(decoded.payload.voided().unwrap_or(&decoded.payload), Payload::Packed(_))
 }
 
+/// Whether it is an invoice, a credit note, a step in changing an order, or the void of one of these.
 fn changes_value(decoded: &DecodedRecord) -> bool {
     matches!(
         decoded.payload.voided().unwrap_or(&decoded.payload),
@@ -140,6 +141,7 @@ fn corrected_code(pending: &PendingView<'_>, product: &Subject, declared: &str) 
     let mut records = timeline::history_of_kinds(pending.workspace, product, &kinds)?;
     records.extend(pending.unconfirmed(product)?);
     let versions = Vec::from_iter(records.iter().filter_map(|decoded| decoded.payload.product()));
+    // Codes differ in length, so 850440 agrees with 8504409590. One that never agreed was declared on purpose.
     let agrees = |code: &str| code.starts_with(declared) || declared.starts_with(code);
     let corrected = |code_of: fn(&ProductDefined) -> Option<&str>| {
         let now = code_of(versions.last()?).filter(|now| !agrees(now))?;
@@ -149,6 +151,7 @@ fn corrected_code(pending: &PendingView<'_>, product: &Subject, declared: &str) 
     Ok(corrected(|version| version.tariff.as_deref()).or_else(|| corrected(|version| version.hs.as_deref())))
 }
 
+/// The orders or filings that are attached to a shipment.
 fn subscribers(pending: &PendingView<'_>, shipment: &Subject, subject_type: SubjectType) -> Result<Vec<Subject>> {
     let state = pending.state(shipment)?;
     let all = state.iter().flat_map(|state| state.subscribers());
@@ -165,6 +168,7 @@ struct Filed<'a> {
 }
 
 impl<'a> Filed<'a> {
+    /// `None` if the filing is another firm's, was withdrawn or refused, or its newest version is not found.
     fn read(pending: &'a PendingView<'a>, view: &'a FilingView) -> Result<Option<Self>> {
         let has_lapsed = matches!(view.status, FilingStatus::Withdrawn | FilingStatus::Refused);
         if has_lapsed || view.owner != pending.workspace.party().to_string() {
@@ -204,7 +208,8 @@ impl<'a> Filed<'a> {
         Ok(records)
     }
 
-    /// The goods of a shipment without packages. None if only the declarant knows its part of the orders.
+    /// The goods of a shipment without packages: those that its delivery names, else what is left of its orders. `None`
+    /// if that guess is no measure, because the declarant stated its own quantities or we are the buyer.
     fn unpacked_goods(&self, orders: &[OrderView]) -> Result<Option<Quantities>> {
         let mut lines = goods::lines_from_delivery(self.pending, &self.shipment)?;
         if lines.is_empty() {
@@ -255,6 +260,8 @@ impl<'a> Filed<'a> {
                 .iter()
                 .map(|line| (&line.product, &line.quantity)),
         );
+        // What the shipment holds. Unless it was repacked, the declared goods stand if it has packages or our receipt
+        // has found just these goods; then only their value can differ.
         let held = if is_repacked {
             source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?)
         } else if !packages.is_empty() || self.has_arrived(&declared)? {
@@ -309,6 +316,7 @@ impl<'a> Filed<'a> {
                 continue;
             };
             let mut lines = self.view.declaration.lines.iter();
+            // A lot links to its product, so this is a line of that product with another origin.
             let other = lines.find(|line| line.origin != *now && state.links().contains(&line.product));
             found
                 .origins
@@ -338,8 +346,8 @@ fn find(pending: &PendingView<'_>, view: &FilingView) -> Result<Option<Differenc
     Filed::read(pending, view)?.map_or(Ok(None), |filed| filed.unsettled(filed.differences()?))
 }
 
-/// Describes the unsettled differences, one in each line. It also removes what differs from `agreed`, since the checks
-/// behind that list compare only with the order.
+/// Describes the unsettled differences, one in each line. `agreed` lists the aspects that the checks found in order.
+/// Those that differ here are removed from it, since the checks compare only with the order.
 pub(super) fn describe(
     pending: &PendingView<'_>,
     view: &FilingView,
@@ -360,6 +368,7 @@ pub(super) fn describe(
     })))
 }
 
+/// Puts an outdated filing on Home. Origins are left to `derive_lot`.
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<()> {
     let Some(filed) = Filed::read(derivation.pending, view)? else {
         return Ok(());
@@ -425,6 +434,7 @@ pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
         let filings = subscribers(&pending, shipment, SubjectType::Filing)?;
         for view in load_filings(correction.after(), filings)? {
             let Some(found) = find(&pending, &view)? else { continue };
+            // A filing that already differed in the same way is not this correction's doing.
             if find(&correction.before().pending(), &view)?.as_ref() != Some(&found) {
                 let lots = found.lot_numbers(&pending)?;
                 let first =

@@ -1,6 +1,8 @@
 //! Finds our earlier filings from which a draft copies entries that no record states, such as a firm's phone number.
 //!
-//! Filings are indexed by topic: the exporter, the consignee, our own firm, the IOSS number, indirect representation.
+//! Filings are indexed by topic, so that a draft reads only the last filing on each: the exporter, the consignee, our
+//! own firm, the IOSS number (for VAT paid with the purchase), and indirect representation (declaring in our own name
+//! for another firm).
 
 use super::filings::{TYPES, load_filings};
 use super::import_form::{self, ImportForm};
@@ -30,6 +32,7 @@ const fn persons_field(side: BorderSide) -> &'static str {
     }
 }
 
+/// The shipment's exporter and consignee, in that order.
 fn firms_of(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<(&'static str, PartyRef)>> {
     Ok(match pending.state(shipment)?.as_deref() {
         Some(State::Shipment(state)) => vec![
@@ -40,6 +43,7 @@ fn firms_of(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<(&'stat
     })
 }
 
+/// Holds both id and name, because a draft copies a firm's entries only if both are the same.
 fn firm_topic(role: &str, firm: &PartyRef, name: Option<String>) -> String {
     format!("{role} {} {}", names::id_of(firm), name.unwrap_or_default())
 }
@@ -48,6 +52,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
     let Some((record, version)) = import_form::newest_record(view).zip(view.versions.last()) else {
         return Ok(());
     };
+    // Low ranks come first, so the time is negated.
     let rank = -version.at.parse().map_or(0, Time::millis);
     let relate =
         |field: &str, topic: &str| derivation.relate_ranked(PRECEDENTS, &format!("{field} {topic}"), rank, None);
@@ -62,6 +67,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
         relate(persons_field(side), topic);
     }
     let form: Option<ImportForm> = read_private_field(derivation.workspace, &record, import_form::FIELD)?;
+    // Only a declaration to the EU uses the import form.
     if let Some(form) = form.filter(|_| side == BorderSide::Europe) {
         let indirect = import_form::is_indirect(&form).then_some(INDIRECT);
         for topic in topics.iter().map(String::as_str).chain([OUR_FIRM]).chain(indirect) {

@@ -1,4 +1,8 @@
 //! Matches the receipts of China's system with our filings and parcels, and keeps them in the local store.
+//!
+//! A receipt is customs' answer to one message (order, payment, waybill, declaration or withdrawal). A hold or
+//! rejection *stands* until a later receipt replaces it, and is *open* while it stands and the user has not marked it
+//! as handled. A parcel is a consumer's order, and its receipts are kept under that order.
 
 pub mod parcels;
 
@@ -31,7 +35,7 @@ const OPEN: &str = "customs-receipts-open";
 const BY_ORDER: Role = Role::new("exported-order", TYPES);
 const BY_WAYBILL: Role = Role::new("exported-waybill", TYPES);
 
-/// Parcels that were declared under 9610, by the reference of the list and by the order number in it.
+/// Parcels declared under 9610 (China's mode for retail exports), by the list's reference and its order number.
 pub const QUOTED_AS: Role = Role::new("parcel-quoted-as", &[SubjectType::Order]);
 
 fn load(workspace: &Workspace, namespace: &str, filing: &str) -> Result<Vec<CustomsReceipt>> {
@@ -111,10 +115,11 @@ fn matching_parcel(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<Op
         }
         _ => QUOTED_AS.subjects(workspace, &receipt.number)?,
     };
+    // A number that fits several parcels answers none of them.
     let [order] = found.as_slice() else {
         return Ok(None);
     };
-    // Most remarks are plain words, and need no look at the order.
+    // The remark may quote the tracking number too. One without digits cannot, and needs no look at the order.
     if kept.info.contains(|c: char| c.is_ascii_digit()) {
         let parcel = consumers::require(&workspace.pending(), order)?;
         // An erased tracking number cannot be found in the remark.
@@ -193,6 +198,7 @@ fn keep(
         if all != before {
             all_rows.push((filing.to_string(), json!(all)));
         }
+        // The result shows a filing's newest receipt, but a parcel only if it needs attention.
         let shown = if filing.is_a(SubjectType::Order) {
             open.pop()
         } else {
@@ -204,7 +210,7 @@ fn keep(
     Ok(workspace.local_store.put_all(ALL, all_rows.into_iter())?)
 }
 
-/// Oldest first.
+/// Oldest first. The further keys order receipts of one time alike on every computer.
 pub(super) fn sort(all: &mut [CustomsReceipt]) {
     all.order_by_key(|receipt| {
         (

@@ -1,4 +1,7 @@
 //! The rule pack and the duty rates in use: the user's own, or else the built-in pack and no rates.
+//!
+//! A rule pack states customs law as dated rules. The user's pack replaces the built-in one as a whole, so that it is
+//! clear which rule applies. No rates are built in, since a user notices a missing rate but not a stale one.
 
 use super::types::{CustomsRules, DutyRatesInfo};
 use crate::duty::Goods;

@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use workspace::firm_data::{EVERYONE, Entries, Layout, Shared};
 
+/// The scope of work that a colleague needs to receive the data that is not for `EVERYONE`.
 const SCOPE: &str = "customs";
 /// All chapters of the rates are one unit, so that two tables never mix.
 const RULES: Layout = Layout {
@@ -24,14 +25,19 @@ const RECEIPTS: Layout = Layout {
     to_stored: join_receipts,
 };
 
+/// With `reporting_overwrites`, a user is told when another computer's copy replaces theirs. Receipts add up instead.
 pub(super) fn namespaces() -> Vec<Shared> {
     let mut all = vec![
+        // The sanctions lists, and the hits that a user has cleared.
         LISTS,
         Shared::new(CLEARANCES_NAMESPACE, EVERYONE).reporting_overwrites(),
+        // The firm's rule packs and duty rates.
         Shared::new(rule_files::NAMESPACE, EVERYONE)
             .reporting_overwrites()
             .with_layout(RULES),
+        // The units in which China's customs count each product.
         Shared::new(units::STORE_NAMESPACE, EVERYONE).reporting_overwrites(),
+        // What the user entered for China's cross-border e-commerce (CEB) messages.
         Shared::new(ceb::NAMESPACE, SCOPE).reporting_overwrites(),
     ];
     all.extend(receipts::NAMESPACES.map(|namespace| Shared::new(namespace, SCOPE).with_layout(RECEIPTS)));

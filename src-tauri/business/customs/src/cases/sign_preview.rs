@@ -40,6 +40,7 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
         }
         return Ok(lines);
     }
+    // This decision does not hold the goods, but another filing of the shipment still may.
     for filing in of(SubjectType::Filing).filter(|filing| **filing != record.filing) {
         let filing = workspace.pending().entry(filing)?;
         let facts = filing.as_ref().and_then(|entry| entry.state.filing());

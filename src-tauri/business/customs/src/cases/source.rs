@@ -1,5 +1,8 @@
 //! Fills a declaration's boxes, prices and masses from the [`Consignment`]. The invoice and the packing list are made
 //! from the same model, so the three documents agree.
+//!
+//! The boxes are the header fields of China's export declaration. A product from two countries has two lines, over
+//! which its amount and masses are spread.
 
 use super::codes::{self, tidy};
 use super::form_details::Boxes;
@@ -160,6 +163,7 @@ pub(crate) fn recorded_boxes(consignment: &Consignment) -> Boxes {
         .collect();
     let cartons = packing.totals.packages;
     let pallets = packing.pallets.len();
+    // "N cartons in all, M pallets".
     let loading = (pallets > 0).then(|| format!("共{cartons}箱，{pallets}个托盘"));
     let marks = packing.marks.as_deref().map(tidy).into_iter().chain(loading);
     let gross = packing.with_pallets.gross_grams.filter(|grams| *grams > 0);
@@ -178,6 +182,7 @@ pub(crate) fn recorded_boxes(consignment: &Consignment) -> Boxes {
         (B::Bill, transport.and_then(|by| by.document.clone())),
         (B::Containers, Some(containers.join(" "))),
         (B::Marks, Some(marks.collect::<Vec<_>>().join("；"))),
+        // With pallets either count may be declared, so `proposed_boxes` only suggests one.
         (B::Packages, (cartons > 0 && pallets == 0).then(|| cartons.to_string())),
         (B::Gross, gross.map(|grams| Decimal::from_minor(grams, 3).to_string())),
     ])
@@ -193,6 +198,7 @@ pub(crate) fn proposed_boxes(consignment: &Consignment) -> Boxes {
     let transport = consignment.transport.as_ref();
     let packing = &consignment.packing;
     let mut kinds = packing.ranges.iter().map(|range| range.kind.as_str());
+    // The form takes one kind of package, so none is proposed for mixed kinds. 托盘 means pallet.
     let kind = kinds.next().filter(|first| kinds.all(|kind| kind == *first));
     let has_pallets = !packing.pallets.is_empty();
     let pallets = if has_pallets { "托盘/" } else { "" };

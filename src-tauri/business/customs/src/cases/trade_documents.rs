@@ -1,5 +1,8 @@
 //! Collects a consignment's trade documents (orders, payments, waybill, certificates, declaration) from the ledger as
 //! input for checks, forms and exports. Private fields not disclosed to us are omitted.
+//!
+//! An officer cannot read a trader's prices and payments, so they are enclosed with the filing.
+//! `EnclosedFields` reads a private field from there too.
 
 use super::earlier::earlier_declarations;
 use super::enclosed::{EnclosedFields, parse_record_id};
@@ -108,6 +111,7 @@ pub(crate) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: Bor
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,
     };
+    // A firm whose profile we may not read stays blank.
     let Some(party) = party.filter(|party| party.undisclosed.is_none()) else {
         return Ok(NamedParty::default());
     };
@@ -163,12 +167,14 @@ impl Cargo {
         }
         documents.waybill = Some(waybill);
         documents.packed = goods.iter().map(packed_line).collect();
+        // Assumed goods stay out of `packed`: a guess is nothing to check a declaration against.
         let mut assumed = Vec::new();
         if goods.is_empty() {
             assumed = goods::left_of_orders(pending, subject, &orders)?;
             goods = goods::lines_from_assumed(pending, &assumed)?;
         }
         let quantities = source::quantities(&goods);
+        // Invoices that came with the filing take precedence over what we can read ourselves.
         let values = match values::by_billed(enclosed.invoices(workspace, &orders)?.iter(), subject, &quantities)? {
             None => if_on_this_device(values::of_goods(pending, subject, &orders, &quantities))?.flatten(),
             invoiced => invoiced,
@@ -203,10 +209,10 @@ impl Cargo {
         let pending = &workspace.pending();
         let arrived = goods::lines_from_receipt(pending, &self.shipment.subject)?;
         let found = source::quantities(&arrived);
-        if arrived.is_empty()
-            || are_same_goods(&found, &source::quantities(&self.goods))
-            || declared.is_some_and(|declared| !are_same_goods(&found, declared))
-        {
+        // An importer may declare what was sent or what has arrived, and is checked against the one that it chose.
+        let is_as_sent = || are_same_goods(&found, &source::quantities(&self.goods));
+        let declares_other_goods = || declared.is_some_and(|declared| !are_same_goods(&found, declared));
+        if arrived.is_empty() || is_as_sent() || declares_other_goods() {
             return Ok(false);
         }
         self.documents.packed = arrived.iter().map(packed_line).collect();
@@ -231,6 +237,7 @@ impl Cargo {
     pub(crate) fn with_details(mut self, details: Option<DeclarationDetails>) -> Self {
         let pallets = details.as_ref().and_then(|details| details.pallets);
         let cartons = self.documents.waybill.as_ref().and_then(|waybill| waybill.packages);
+        // Pallets hold cartons, so the declarant's count is accepted only if it is the smaller one.
         let pallets = pallets.filter(|pallets| Some(*pallets) < cartons);
         if let (Some(pallets), Some(waybill)) = (pallets, &mut self.documents.waybill) {
             waybill.packages = Some(pallets);
@@ -290,6 +297,7 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
     declared.date = Some(Day::local(workspace.clock.now()));
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
     let mut cargo = Cargo::find(workspace, &input.shipment, side, &EnclosedFields::default())?;
+    // Only an import can be declared after the goods have arrived.
     if side == BorderSide::Europe {
         cargo.follow_receipt(workspace, Some(&source::typed_quantities(&input.declaration)))?;
     }
@@ -335,6 +343,7 @@ fn invoiced_discount(
     }
     for billed in invoices {
         if billed.currency == currency {
+            // A discount is a negative adjustment.
             discount = discount.saturating_sub(billed.part_of(&order.subject).map_or(0, |part| part.adjustment));
         }
     }
@@ -370,6 +379,7 @@ fn order_document(
     let money = |amount: i64| is_priced.then(|| money_decimal(amount, &priced.currency));
     let values: Vec<i64> = priced.by_product().iter().map(ProductValue::customs_value).collect();
     let goods = values.iter().sum::<i64>();
+    // `net` is the total before tax.
     let tax = priced.total - priced.net;
     let freight = priced.fees_of(FeeKind::Freight) + priced.fees_of(FeeKind::Insurance);
     let total = if is_priced {
@@ -448,6 +458,7 @@ fn waybill_document(
     let plan = shipment.plan.as_deref();
     let cargo = plan.and_then(|plan| plan.cargo.as_ref());
     let masses = packages.iter().map(Package::total_gross_grams);
+    // The plan's `cargo` is freight that is not recorded as packages. One unknown mass makes the sum unknown.
     let weighed =
         (masses.chain(cargo.map(|cargo| cargo.gross_grams))).try_fold(0_i64, |sum, grams| sum.checked_add(grams?));
     let count = count_packages(packages).saturating_add(cargo.map_or(0, |cargo| cargo.packages));

@@ -1,4 +1,7 @@
 //! Saves the statutory units of products in the local store, so the user enters them only once.
+//!
+//! China's tariff fixes one or two units in which goods of a code are declared, such as pieces and kilograms, whatever
+//! unit they are sold in.
 
 use crate::messages::ceb::StatutoryUnits;
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};

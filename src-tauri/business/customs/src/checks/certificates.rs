@@ -1,4 +1,7 @@
 //! Checks certificates: those that the goods require, those that the declaration lists, and those that it omits.
+//!
+//! Two sets of rules require certificates: the conformity rules of the `goods` crate, and those of the EU's customs
+//! pack. Only the former allow a firm to exempt a product.
 
 use super::text::{contains_phrase, tokenize};
 use super::{Checker, DeclarationContext};
@@ -40,6 +43,7 @@ impl<'a> RequiredCertificates<'a> {
                 rules.extend(pack.required_certificates(market, Some(tariff), day));
             }
         }
+        // A rule that starts later does not apply yet. One without a start (`None`) always does.
         rules.retain(|rule| rule.from <= Some(day));
         rules
     }
@@ -105,6 +109,7 @@ pub(super) fn check_required(
     }
 }
 
+/// A certificate that names no products covers all, and a line without an item number cannot be ruled out.
 fn covers_line(certificate: &Certificate, line: &DeclaredLine) -> bool {
     certificate.covers.is_empty() || line.item.as_ref().is_none_or(|item| certificate.covers.contains(item))
 }
@@ -134,6 +139,7 @@ pub(super) fn check_listed(
                 .certificates
                 .iter()
                 .position(|certificate| certificate.number.as_ref() == Some(name));
+            // `coverage` reports a listed certificate that is unknown.
             let Some(which) = known else { continue };
             let certificate = &documents.certificates[which];
             let scope_fault = (!covers_line(certificate, line)).then_some("certificate.scope");
@@ -149,7 +155,8 @@ pub(super) fn check_listed(
     }
 }
 
-/// Reports omitted certificates that were revoked, or expired without a successor.
+/// Reports certificates that cover a line but are not listed, so that leaving one out cannot hide that it was revoked
+/// or has expired. With a valid successor, a revocation is only a warning and an expiry is no finding.
 pub(super) fn check_omitted(
     checker: &mut Checker<'_>,
     DeclarationContext { declaration, day, .. }: DeclarationContext<'_>,

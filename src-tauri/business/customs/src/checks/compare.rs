@@ -71,6 +71,7 @@ fn check_parties(checker: &mut Checker<'_>) {
             ("declaration.exporter", declaration.and_then(|it| it.exporter.as_ref())),
         ];
         check_same_party(checker, FindingLevel::Contradiction, "party.seller", &sellers);
+        // Another payer than the buyer only deserves a look.
         let buyers = [
             ("orders.0.buyer", order.and_then(|it| it.buyer.as_ref())),
             ("payments.0.payer", payment.and_then(|it| it.payer.as_ref())),
@@ -117,6 +118,7 @@ pub(super) fn compare_parties(one: &NamedParty, other: &NamedParty) -> NameMatch
     }
     match (&one.name, &other.name) {
         (Some(one), Some(other)) => compare_names(one, other),
+        // A missing name contradicts nothing.
         _ => NameMatch::Same,
     }
 }

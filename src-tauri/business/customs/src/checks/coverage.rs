@@ -65,6 +65,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
+/// Reports the first reason why declared values cannot be compared with the orders' prices, or else each such line.
 fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let orders = &checker.documents.orders;
     if orders.is_empty() {
@@ -88,6 +89,7 @@ fn check_value_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
     }
 }
 
+/// Warns where a line's quantity or origin cannot be compared with the packed goods.
 fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let packed = &checker.documents.packed;
     if packed.is_empty() {
@@ -104,7 +106,8 @@ fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &DeclarationDocu
                 .report_warning("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
                 .with_line(line.number, at);
         }
-        if line.origin.is_none() || same().next().is_none() || same().any(|goods| goods.origin.is_none()) {
+        let is_origin_traced = || same().next().is_some() && same().all(|goods| goods.origin.is_some());
+        if line.origin.is_none() || !is_origin_traced() {
             checker
                 .report_warning("origin.uncompared", format!("declaration.lines.{at}.origin"))
                 .with_line(line.number, at);

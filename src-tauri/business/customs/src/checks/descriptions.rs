@@ -1,4 +1,6 @@
 //! Checks goods descriptions for vagueness, and tariff codes against the description and material.
+//!
+//! The `Lexicon` holds the rule packs' words: those too vague for customs, and those that imply a code or a material.
 
 use super::Checker;
 use super::lexicon::Lexicon;
@@ -78,11 +80,13 @@ fn check_tariff(
     let Some(other) = lexicon.material_mismatch(code, made_of, line.description.as_deref().unwrap_or_default()) else {
         return;
     };
+    // The code either is for one material (`wanted`), or for other materials than the one that was found.
     let message_key = if other.wanted.is_some() {
         "tariff.material"
     } else {
         "tariff.others"
     };
+    // A lot's recorded material is a fact, whereas a word of the description is only a hint.
     let draft = if other.known {
         checker.report_contradiction(message_key, field)
     } else {

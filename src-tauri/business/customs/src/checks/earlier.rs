@@ -15,6 +15,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(declaration) = &documents.declaration else {
         return;
     };
+    // An earlier version of the same declaration is neither a reuse nor a split.
     let is_own = |earlier: &EarlierDeclaration| earlier.number.is_some() && earlier.number == declaration.number;
     let indexed = documents.earlier.iter().enumerate();
     let others: Vec<(usize, &EarlierDeclaration)> = indexed.filter(|(_, earlier)| !is_own(earlier)).collect();
@@ -29,6 +30,7 @@ fn check_reuse(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
         return;
     };
     let reuse = earlier.iter().find(|(_, earlier)| {
+        // Without dates, nothing shows that the number is free again.
         let is_recent = days_apart(declaration, earlier).is_none_or(|days| days < REUSE_AFTER_DAYS);
         let number = earlier.transport_document.as_deref();
         is_recent && number.is_some_and(|number| normalise_number(number) == normalise_number(document))
@@ -71,6 +73,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
         return;
     };
     let threshold = Decimal::from_minor(limit.cents, 2);
+    // The buyer's other low-value consignments within the rule's number of days.
     let near: Vec<&(usize, &EarlierDeclaration)> = earlier
         .iter()
         .filter(|(_, earlier)| earlier.euros.is_some_and(|euros| euros <= threshold))
@@ -86,6 +89,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
     let is_split = euros <= threshold && sum > threshold;
     if is_split && let Some((at, first)) = near.first() {
         let orders = declaration.order.as_deref().zip(first.order.as_deref());
+        // One order in several consignments is the stronger sign, and has its own message.
         let code = if orders.is_some_and(|(one, other)| same_number(one, other)) {
             "split.order"
         } else {

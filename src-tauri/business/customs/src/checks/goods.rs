@@ -1,4 +1,7 @@
 //! Checks the declared quantity, mass, package count and origin of the goods.
+//!
+//! Each is compared with the packed goods, the waybill or the order. `pair` holds the lines of these documents that
+//! mean the same goods. A contradiction cannot be right as it stands, whereas a warning may have an innocent cause.
 
 use super::Checker;
 use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
@@ -12,6 +15,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     };
     check_masses(checker, declaration);
     check_against_waybill(checker, declaration);
+    // A declaration without any lines is incomplete, and would have all its goods reported as undeclared.
     if !declaration.lines.is_empty() {
         for pair in checker.pairs {
             check_quantity(checker, declaration, pair);
@@ -39,6 +43,7 @@ fn check_masses(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let net = || declaration.lines.iter().filter_map(|line| line.net).sum::<Decimal>();
     let gross = || declaration.lines.iter().filter_map(|line| line.gross).sum::<Decimal>();
     for (field, sum, whole) in [
+        // Without a net total, the gross total still limits the lines' net masses.
         ("net", net(), declaration.net.or(declaration.gross)),
         ("gross", gross(), declaration.gross),
     ] {
@@ -131,6 +136,7 @@ fn check_quantity(checker: &mut Checker<'_>, declaration: &DeclarationDocument, 
                 .with_figure("packed", packed);
         }
     } else if !documents.packed.is_empty() && !pair.item.is_empty() {
+        // The packing is known and lacks this item. A line without an item number could not have been matched.
         checker
             .report_contradiction("quantity.absent", field)
             .with_arg("line", line);
@@ -141,6 +147,7 @@ fn check_quantity(checker: &mut Checker<'_>, declaration: &DeclarationDocument, 
                 .map(|(order, at)| &documents.orders[*order].lines[*at])
         ));
         if let Some((declared, ordered)) = quantity_mismatch(declared, ordered) {
+            // Less than was ordered may be a part delivery.
             let draft = if declared > ordered {
                 checker.report_contradiction("quantity.more", field)
             } else {
@@ -188,6 +195,7 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pa
         let other = traced.iter().find(|(_, lot_origin)| *lot_origin != declared);
         let field = format!("declaration.lines.{at}.origin");
         let draft = match other {
+            // No lot is from the declared country.
             Some((lot, lot_origin)) if !known => {
                 let draft = checker
                     .report_contradiction("origin.traced", field)
@@ -214,7 +222,7 @@ fn check_origin(checker: &mut Checker<'_>, declaration: &DeclarationDocument, pa
     }
 }
 
-/// Checks that a line's quantities in the same unit are equal.
+/// A line repeats its quantity in the tariff's units (`measures`). Two figures in the same unit must be equal.
 fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     for (at, line) in declaration.lines.iter().enumerate() {
         let mut known = vec![(line.quantity, line.unit.as_deref())];

@@ -1,4 +1,7 @@
 //! Checks a declaration against the legal requirements in the rule packs for its date and regime.
+//!
+//! H7 is the EU's reduced declaration for consignments below the low-value limit. An additional procedure code, such as
+//! `F48`, claims a special treatment. China's export modes, such as 9610, each have their own requirements.
 
 use super::earlier::value_in_euros;
 use super::money::{declared_currency, declared_value};
@@ -59,6 +62,7 @@ fn check_tariff_digits(checker: &mut Checker<'_>, case: DeclarationContext<'_>) 
     for (at, line) in case.declaration.lines.iter().enumerate() {
         let Some(code) = &line.tariff else { continue };
         let coded = |wanted: &String| procedure_codes(case.declaration, line).any(|code| code == wanted);
+        // The first rule that fits decides; one that names a procedure applies only to lines with that code.
         let eu = eu.iter().find(|rule| rule.procedure.as_ref().is_none_or(coded));
         let wanted = eu
             .map(|rule| (rule.least, &rule.rule.id))
@@ -92,6 +96,7 @@ fn check_procedures(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
     for (field, own, shared) in places {
         for (at, code) in own.iter().enumerate() {
             let rules = || checker.packs.eu.procedures.iter().filter(|rule| rule.code == *code);
+            // Fall back on a rule that is not in force, so that a lapsed code is reported rather than unknown.
             let Some(rule) = rules().find(|rule| rule.rule.is_in_force(case.day)).or(rules().next()) else {
                 continue;
             };
@@ -126,6 +131,7 @@ fn check_vat(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
             .iter()
             .any(|rule| rule.code == *code && rule.rule.is_in_force(case.day))
     };
+    // Ask for a code only on days when the code of every VAT scheme is in force.
     let wanted = case.regime == Regime::EuH7 && schemes.iter().all(known) && !declaration.lines.is_empty();
     if wanted && !schemes.iter().any(|code| has_procedure(declaration, code)) {
         checker
@@ -162,6 +168,7 @@ fn check_low_value(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
     }
     let Some(limit) = limit else { return };
     let max = Decimal::from_minor(limit.cents, 2);
+    // The limit is in euros, so a value in another currency needs an exchange rate.
     let Some(euros) = value_in_euros(declaration) else {
         if let Some(currency) =
             declared_currency(declaration).filter(|currency| currency != "EUR" && declared_value(declaration).is_some())
@@ -204,6 +211,8 @@ fn check_identifiers(checker: &mut Checker<'_>, DeclarationContext { declaration
     }
 }
 
+/// A line needs the seller's (`merchant`) and the manufacturer's number of the product, and either a standard number
+/// such as a GTIN or the statement that it has none.
 fn check_line_identifiers(checker: &mut Checker<'_>, rule: &ProductNumbers, line: &DeclaredLine, at: usize) {
     let field = |name: &str| format!("declaration.lines.{at}.{name}");
     let declares_no_standard = line.no_standard == Some(true);

@@ -11,6 +11,7 @@ type Phrases = Vec<Vec<String>>;
 struct KeywordRule<'a> {
     rule: &'a RuleInfo,
     keywords: Phrases,
+    /// Phrases that show the description to mean other goods, despite a keyword.
     unless: Phrases,
     /// Whether the keyword must be the description's head noun, rather than any word in it.
     head_only: bool,
@@ -24,9 +25,11 @@ struct KeywordRule<'a> {
 /// The keywords of the rule packs, normalised once for all lines.
 pub(super) struct Lexicon<'a> {
     vague: BTreeSet<String>,
+    /// Words that, like numbers, add nothing to a vague term.
     fillers: BTreeSet<String>,
     keyword_rules: Vec<KeywordRule<'a>>,
     materials: Vec<(Phrases, &'a MaterialCodes)>,
+    /// Words for a blend, whose description does not tell the main material.
     mixed: Phrases,
 }
 

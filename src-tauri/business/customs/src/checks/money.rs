@@ -1,4 +1,7 @@
 //! Compares the ordered, paid and declared amounts.
+//!
+//! The aim is to find goods declared at another value than they were sold for. A contradiction cannot be right as it
+//! stands, whereas a warning may have an innocent cause. `pair` holds the lines that mean the same goods.
 
 use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
 use super::sums::{currency_code, minor_unit};
@@ -59,7 +62,9 @@ fn check_payment(checker: &mut Checker<'_>) {
         .declaration
         .as_ref()
         .is_some_and(|document| !document.is_for_consumer());
-    if paid.abs_diff(due) <= minor_unit(ordered.as_deref()) || (paid < due && is_business) {
+    let is_paid_in_full = paid.abs_diff(due) <= minor_unit(ordered.as_deref());
+    let is_instalment = paid < due && is_business;
+    if is_paid_in_full || is_instalment {
         return;
     }
     let draft = if paid > due {
@@ -212,7 +217,8 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
             continue;
         };
         compared = true;
-        // Free goods, fees and an invoice's own prices make a part of an order worth more or less than its share.
+        // Free goods, fees and an invoice's own prices make a part of an order worth more or less than its share. So a
+        // line also passes if it fits the value of the packed goods, provided that all of them have one.
         let item = &declaration.lines[*at].item;
         let packed = documents.packed.iter().filter(|packed| packed.item == *item);
         let shipped = packed
@@ -306,7 +312,7 @@ impl ValueBounds {
             goods,
             min: goods - all(included_tax) - all(|order| order.discount),
             max: goods + freight,
-            // Parts of a price are rounded, and rates move from day to day.
+            // Allow 0.1 % for rounded parts of a price, or 2 % with an exchange rate, which moves from day to day.
             tolerance: if rate == one {
                 Decimal::from_minor(1, 3)
             } else {
@@ -316,6 +322,7 @@ impl ValueBounds {
         }
     }
 
+    /// `min` and `max` are for the orders' whole `goods`; a line worth `ordered` gets its share of each.
     fn allows(&self, declared: Decimal, ordered: Decimal) -> bool {
         let bound = |part: Decimal| ordered.pro_rata(part, self.goods).times(self.rate);
         let slack = ordered.times(self.rate).times(self.tolerance) + self.minor_unit;

@@ -56,6 +56,7 @@ pub(super) fn match_lines(documents: &TradeDocuments) -> Vec<LineMatch> {
         }
     }
     let packed = documents.packed.iter().enumerate();
+    // Packed goods have no line numbers, so they can be matched only if every declared line has an item number.
     for (at, goods) in packed.filter(|(_, goods)| has_item_numbers && goods.item.is_some()) {
         let pair = find_or_insert(&mut pairs, &mut by_item, goods.item.as_deref());
         pairs[pair].packed.push(at);

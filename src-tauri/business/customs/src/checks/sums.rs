@@ -1,4 +1,7 @@
 //! Checks the arithmetic and line numbering within each document.
+//!
+//! Orders and declarations share the checks of lines and totals. Each comparison allows for rounding to the currency's
+//! minor unit, such as a cent. A finding names its field by a path such as `orders.0.lines.2.total`.
 
 use super::Checker;
 use super::pairs::line_number;
@@ -110,6 +113,8 @@ fn check_numbering(checker: &mut Checker<'_>, priced: &PricedDocument<'_>) {
     }
 }
 
+/// Checks a line's currency, and that quantity times price gives its total. No figure may be negative, nor the quantity
+/// zero. A declared total of zero is a gift that lacks its customs value.
 fn check_line(checker: &mut Checker<'_>, priced: &PricedDocument<'_>, at: usize, row: &PricedLine<'_>) {
     let path = format!("{}.lines.{at}", priced.path);
     let number = line_number(row.number, at);
@@ -144,6 +149,7 @@ fn check_line(checker: &mut Checker<'_>, priced: &PricedDocument<'_>, at: usize,
         let rounded = quantity
             .times(price.last_digit_unit(minor_unit(currency)))
             .abs_diff(Decimal::ZERO);
+        // Doubling the error stands for halving the allowance.
         if error + error > rounded + minor_unit(currency) {
             checker
                 .report_contradiction("arithmetic.line", format!("{path}.total"))

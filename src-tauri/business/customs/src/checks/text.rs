@@ -120,6 +120,7 @@ pub(super) fn compare_names(one: &str, other: &str) -> NameMatch {
         .iter()
         .filter(|word| long.iter().any(|other| tokens_match(word, other)))
         .count();
+    // One name may omit words of the other, or be spaced differently.
     if found == short.len() || short.concat() == long.concat() {
         NameMatch::Same
     } else if found > 0 {
@@ -164,6 +165,7 @@ fn tokens_match(one: &str, other: &str) -> bool {
         (other, one)
     };
     let off = || one.bytes().zip(other.bytes()).filter(|(a, b)| a != b).count();
+    // An initial counts, and a short form from three letters on.
     let shortened = long.starts_with(short) && (short.len() == 1 || short.len() >= 3);
     shortened || (short.len() == long.len() && short.len() >= 5 && off() <= 1)
 }

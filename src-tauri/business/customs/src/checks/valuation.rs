@@ -1,4 +1,7 @@
 //! Checks that the customs value can be calculated from the invoice, its Incoterm and the stated costs.
+//!
+//! The customs value is the price at the border. The Incoterm says which costs the price includes, and so which must be
+//! added or deducted.
 
 use super::Checker;
 use crate::trade_documents::DeclarationDocument;
@@ -33,6 +36,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, valuation: &Valuation) {
+    // A cost that is stated and still counts as missing is negative or has too many decimals.
     for cost in valuation.missing_costs() {
         if let Some(amount) = declaration.costs.as_ref().and_then(|costs| costs.get(&cost)) {
             checker
@@ -48,6 +52,7 @@ fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, val
     if valuation.missing_costs().next().is_some() {
         return;
     }
+    // With all costs known, a missing value means that the deductions use up the whole price.
     if valuation.value.is_none() {
         checker.report_contradiction("valuation.exceeded", "declaration.costs");
     }

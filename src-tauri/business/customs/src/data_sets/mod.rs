@@ -36,6 +36,7 @@ impl CustomsFiles {
             let declaration = parse_declaration(bytes).map_err(|error| error.with("file", name))?;
             plain.push(match &declaration {
                 Some(declaration) => {
+                    // The checks read only the elements that they compare; `gaps` reviews the whole declaration.
                     let compared = serde_json::to_vec(&elements::without_additions(declaration));
                     Cow::Owned(compared.map_err(UserError::bad_reply)?)
                 }

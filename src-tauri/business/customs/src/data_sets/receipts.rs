@@ -106,7 +106,9 @@ fn parse_time(text: &str) -> Option<Time> {
 /// What a receipt's `returnStatus` means for the goods. An unknown status counts as pending.
 fn outcome(status: &str) -> CustomsOutcome {
     match status.parse::<i64>() {
+        // Negative codes are processing errors; 4 is a failed transmission, and 100 a return by customs.
         Ok(..0 | 4 | 100) => CustomsOutcome::Rejected,
+        // Inspection, detention or suspension; 700 sends the goods back.
         Ok(500..=600 | 700) => CustomsOutcome::Held,
         Ok(800 | 899) => CustomsOutcome::Released,
         _ => CustomsOutcome::Pending,

@@ -1,4 +1,8 @@
 //! Compares a declaration with a data set: which elements it lacks, and which have a wrong form.
+//!
+//! The data sets (`Column`) are H1, the full import declaration, H7 for low values, and the entry summary (`Ens`) that
+//! precedes arrival. An element is required always, or because of other values. A `Measure` is a law, such as the
+//! carbon border adjustment, that demands a document code for the goods it covers.
 
 use super::elements::{self, Column, DIRECT_REPRESENTATION, Form, INDIRECT_REPRESENTATION, Row, Values};
 use super::measures::Measure;
@@ -21,6 +25,7 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
     let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
     let mut found = review_header(&header, &items, column);
     found.extend(review_items(&header, &items, column, packs));
+    // An office's code begins with its country, and Denmark's schemas demand more than the EU does.
     if column != Column::Ens && header.get("office").starts_with("DK") {
         add_danish_demands(&mut found, &header, &items);
     }
@@ -62,6 +67,7 @@ fn review_header(header: &Values, items: &[Values], column: Column) -> Vec<DataE
 fn review_items(header: &Values, items: &[Values], column: Column, packs: &Packs) -> Vec<DataElement> {
     let mut found = Vec::new();
     let descriptions: Vec<&str> = items.iter().map(|item| item.get("description")).collect();
+    // Only the entry summary refuses vague descriptions (the EU's "stop words").
     let vague = match column {
         Column::Ens => are_vague(&descriptions, packs),
         _ => vec![false; items.len()],
@@ -69,6 +75,7 @@ fn review_items(header: &Values, items: &[Values], column: Column, packs: &Packs
     for (number, (item, is_vague)) in (1_u32..).zip(items.iter().zip(vague)) {
         for row in elements::FILED_ITEM.iter().chain(elements::DERIVED_ITEM) {
             let value = match (row.0, item.get(row.0)) {
+                // An item without procedure codes of its own takes the header's.
                 ("procedures", "") => header.get(row.0),
                 ("tariff", code) if column == Column::Ens => code.get(..HS_DIGITS).unwrap_or(code),
                 (_, value) => value,
@@ -89,6 +96,7 @@ fn review_items(header: &Values, items: &[Values], column: Column, packs: &Packs
 /// The elements that keep a declaration from being valid under Denmark's schemas, whichever office it names.
 pub(crate) fn danish_problems(declaration: &Declaration, packs: &Packs) -> Vec<DataElement> {
     let mut all = review(declaration, declaration.data_set.into(), packs);
+    // An empty element matters here only if Denmark demands it, which is added below.
     for gap in all.iter_mut().filter(|one| one.value.is_empty()) {
         gap.problem = None;
     }
@@ -156,8 +164,10 @@ fn is_identified(name: &str, header: &Values, column: Column) -> bool {
 /// Whether other values make an element necessary.
 fn is_needed(name: &str, header: &Values, column: Column) -> bool {
     match name {
+        // Whoever declares another firm's import is its representative.
         "representative_status" => !is_importer_declarant(header) || !header.get("representative_number").is_empty(),
         "representative_number" => header.get("representative_status") == DIRECT_REPRESENTATION,
+        // Consumers have no EORI number.
         "consignee.number" => column == Column::H1 && header.get("consumer") != "true",
         "conveyance_type" => !header.get("conveyance").is_empty(),
         "addition_code" => header.has_adjustment("additions"),

@@ -1,7 +1,8 @@
 //! Calculates the landed cost of an import into the EU: duty, VAT and fees, each with its legal basis.
 //!
 //! Only charges in the rule packs are calculated. The user must look up the ordinary duty rate; until then the total is
-//! marked incomplete rather than guessed.
+//! marked incomplete rather than guessed. Some charges are flat amounts per *item*: a group of lines with the same
+//! `item_key`, whatever their quantity. IOSS is the scheme under which the seller collects VAT with the purchase.
 
 pub mod modes;
 #[cfg(test)]
@@ -140,6 +141,7 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
     let mut charges = duty_charges(consignment, goods, digits, day, packs);
     let price = goods.saturating_add(consignment.freight);
     let with_duty = saturating_sum(known_amounts(&charges).chain([price]));
+    // A scheme for low values is open only to a consumer's purchase within the limit.
     let applies = |scheme: &&VatScheme| {
         scheme.rule.is_in_force(day) && (!scheme.low_value || (is_low_value && consignment.consumer))
     };
@@ -215,6 +217,7 @@ fn count_items<'a>(digits: usize, lines: impl Iterator<Item = &'a Goods>) -> usi
 fn duty_charges(consignment: &Consignment, goods: i64, digits: usize, day: Day, packs: &Packs) -> Vec<Charge> {
     let mut lines: BTreeMap<usize, Vec<&Goods>> = BTreeMap::new();
     for line in &consignment.goods {
+        // A duty may be limited to consignments up to a value or to consumers, and may except tariff codes.
         let fits = |duty: &Duty| {
             duty.rule.is_in_force(day)
                 && duty.up_to.is_none_or(|limit| goods <= limit)
@@ -272,6 +275,7 @@ fn vat_charge(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Da
 /// The fees that apply to a consignment, of those that the rule pack has switched on (`on`) or off. A fee gives way to
 /// the fee that its `unless` names.
 fn fees<'a>(consignment: &Consignment, is_low_value: bool, on: bool, day: Day, packs: &'a Packs) -> Vec<&'a Fee> {
+    // A fee is either on all distance sales to consumers, or on all low-value consignments.
     let covers = |fee: &Fee| match fee.distance_sales {
         Some(true) => consignment.consumer,
         _ => is_low_value,
@@ -341,6 +345,7 @@ impl Consignment {
         let inland = declaration.adjustments.iter().flatten();
         let inland = inland.filter(|step| matches!(step.cost, Cost::OnCarriage | Cost::Unloading));
         let inland = Decimal::ZERO - inland.map(|step| step.amount).sum();
+        // What the customs value adds to the goods is the freight up to the border.
         let freight = match declaration.customs_value.zip(declaration.goods) {
             Some((value, goods)) => value - goods + inland,
             None => declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default(),

@@ -1,6 +1,10 @@
 //! Fills and checks the header boxes of an export declaration.
 //!
 //! A value from the shipment's records overrides the user's input, which overrides a remembered value.
+//!
+//! The tables say which boxes each regime asks for: general trade (0110), e-commerce, and e-commerce from a bonded zone
+//! (1210). An empty `Required` box is a problem. An empty `Messages` box is a warning, since only China's electronic
+//! messages need it. `Useful` and `Rare` boxes may stay empty.
 
 use super::Issues;
 use super::remembered::{FirmDeclaration, wire_name};
@@ -143,6 +147,7 @@ pub(super) fn resolve(regime: Regime, layers: &[&Boxes]) -> Boxes {
     }
     for (name, code) in NAMES_AND_CODES {
         let is_shipper = boxes.get(&name).is_some_and(|text| text == text_of(&boxes, B::Shipper));
+        // The shipper's registration code is its `CreditCode` (Unified Social Credit Code).
         if is_shipper {
             default_to(&mut boxes, code, B::CreditCode);
         }

@@ -14,7 +14,7 @@ use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
 use workspace::query::names::number_of;
 
-/// Items of one declaration.
+/// The most items that one of China's export declarations takes.
 pub(super) const MAX_ITEMS: usize = 50;
 /// Marks the amount in a cost box as a total, not a rate.
 const TOTAL_MARK: &str = "3";
@@ -40,6 +40,7 @@ pub(super) fn build(declared: &DeclarationDocument, details: &DeclarationDetails
     DeclarationForm {
         number: declared.number.clone().unwrap_or_default(),
         boxes,
+        // Without a declared value there is no total, not even zero.
         total: declared.goods.and(items.iter().map(|item| item.total).sum()),
         items,
         currency,
@@ -126,6 +127,7 @@ fn merge(lines: impl Iterator<Item = DeclarationItem>) -> Vec<DeclarationItem> {
 /// The boxes that follow from the declaration itself.
 fn declared_boxes(declared: &DeclarationDocument) -> Boxes {
     let mode = |regime: Regime| regime.name().zh.map(|name| name.replace('（', "(").replace('）', ")"));
+    // General trade (0110) has the levy type "ordinary taxation".
     let levy = (declared.regime == Some(Regime::Cn0110)).then(|| "一般征税(101)".to_owned());
     let boxes = [
         (B::Mode, declared.regime.and_then(mode)),

@@ -1,4 +1,8 @@
 //! Fills and checks the cells of each product: commodity code, name, declaration elements and statutory units.
+//!
+//! China's commodity code has ten digits, and fixes one or two *statutory units* in which the goods are counted; a
+//! factor converts the sales unit to each. *Elements* are the properties that customs asks for, joined by `|`. Regime
+//! 0110 is general trade. Under 1210 goods leave a bonded zone, and `BookItem` is their number in its customs book.
 
 use super::Issues;
 use super::boxes::{grams, too_long};
@@ -88,7 +92,8 @@ impl Row {
         text_of(&self.shown.cells, cell)
     }
 
-    /// The details to remember, if they differ from the stored ones.
+    /// The details to remember for the product's next declaration: the cells that its record does not give anyway.
+    /// `None` if they are stored already.
     pub(super) fn changed_details(&self) -> Option<ProductDeclaration> {
         let mut cells = self.shown.cells.clone();
         cells.retain(|cell, text| !is_per_shipment(*cell) && self.proposed.get(cell) != Some(&*text));
@@ -122,6 +127,7 @@ impl Row {
             issues.problems.push(UserError::from(error).at(&field(cell)));
         }
         let code = self.cell(C::Code);
+        // A complete code that does not continue the product's HS code may be a slip or a deliberate choice.
         if let Some(hs) = &self.hs
             && is_digits(code, 10..=10)
             && !code.starts_with(hs.as_str())
@@ -163,6 +169,7 @@ fn normalise(cells: &mut Cells, boxes: &Boxes) {
         let text = text_of(cells, unit);
         let name = match unit_code(text) {
             Some(code) => unit_name(&code),
+            // Both mean "none".
             None if matches!(text, "无" | "-") => String::new(),
             None => text.to_owned(),
         };

@@ -2,6 +2,9 @@
 //!
 //! The filing has one line for each product and origin, so that the checks can compare it with orders and packages. The
 //! form is built from that filing and its private field `export_form`, and merges equal goods.
+//!
+//! A regime is a customs procedure, such as general trade (0110) or retail parcels (9610). The form has boxes in its
+//! header, and a row of cells for each product. What a user enters there is remembered for the next declaration.
 
 mod boxes;
 pub mod calls;
@@ -79,6 +82,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &Subject, input: &Declarati
     let agreed = checks::verified_aspects(documents, findings.iter().map(|found| &found.finding));
     let today = Day::local(workspace.clock.now());
     let mut modes = rule_files::packs(workspace)?.cn.clone();
+    // A mode without a regime cannot be declared. Modes that are not limited to online sales come first.
     modes.retain(|mode| mode.rule.is_in_force(today) && mode.regime.is_some());
     modes.order_by_key(|mode| (mode.online, mode.regime));
     let mut authorities = Vec::new();
@@ -143,6 +147,7 @@ impl Prepared {
 
     /// The key of the notice for a form whose entries are missing or wrong.
     fn gaps_notice(&self) -> Option<&'static str> {
+        // An amendment's reason and the choice of regime are not entries that the printed form lacks.
         let is_gap = |problem: &UserError| !matches!(problem.field.as_deref(), Some("reason" | "regime"));
         let has_gaps = self.issues.problems.iter().any(is_gap);
         has_gaps.then_some("declaration.notice-incomplete")
@@ -178,6 +183,7 @@ pub(crate) fn filing_file(workspace: &Workspace, filing: &Subject, format: Decla
     write_file(workspace, &form, notice.or(gaps), format)
 }
 
+/// Writes the form with its notices, in Chinese like the form itself. `notice` is the key of an additional one.
 fn write_file(
     workspace: &Workspace,
     form: &DeclarationForm,

@@ -1,4 +1,9 @@
 //! Combines a shipment's records, what is remembered and the user's input into a declaration.
+//!
+//! This is China's export declaration. Boxes (`B`) are the fields of the form's header, and cells (`C`) those of a
+//! product's row. The filing has a line for each product and origin, so one row may cover several lines. Regime 0110 is
+//! general trade; the others are e-commerce, which is declared by electronic messages (`ceb`). If the shipment has an
+//! open export filing of ours, the result amends it.
 
 use super::boxes::{self, count, grams};
 use super::goods::{self, Known, Row};
@@ -36,7 +41,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::details::DetailsReader;
 
-/// The boxes that an amendment copies from the amended version, unless the records state them.
+/// The boxes that describe this shipment rather than our firm. An amendment copies them from the amended version,
+/// unless the records state them.
 const OF_THE_SHIPMENT: [B; 13] = [
     B::Transport,
     B::Bill,
@@ -55,6 +61,7 @@ const OF_THE_SHIPMENT: [B; 13] = [
 
 /// The boxes of a declaration.
 pub(super) struct Head {
+    /// The boxes that the user fills in, each with how much it is needed.
     pub(super) asked: Vec<(B, BoxNeed)>,
     boxes: Boxes,
     /// The consignor and its boxes to remember, if the input changes them.
@@ -71,6 +78,7 @@ struct Sources<'a> {
     consignment: Consignment,
     /// The details of the version that is amended.
     earlier: DeclarationDetails,
+    /// The user stated the quantities of an unpacked shipment, in place of the ordered ones.
     has_own_quantities: bool,
 }
 
@@ -102,6 +110,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &Subject, input: &Declara
         earlier,
         has_own_quantities: stated.is_some(),
     };
+    // The boxes come first, since the rows read them, and both go into the filing's body and private fields.
     let head = sources.head()?;
     boxes::check(&head.boxes, &head.asked, &mut issues);
     let mut lines = source::lines(&sources.consignment, &cargo.goods);
@@ -112,6 +121,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &Subject, input: &Declara
     let terms = sources.terms(amends.as_ref(), &mut issues)?;
     let declared = sources.write_private(&mut draft, &details, &lines, terms);
     check_consignment(&sources.consignment, &head.boxes, &mut issues);
+    // The form and the remaining checks read the finished declaration, as they would read a signed one.
     let cargo = cargo.with_details(Some(details.clone()));
     let us = workspace.party().to_string();
     let documents = TradeDocuments {
@@ -138,7 +148,8 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &Subject, input: &Declara
     })
 }
 
-/// The quantities that were entered for an unpacked shipment, now or for the version that is amended.
+/// The quantities that were entered for an unpacked shipment, in this input or for the version that is amended.
+/// `assumed` holds the ordered quantities, and is empty if none had to be assumed. `None` leaves the draft as it is.
 fn stated_goods(
     input: &DeclarationInput,
     amends: Option<&FilingView>,
@@ -157,7 +168,8 @@ fn stated_goods(
         });
         Some(declared.collect())
     })?;
-    // The order may have changed since, and the page must still open.
+    // The order may have changed since. A line that does not fit it is dropped with a warning, because an error would
+    // keep the page from opening.
     stated.retain(|line| {
         let is_ordered = assumed
             .iter()
@@ -188,7 +200,7 @@ fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>
     Ok(None)
 }
 
-/// Sets the reference and the authority, which an amendment keeps.
+/// Sets the reference and the authority, which an amendment keeps. An empty authority in the input means none.
 fn write_addressing(body: &mut Value, input: &DeclarationInput, amends: Option<&FilingView>) {
     if let Some(filing) = amends {
         body["number"] = json!(filing.number);
@@ -212,12 +224,14 @@ impl Sources<'_> {
         let consignor = names::subject_of(&self.cargo.shipment.consignor);
         let firm: FirmDeclaration = self.reader.read(&consignor)?.unwrap_or_default();
         let exit = text_of(&proposed, B::ExitPort);
+        // What was entered for earlier e-commerce messages does not apply to general trade.
         let saved = ceb::saved_particulars(self.workspace)?.filter(|_| self.regime != Regime::Cn0110);
         let of_messages = saved.as_ref().map(boxes_of).unwrap_or_default();
         let mut earlier = self.earlier.boxes.clone();
         earlier.retain(|name, _| OF_THE_SHIPMENT.contains(name));
         let of_exit = firm.boxes_at(exit);
-        // In rising precedence.
+        // In rising precedence: what is remembered or proposed yields to what was entered for this shipment, and all
+        // yield to the records, so that the declaration agrees with invoice and packing list.
         let layers = [
             &of_messages,
             &firm.boxes,
@@ -249,6 +263,7 @@ impl Sources<'_> {
             let product = &goods[*first].product.view;
             let unit = lines[*first].quantity.unit;
             let product_lines = || line_indices.iter().map(|at| &lines[*at]);
+            // The user is asked for a net mass or an origin only where the records lack it.
             let mut lacking = Vec::new();
             if product_lines().any(|line| line.net.is_none()) {
                 lacking.push(C::Net);
@@ -287,7 +302,8 @@ impl Sources<'_> {
         Ok(rows)
     }
 
-    /// Gives a row without statutory units those that were entered for earlier messages.
+    /// Gives a row without statutory units (those in which China's tariff counts the goods) the units that were entered
+    /// for earlier e-commerce messages.
     fn add_saved_units(&self, row: &mut Row) -> Result<()> {
         if row.cell(C::FirstUnit).is_empty() {
             let line = DeclaredLine {
@@ -334,6 +350,7 @@ impl Sources<'_> {
         let waybill = self.cargo.documents.waybill.as_ref();
         let document = waybill.and_then(|waybill| waybill.number.as_ref());
         let document = document.or(details.boxes.get(&B::Bill));
+        // General trade is often declared before the carrier has issued the document.
         let not_issued = (self.regime == Regime::Cn0110).then_some(NO_TRANSPORT_DOCUMENT);
         declaration["transport_document"] = json!(document.map(String::as_str).or(not_issued));
         declaration["packages"] = json!(count(text_of(&details.boxes, B::Packages)));
@@ -384,11 +401,13 @@ impl Sources<'_> {
         let mut take = |name: &str| draft.private.remove(name).unwrap_or_default();
         let ordered: Option<Prices> = base::json::from_value(take("values")).ok();
         let mut persons: Persons = base::json::from_value(take("persons")).unwrap_or_default();
+        // The prices of the trade documents take precedence over those that the general draft took from the orders.
         let values = if self.consignment.lines.is_empty() {
             ordered
         } else {
             source::prices(&self.consignment, lines)
         };
+        // The exporter is identified by its customs registration code, or else by its unified social credit code.
         let code = (details.boxes.get(&B::CustomsCode)).or(details.boxes.get(&B::CreditCode));
         if let (Some(exporter), Some(code)) = (&mut persons.exporter, code) {
             exporter.number = Some(code.clone());
@@ -410,6 +429,7 @@ impl Sources<'_> {
     }
 }
 
+/// Warns of a destination without a known country, and where the declaration departs from the plan or the invoices.
 fn check_consignment(consignment: &Consignment, boxes: &Boxes, issues: &mut Issues) {
     if let Some(transport) = &consignment.transport {
         if known_country(&transport.to).is_none() {
@@ -444,6 +464,7 @@ fn check_goods(declared: &DeclarationDocument, rows: &[Row], items: usize, issue
     if rows.is_empty() {
         issues.problems.insert(0, ErrorCode::DeclarationNoGoods.into());
     }
+    // Only general trade is declared on the form itself, which holds a limited number of items.
     if regime == Regime::Cn0110 && items > form::MAX_ITEMS {
         let error = ErrorCode::DeclarationTooManyItems.with("found", items);
         issues.problems.insert(0, error.with("most", form::MAX_ITEMS));
@@ -459,11 +480,13 @@ fn check_value(declared: &DeclarationDocument, issues: &mut Issues) {
     };
     for cost in valuation.missing_costs() {
         let field = format!("costs.{}", wire_name(cost));
+        // A cost that could not be parsed is missing too, but already has its problem.
         let is_reported = issues.problems.iter().any(|known| known.field.as_ref() == Some(&field));
         if !is_reported {
             issues.problems.push(ErrorCode::DeclarationCost.at(&field));
         }
     }
+    // With all costs present, the value is missing only if the deductions leave nothing.
     if valuation.value.is_none() && valuation.missing_costs().next().is_none() {
         issues.problems.push(ErrorCode::DeclarationCostsExceed.into());
     }

@@ -1,4 +1,7 @@
 //! The sealed details that remember input about each product and our firm, so that later declarations propose it.
+//!
+//! Sealed details are encrypted notes on a subject. Boxes are the header fields of China's export declaration, and
+//! cells the fields of a product's row. `MERGE` says how edits made at once on two computers are combined.
 
 use crate::cases::form_details::{Boxes, Cells};
 use serde::{Deserialize, Serialize};
@@ -20,6 +23,8 @@ pub(super) struct ProductDeclaration {
 impl Details for ProductDeclaration {
     const NAME: &'static str = "export_goods";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    // Edits merge cell by cell if they have the same `basis`. Otherwise one wins as a whole, since cells for different
+    // tariff codes must not mix. A notice of a conflict shows only the cells' texts.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         readable: |_, value| match value["cells"].as_object() {
             Some(cells) => cells.values().cloned().collect(),
@@ -44,7 +49,8 @@ pub(super) struct FirmDeclaration {
 impl Details for FirmDeclaration {
     const NAME: &'static str = "export_boxes";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
-    // Two declarations may rightly differ, and each keeps its own boxes.
+    // Edits merge box by box, and `exits` place by place. Conflicts are not reported: two declarations may rightly
+    // differ, and each keeps its own boxes.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Group(&[
         ("boxes", Shape::FLAT),
         ("exits", Shape::Pairs(&Shape::FLAT)),

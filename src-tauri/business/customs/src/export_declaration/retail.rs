@@ -1,5 +1,8 @@
 //! Lets parcel declarations use the remembered boxes and cells and the checks of a shipment's export declaration, so
 //! that nothing is entered twice.
+//!
+//! Boxes (`B`) are the header fields of China's export form, and cells (`C`) the fields of a product's row. A parcel is
+//! also declared to the EU, in the data set H7 for low-value consignments.
 
 pub use super::boxes::fault as box_fault;
 pub use crate::cases::codes::{is_digits, tidy};
@@ -40,6 +43,7 @@ pub fn our_firm(pending: &PendingView<'_>) -> Result<(BTreeMap<B, String>, Named
     let mut boxes = stored.unwrap_or_default().boxes;
     let china = us(BorderSide::China)?;
     boxes.extend(china.name.map(|name| (B::Shipper, name)));
+    // Our register number fills the box only if it is a unified social credit code (USCC).
     let code = china.number.filter(|number| Uscc::parse(number).is_ok());
     boxes.extend(code.map(|code| (B::CreditCode, code)));
     Ok((boxes, us(BorderSide::Europe)?))
@@ -79,6 +83,7 @@ impl RetailProduct {
             Product::find(pending, subject)?.ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))?;
         let code = product.china_tariff(pending.workspace)?;
         let Product { view, listing_page, .. } = product;
+        // The row only carries the product's cells: there is no shipment, so no quantity, boxes or amended version.
         let known = Known {
             product: &view,
             code,

@@ -32,6 +32,7 @@ pub(crate) fn file(
         return super::filing_file(workspace, subject, format);
     }
     let prepared = super::prepare(workspace, subject, &input.cloned().unwrap_or_default())?;
+    // Without input, nothing was entered that could be remembered.
     if input.is_some() {
         remember(workspace, &prepared);
     }

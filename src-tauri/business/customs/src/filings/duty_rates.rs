@@ -1,4 +1,7 @@
 //! Reads a table of duty rates: tariff code and rate, and optionally origin, first day and last day.
+//!
+//! A row applies to all goods whose code begins with its own, and a longer code takes precedence. Rates are kept in
+//! basis points: 2.7 % is 270.
 
 use crate::cases::rule_files::DutyRate;
 use base::error::{ErrorCode, Result};
@@ -97,6 +100,7 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
         let read = DutyRate {
             code: parse_code(code).ok_or_else(|| wrong(code))?,
             origin: match origin.text.to_lowercase().as_str() {
+                // The EU's tariff writes "erga omnes" for all origins.
                 "" | "erga omnes" => None,
                 _ => Some(countries::parse_exact(&origin.text).ok_or_else(|| wrong(origin))?),
             },
@@ -108,6 +112,7 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
         if read.to.is_some() && read.to < read.from {
             return Err(wrong(to));
         }
+        // A row may be repeated, but two rates for the same code, origin and first day contradict each other.
         let before: Option<DutyRate> = found.insert((read.code.clone(), read.origin.clone(), read.from), read);
         if before.is_some_and(|before| before.rate != percent) {
             return Err(ErrorCode::FilingsRatesTwice.with("code", excerpt(code)));
@@ -139,6 +144,7 @@ fn is_specific(text: &str) -> bool {
     has_mark && text.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '€' | 'E'))
 }
 
+/// A percentage in basis points; `None` for any other text. With `are_fractions`, the number 0.12 means 12 %.
 fn parse_rate(cell: &Cell, are_fractions: bool) -> Option<Bps> {
     let text = to_half_width(&cell.text).to_lowercase().replace(',', ".");
     if matches!(text.as_str(), "free" | "frei" | "zollfrei" | "免税") {

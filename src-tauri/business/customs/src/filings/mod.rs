@@ -1,4 +1,8 @@
 //! Checks a declaration to the EU for completeness and exports it, and loads the user's rule pack and duty rates.
+//!
+//! A data set is the list of data elements that EU law asks for: H7 for low-value consignments, H1 for other imports,
+//! and ENS for the entry summary declaration that precedes the goods' arrival. An item is a line of goods. The rule
+//! pack holds legal rules as data. The XML follows the WCO's model, as Britain or Denmark (DMS) uses it.
 
 pub mod calls;
 pub mod duty_rates;
@@ -41,6 +45,7 @@ pub(crate) fn data(workspace: &Workspace, typed: Option<&FilingInput>, filing: O
     let packs = rule_files::packs(workspace)?;
     let listed = |column: Column| {
         let mut all = review(&declaration, column, &packs);
+        // The header is listed in full, but of the items, which may be many, only what is wrong.
         all.retain(|element| element.item.is_none() || element.problem.is_some());
         all
     };
@@ -108,6 +113,7 @@ impl<'a> CheckedXml<'a> {
         } else {
             review(declaration, declaration.data_set.into(), packs)
         };
+        // An element with a problem is malformed if it has a value, and a gap if it has none.
         let mut stated = found.iter().filter(|element| !element.value.is_empty());
         if let Some((wrong, problem)) = stated.find_map(|element| Some((element, element.problem.as_ref()?))) {
             let error = ErrorCode::FilingsMalformed.with("element", element_label(wrong, language));
@@ -150,6 +156,7 @@ fn entry_summary(all: &[DataElement]) -> Value {
     let mut parts = all.chunk_by(|element, next| element.item == next.item).map(listed);
     let header = parts.next();
     json!({
+        // The level of one consignor's goods, as opposed to the carrier's whole load.
         "entry_summary": "house",
         "elements": header,
         "items": parts.collect::<Vec<_>>(),
@@ -167,6 +174,7 @@ fn workbook(title: &str, columns: &[&str], rows: Vec<Vec<Cell>>, language: Langu
     xlsx(&sheet).map_err(UserError::bad_reply)
 }
 
+/// A workbook of the elements that are required or filled in, each with its problem.
 fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
     let currency = all
         .iter()
@@ -174,6 +182,7 @@ fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
         .map_or("", |element| &element.value);
     let row = |element: &DataElement| {
         let is_amount = !element.value.is_empty() && AMOUNTS.contains(&element.name.as_str());
+        // Tells the reader whether the element's number was compared with a national guide or customs software.
         let basis = if element.compared {
             "filings.compared"
         } else {

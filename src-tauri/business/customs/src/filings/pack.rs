@@ -1,4 +1,7 @@
 //! Reads a user's customs rule pack, refusing one that would give wrong totals unnoticed.
+//!
+//! A rule pack is a JSON file of dated legal rules, such as duties, VAT rates and fees. It replaces the built-in pack
+//! as a whole, so it must be complete.
 
 use crate::cases::rule_files::PackFile;
 use crate::packs::{DutyCalculation, Packs, RuleInfo};
@@ -29,6 +32,7 @@ pub(super) fn parse(bytes: &[u8]) -> Result<PackFile> {
     let file: PackFile = serde_json::from_slice(bytes).map_err(unreadable)?;
     let written: Value = serde_json::from_slice(bytes).map_err(unreadable)?;
     check_members(&written, &json!(file), "")?;
+    // This consumes `file`, so the result is parsed again.
     check_charges(&Packs::from(file))?;
     serde_json::from_slice(bytes).map_err(unreadable)
 }
@@ -55,8 +59,10 @@ fn check_members(written: &Value, understood: &Value, rule: &str) -> Result<()> 
         let is_valid = match name.as_str() {
             _ if understood.get(name).is_none() => false,
             "id" | "source" => value.as_str().is_some_and(|text| !text.trim().is_empty()),
+            // ISO dates sort as text, and a missing `from` sorts first.
             "until" => written["from"].as_str() < value.as_str(),
             "country" => value.as_str().and_then(country_name).is_some(),
+            // In basis points, at most 100 %.
             "rate" => value.as_u64() <= Some(Bps::WHOLE.0.into()),
             "cents" | "up_to" | "per-item" => value.as_i64().is_some_and(|cents| (0..=MAX_CENTS).contains(&cents)),
             _ => true,
@@ -78,6 +84,7 @@ fn check_charges(packs: &Packs) -> Result<()> {
         let is_general = duty.up_to.is_none() && !duty.consumers && duty.except.is_empty();
         is_undated(&duty.rule) && is_general && duty.reckoning == DutyCalculation::ByTariff
     });
+    // The fallback scheme must be the last, and not limited to consignments of low value.
     let has_vat = eu
         .vat_schemes
         .last()
@@ -96,6 +103,7 @@ fn check_charges(packs: &Packs) -> Result<()> {
     let mut rates: Vec<_> = eu.vat_rates.iter().collect();
     rates.order_by_key(|rate| (rate.country.clone(), rate.rule.from));
     for pair in rates.windows(2).filter(|pair| pair[0].country == pair[1].country) {
+        // `until` is the first day out of force, so the next rate may begin on it.
         if pair[0].rule.until.is_none_or(|until| Some(until) > pair[1].rule.from) {
             return Err(faulty(&pair[0].rule.id, "until"));
         }

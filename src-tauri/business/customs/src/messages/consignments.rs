@@ -1,4 +1,7 @@
 //! Groups imported documents into consignments by their reference numbers.
+//!
+//! A declaration names its order and its waybill, and waybills and payments name their order. The documents of one
+//! consignment are then checked against each other.
 
 use crate::trade_documents::{DeclarationDocument, Order, Payment, TradeDocuments, Waybill};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,8 +17,9 @@ pub(super) struct CollectedDocuments {
 }
 
 impl CollectedDocuments {
-    /// Makes one consignment per declaration, and one per document that no declaration refers to. Of referenced
-    /// documents with the same number the last counts, as with corrected messages.
+    /// Makes one consignment for each declaration and for each order that none declares, and then one for each waybill
+    /// and each order's payments that are left. Of documents with the same number the last is the one referred to,
+    /// since a corrected message follows its original.
     pub(super) fn into_consignments(self) -> Vec<TradeDocuments> {
         // At most one of each means a single consignment: differing numbers should become findings, not split it.
         let counts = [
@@ -55,6 +59,7 @@ impl CollectedDocuments {
         let mut assigned_waybills = BTreeSet::new();
         let mut assigned_orders = BTreeSet::new();
         for (declaration, order) in declared.chain(undeclared) {
+            // The order's number finds waybill and payments even if the order itself was not imported.
             let number = match declaration {
                 Some(declaration) => declaration.order.as_deref(),
                 None => order.and_then(|order| order.number.as_deref()),
@@ -106,7 +111,8 @@ impl CollectedDocuments {
         (documents != TradeDocuments::default()).then_some(documents)
     }
 
-    /// Payments grouped by order, deduplicated by transaction number.
+    /// Payments by order number, which is empty if they name none. A repeated transaction number is the same payment
+    /// imported twice, and counts once.
     fn payments_by_order(&self) -> BTreeMap<&str, Vec<Payment>> {
         let mut numbers = BTreeSet::new();
         let mut orders = BTreeMap::<&str, Vec<Payment>>::new();

@@ -94,6 +94,7 @@ pub(super) const HEADER_ELEMENTS: &[ElementMapping] = &[
     ("package_kind", "", "18 06 003", "waybill.package_kind"),
 ];
 
+/// These name no other document, because `related_paths` finds a line's goods there.
 pub(super) const LINE_ELEMENTS: &[ElementMapping] = &[
     ("number", "11 03", "11 03", ""),
     ("item", "", "", ""),
@@ -137,6 +138,8 @@ pub fn write(documents: &TradeDocuments) -> Result<Declaration, FormatError> {
         _ => return Err(FormatError::new("format.regime", "declaration.regime")),
     };
     let cells = serde_json::to_value(documents).unwrap_or_default();
+    // The elements of the header or line at `path`, without those that have no value. `related` are the paths of the
+    // same goods in other documents.
     let elements = |rows: &[ElementMapping], path: &str, related: &[String]| {
         let element = |(name, h7, h1, other): &ElementMapping| {
             let value = field_at(&cells, &format!("{path}.{name}")).filter(|value| **value != json!([]))?;
@@ -215,6 +218,7 @@ fn read_fields<T: DeserializeOwned + Default>(
 ) -> T {
     let mut document = json!({});
     for element in elements {
+        // The name identifies an element. Its number may be left out, but if given must be that of H7 or H1.
         let known = rows.iter().any(|(name, h7, h1, _)| {
             let codes = element.element.as_deref().is_none_or(|code| code == *h7 || code == *h1);
             *name == element.name && codes

@@ -45,6 +45,7 @@ pub fn element_name(regime: Regime, cell: &str) -> Option<&'static str> {
     match regime {
         Regime::EuH7 | Regime::EuH1 => eu::element_number(regime, is_line, name),
         Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810 | Regime::Cn1210 => ceb::element_name(is_line, name),
+        // General trade is not declared by CEB messages.
         Regime::Cn0110 => None,
     }
 }

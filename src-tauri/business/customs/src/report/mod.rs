@@ -1,5 +1,7 @@
 //! Lays out the PDF of a customs case: the declaration, the goods' origins, the findings, and every step with its
 //! reason.
+//!
+//! A case is a filing with the authority's handling of it. The history cites the signed record of each step.
 
 pub mod pdf;
 
@@ -54,6 +56,7 @@ pub struct Origin {
 }
 
 impl CustomsCase {
+    /// The whole report, in the language and number formats of `f`.
     pub fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let filing = &self.filing;
         let declaration = &self.filing.declaration;
@@ -83,6 +86,8 @@ impl CustomsCase {
             f.labelled_cell("packages", f.count(declaration.packages)),
             f.labelled_cell("gross", gross),
             f.labelled_cell(
+                // The time until the final decision; `held` is the time for which the goods were inspected, held or
+                // detained.
                 "waited",
                 clock.map(|clock| f.duration(clock.waited)).unwrap_or_default(),
             ),
@@ -256,8 +261,8 @@ impl CustomsCase {
         Section::table(columns, steps.map(row).collect())
     }
 
-    /// Labels an answer to an appeal with its outcome only if all answers agree, since the filing does not link answers
-    /// to appeals.
+    /// The message key of a step, which is usually its record's kind. An answer to an appeal is labelled with its
+    /// outcome only if all answers agree, since the filing does not say which record answered which appeal.
     fn step_key<'k>(&self, kind: &'k str) -> &'k str {
         let decisions = self.filing.decisions.iter();
         let mut outcomes = decisions.filter_map(|decision| decision.appeal.as_ref()?.upheld);
@@ -281,6 +286,7 @@ impl CustomsCase {
         if let Some(reason) = amended.and_then(|version| version.reason.as_deref()) {
             return reason.into();
         }
+        // The filing keeps no record id for its withdrawal, so the kind identifies it.
         if kind == "withdrawn"
             && let Some(reason) = filing.withdrawn.as_deref()
         {

@@ -2,6 +2,9 @@
 //!
 //! Every feature is categorical, and its values are numbered as *levels*. A *term* is a feature or a pair of features,
 //! with one weight for each level.
+//!
+//! A label says whether a row, a declared line, was an offence. `odds` are always log-odds. The penalty pulls weights
+//! towards zero, so that a level with few rows gets little weight.
 
 /// The penalty while terms are chosen, and that of the final weights.
 const CHOICE_PENALTY: f64 = 5.0;
@@ -11,6 +14,7 @@ const MIN_EVIDENCE: f64 = 1.0;
 const MAX_PAIRS: usize = 8;
 /// Only this many features, those with the most evidence, are tried in pairs.
 const MAX_PAIRED: usize = 32;
+/// Passes over all terms when the weights are fitted.
 const ROUNDS: usize = 8;
 /// Half steps keep terms that say the same from overshooting.
 const STEP: f64 = 0.5;
@@ -132,6 +136,7 @@ fn fit_weights(terms: &mut [Fitted], labels: &[bool], baseline: f64, penalty: f6
 /// explain the residuals.
 pub(super) fn fit(features: &[Levels], labels: &[bool]) -> (f64, Vec<Fitted>) {
     let offences = labels.iter().filter(|label| **label).count() as f64;
+    // The halves keep the log-odds finite if all labels are the same.
     let baseline = ((offences + 0.5) / (labels.len() as f64 - offences + 0.5)).ln();
     let start = slopes(labels, &vec![baseline; labels.len()]);
     let mut ranked: Vec<(f64, usize)> = features

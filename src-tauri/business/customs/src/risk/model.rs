@@ -1,4 +1,8 @@
 //! The model's file, and the scores that it gives: a baseline plus one integer for each term.
+//!
+//! The model estimates from past declarations how likely a row, a declared line, is an offence (found to be wrong). A
+//! feature is a property of the row, such as its origin or the band of its value. A term gives points to the values of
+//! one feature or of a pair, such as 40 for `CN & 9405`.
 
 use super::prices::Median;
 use super::table::{Column, Declarations, Field};
@@ -183,6 +187,8 @@ impl Model {
         // `expected` and `excess` are scaled by the number of all rows, to stay with integers.
         let expected = u128::from(rows) * self.summary.offences as u128;
         let excess = (u128::from(offences) * all).saturating_sub(expected);
+        // One offence is no pattern. The variance of a count is taken to be its expected value, so the test is excess²
+        // ≥ 4 × expected.
         offences > 1 && excess > 0 && excess.saturating_mul(excess) >= (4 * expected).saturating_mul(all)
     }
 
@@ -198,6 +204,7 @@ impl Model {
             }),
         };
         let text = match feature {
+            // Shown as it was written, not in the upper case of the model's keys.
             Feature::Text { column } => table.cell(row, table.matching(column)?)?.to_owned(),
             _ => feature.value(table, row, currency)?,
         };

@@ -1,4 +1,7 @@
 //! Compares a declared price with the median of the same goods in other declarations.
+//!
+//! A price far below the median suggests that goods are undervalued to save duty. Goods are the same if their tariff
+//! codes begin alike and their prices have the same currency and unit, as in the key `940520 EUR/kg`.
 
 use super::table::{Declarations, Field};
 use super::types::PriceComparison;
@@ -102,6 +105,7 @@ impl Prices {
             .collect()
     }
 
+    /// The median of the other declarations, since a declaration's own prices would confirm themselves.
     fn median_without(&self, key: &str, declaration: usize) -> Option<Median> {
         let prices = self.0.get(key)?;
         if prices.len() > MAX_FILTERED {
@@ -111,7 +115,8 @@ impl Prices {
         median(&others.copied().collect::<Vec<_>>())
     }
 
-    /// Compares a line with the other declarations or with the `history`, whichever has more lines of its goods.
+    /// Compares a line with the other declarations or with the `history` (the medians in the risk model), whichever has
+    /// more lines of its goods. The first of its `bases` that has a median is used; `None` if none has.
     pub(crate) fn compare(
         &self,
         (declaration, table, row): (usize, &Declarations, usize),

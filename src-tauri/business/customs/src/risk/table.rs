@@ -1,4 +1,7 @@
 //! A table of declarations in any authority's layout, with the meaning of the columns that have a known header.
+//!
+//! Each row is one line of goods. Officers import such tables to rank their declarations and to train the risk model.
+//! Columns without a known meaning are kept, since the model may learn from them.
 
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
@@ -215,7 +218,8 @@ impl Declarations {
         Decimal::parse(self.text(row, field)?).ok()
     }
 
-    /// The digits of the tariff code, with the leading zero that a spreadsheet drops.
+    /// The digits of the tariff code. Codes have an even length, so an odd one gets back the leading zero that a
+    /// spreadsheet drops. `None` if it is shorter than a heading (four digits).
     pub fn tariff(&self, row: usize) -> Option<String> {
         let text = self.text(row, Field::Tariff)?;
         let mut digits: String = text.chars().filter(char::is_ascii_digit).collect();

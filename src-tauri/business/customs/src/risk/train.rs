@@ -1,4 +1,7 @@
 //! Trains a model: finds the labels, makes features of the other columns, and tries the result on the newest rows.
+//!
+//! The table holds past declarations. A row's label says whether a control found an offence. A feature is a property of
+//! a row that may predict this, such as its origin, or the band (a range between two edges) in which its value lies.
 
 use super::fit::{Fitted, Levels, fit};
 use super::model::{FORMAT, Feature, JOINER, Model, Term};
@@ -20,7 +23,8 @@ const MIN_ROWS_PER_BAND: usize = 50;
 const MAX_UNBANDED: usize = 64;
 const POINTS_PER_LOG_ODDS: f64 = 100.0;
 
-/// Words for the result of a control, the most fitting first. No header with one of them becomes a feature.
+/// Words for the result of a control, the most fitting first. No header with one of them becomes a feature, since its
+/// column would give the answer away.
 const LABEL_WORDS: &str = "fraud fraudulent illicit offence offense irregular irregularity violation noncompliant label \
     outcome result finding hit penalty seized betrug verstoss beanstandet beanstandung befund treffer ergebnis \
     查获 是否查获 违规 是否违规 欺诈 查验结果 标签";
@@ -83,6 +87,7 @@ pub fn labelled_rows(table: &Declarations, column: usize) -> Result<Vec<Labelled
         let Some(text) = table.cell(row, column) else { continue };
         let is_in = |words: &str| words.split(' ').any(|word| word == spelling_key(text));
         let label = match Decimal::parse(text) {
+            // Besides 0 and 1, this reads an amount such as a penalty.
             Ok(number) => number > Decimal::ZERO,
             Err(_) if is_in(YES) || is_in(NO) => is_in(YES),
             Err(_) => {
@@ -116,7 +121,9 @@ fn candidates(table: &Declarations, label: usize, options: &TrainOptions) -> Res
         let column = column.clone();
         let edges = Vec::new();
         match column.field {
+            // These identify a declaration or its time, and do not recur in later ones.
             Some(Field::Id | Field::Mrn | Field::Date) => {}
+            // Subheading, heading and chapter.
             Some(Field::Tariff) => features.extend([6, 4, 2].map(|digits| Feature::Tariff { digits })),
             Some(field) if field.is_amount() => features.push(Feature::Band { column, edges }),
             None if !has_word(&column.name, CODE_WORDS) && is_measure() => {
@@ -259,6 +266,7 @@ pub fn train(table: &Declarations, options: &TrainOptions) -> Result<Model> {
         return Err(error.with("least", MIN_ROWS).with("each", MIN_OF_EACH));
     }
     let features = candidates(table, label, options)?;
+    // The prices of an offence may be false, and would distort the medians.
     let honest = rows.iter().filter(|(_, label)| !label);
     let mut model = Model {
         format: FORMAT.to_owned(),

@@ -16,6 +16,7 @@ pub const FEW_NAMES: u64 = 1_000;
 struct FirstScreenings(Mutex<BTreeMap<String, bool>>);
 
 /// Whether the first screening against these lists is still running. Starts it if need be, and announces its end.
+/// Always false for small lists, against which the caller screens at once.
 pub(super) fn is_screening(workspace: &Workspace, catalogue: &Catalogue) -> Result<bool> {
     let lists = catalogue.lists.iter();
     let names: u64 = lists

@@ -1,6 +1,9 @@
 //! Lists the firms that Home screens by name, and remembers which names resemble a listed one.
 //!
 //! Hits are not stored as tasks, because every query of partners would then wait until the lists are indexed.
+//!
+//! A hit is a name that resembles an entry of a sanctions list. The read model holds only the firms' names. Those with
+//! a hit are kept in memory, and screened again when a list or a firm changes.
 
 use super::query::{Catalogue, screen_names};
 use base::error::Result;
@@ -24,6 +27,7 @@ struct ListedNames {
     last: Mutex<LastScreening>,
 }
 
+/// A screening's result, which holds while the counter of changes and the lists' revision are the same.
 #[derive(Default)]
 struct LastScreening {
     changes: u64,
@@ -47,6 +51,7 @@ impl DerivationHooks for Sanctions {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         let row = derivation.row;
+        // Home warns only of firms that we may still deal with.
         if !is_counterparty(row.is_a(SubjectType::Partner), derivation.is_ours()) || row.is_out_of_use() {
             return Ok(());
         }

@@ -1,4 +1,8 @@
 //! Imports, replaces and removes sanctions lists.
+//!
+//! A list has entries, each with the publisher's reference, a main name and aliases. The catalogue describes all
+//! imported lists. OFAC, the US sanctions office, publishes main names and aliases in two CSV files, which make one
+//! list.
 
 use super::query::{CATALOGUE_KEY, Catalogue, LISTS_NAMESPACE, ListEntry, catalogue, entries, entries_key};
 use super::read::{self, ListFile};
@@ -33,6 +37,7 @@ pub(super) fn too_many_error() -> UserError {
 fn default_name(format: SanctionsFormat, file_name: &str) -> String {
     let stem = Path::new(file_name).file_stem().unwrap_or_default().to_string_lossy();
     match format {
+        // OFAC's two lists share a format. The files of the consolidated one, such as `cons_prim.csv`, differ by name.
         SanctionsFormat::Ofac if stem.to_lowercase().starts_with("cons") => "OFAC Non-SDN".to_owned(),
         SanctionsFormat::Ofac => "OFAC SDN".to_owned(),
         SanctionsFormat::Un => "UN".to_owned(),
@@ -93,6 +98,7 @@ pub(crate) fn import(
         // OFAC's file of aliases completes the stored list, which keeps its date.
         let aliases = listed;
         listed = entries(workspace, &name)?;
+        // If no alias finds its entry, the main file has to be imported first.
         if set_aliases(&mut listed, &aliases, 0) == 0 {
             return Err(ErrorCode::SanctionsAliasesFirst.with("value", name));
         }
@@ -109,6 +115,7 @@ pub(crate) fn import(
         outdated: false,
         entries: saturating_u32(listed.len() as u64),
         aliases: saturating_u32(aliases as u64),
+        // A file of aliases changes no entry, so there is no earlier number to compare with.
         entries_before: replaced.filter(|_| !file.is_aliases).map(|replaced| replaced.entries),
     };
     all.lists.push(list.clone());
@@ -120,6 +127,7 @@ pub(crate) fn import(
         return Err(too_many_error());
     }
     save(workspace, all, &name, json!(listed))?;
+    // Reading the catalogue works out `outdated`.
     let mut saved = catalogue(workspace)?.lists.into_iter();
     Ok(saved.find(|saved| saved.name == name).unwrap_or(list))
 }
@@ -138,6 +146,8 @@ pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<Vec<SanctionsL
     Ok(left)
 }
 
+/// Stores the catalogue with the entries of one list, null if it is removed. The new revision makes cached screenings
+/// stale.
 fn save(workspace: &Workspace, mut all: Catalogue, name: &str, listed: Value) -> Result<()> {
     all.revision = hex::encode(node::random::<8>()?);
     all.lists.order_by(|one, other| one.name.cmp(&other.name));

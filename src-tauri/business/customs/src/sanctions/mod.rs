@@ -1,4 +1,7 @@
 //! Sanctions screening: the calls, the clearing of false hits, the export, and the entries on Home.
+//!
+//! A hit is a name that resembles an entry of an imported list. It is open until a user clears it with a note that says
+//! why it is somebody else.
 
 pub mod background;
 pub mod calls;
@@ -65,7 +68,7 @@ pub(crate) fn screen(
     }
 }
 
-/// Clears a hit with a note, or opens it again.
+/// Clears the hit with this id, or opens it again if `note` is `None`. An empty note is refused.
 pub(crate) fn clear(workspace: &Workspace, hit: &str, note: Option<&str>) -> Result<Done> {
     if hit.parse::<Hash>().is_err() {
         return Err(ErrorCode::SanctionsUnknownHit.at("hit").with("value", hit));
@@ -128,6 +131,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         return Ok(());
     }
     let mut hits = match partner_hits(workspace) {
+        // A damaged list must not keep Home from opening, nor look like a list without hits.
         Err(error) if error.code == ErrorCode::SanctionsDamaged => {
             home.now.push(home_entry("sanctions-damaged", None, None, &[]));
             return Ok(());

@@ -1,4 +1,7 @@
 //! Collects the firms and people that a document names: its parties, and those that it merely states.
+//!
+//! These are the names to screen against sanctions lists. A document also leads to those that it rests on, as a filing
+//! does to its shipment and that to its orders, since all their firms take part in the deal.
 
 use base::convert::parse_party;
 use base::error::Result;
@@ -22,8 +25,10 @@ const PLAN_FIELDS: [&str; 4] = ["customer", "notify_party", "from_address", "to_
 pub(super) fn names_in(field: &str, value: &Value) -> Vec<String> {
     let pointers: &[&str] = match field {
         trade::orders::query::TERMS_FIELD => &["/ship_to/name", "/notify/name"],
+        // The two fields of a customs filing.
         "persons" => &["/exporter/name", "/consignee/name"],
         "import_form" => &["/declarant_name", "/seller_name", "/buyer_name"],
+        // The empty JSON pointer selects the whole value, which is a text.
         _ if PLAN_FIELDS.contains(&field) => &[""],
         _ => &[],
     };
@@ -103,8 +108,10 @@ impl NamedFirms {
                     .extend(PLAN_FIELDS.iter().filter_map(|field| fields.text(field)));
                 self.stated.extend(shipment.plan.and_then(|plan| plan.carrier));
                 self.add_parties([shipment.consignor, shipment.consignee]);
+                // Whoever has held the goods, or has been offered them.
                 self.add_parties(shipment.custody.into_iter().map(|link| link.to));
                 self.add_parties(shipment.offer.map(|offer| offer.to));
+                // A shipment's state lists its orders among its subscribers.
                 let subscribers = found.entry.state.subscribers().iter();
                 for order in subscribers.filter(|subscriber| subscriber.is_a(SubjectType::Order)) {
                     self.add(pending, order)?;
@@ -118,6 +125,7 @@ impl NamedFirms {
                     .try_for_each(|order| self.add_invoiced(pending, order))?;
             }
             Some(View::Filing(filing)) => {
+                // Only the latest version counts, since an amendment may have replaced a name.
                 if let Some(Ok(record)) = filing.versions.last().map(|version| version.record.parse::<Hash>()) {
                     self.add_private_fields(&readable_fields(workspace, &record)?);
                 }

@@ -1,4 +1,8 @@
 //! Screens names, partners and the firms on a document against the imported sanctions lists.
+//!
+//! A hit is a screened name that resembles a name of a list's entry. A clearance is a user's note that the hit is
+//! false. Parties and partners are screened by all their names; a stated name is free text on a document, such as a
+//! carrier.
 
 use super::derive::{firms_with_hits, is_counterparty};
 use super::named_firms::{NamedFirms, names_in};
@@ -157,7 +161,8 @@ struct Screened {
 }
 
 impl Screened {
-    /// A text on a document. An address after the name would outweigh it, so the beginning is screened alone too.
+    /// A text on a document. An address after the name would outweigh it, so the part before the first separator and
+    /// that before the first digit are screened too: `Acme Ltd` of `Acme Ltd, 5 High Street`.
     fn stated(text: &str) -> Self {
         let ends = [
             text.find([',', '，', ';', '；', '\n']),
@@ -214,6 +219,7 @@ fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) ->
             hits.push(hit);
         }
     }
+    // Open hits first, and the closest of them first.
     hits.order_by_key(|hit| (hit.cleared.is_some(), std::cmp::Reverse(hit.score)));
     Ok(SanctionsScreening {
         lists: catalogue.lists,
@@ -296,6 +302,7 @@ fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<
     let pending = workspace.pending();
     let mut all = BTreeMap::new();
     for (text, records) in records {
+        // A name with a hit is dropped if no document states it any more, since there is nothing left to act on.
         if Screened::stated(&text).names.iter().all(|name| !listed.contains(name)) {
             all.insert(text, None);
         } else if let Some(document) = document_stating(&pending, &records, &text)? {
@@ -317,6 +324,7 @@ pub(crate) fn screen_all(workspace: &Workspace) -> Result<SanctionsScreening> {
         let mut known = own_names(workspace)?;
         known.extend(all.iter().flat_map(|firm| &firm.names).map(|name| spelling_key(name)));
         for (text, subject) in stated_on_documents(workspace)? {
+            // A text that spells our name or a partner's would only repeat that firm.
             if known.insert(spelling_key(&text)) {
                 all.push(Screened {
                     subject,
@@ -350,6 +358,7 @@ pub fn screen_firms(
             known.extend(row.name.texts().map(spelling_key));
             all.push(Screened::from(row));
         }
+        // A text that spells the name of one of these firms would only repeat its hits.
         firms.stated.retain(|text| known.insert(spelling_key(text)));
         all.extend(firms.stated.iter().map(|text| Screened::stated(text)));
         Ok(all)

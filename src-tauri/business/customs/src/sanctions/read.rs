@@ -1,4 +1,7 @@
 //! Reads a sanctions list: OFAC's CSV files, the XML of OFAC, the UN and the EU, or any table with a column of names.
+//!
+//! OFAC is the US sanctions office. The result is a list of entries, each with its names. A weak alias is one that its
+//! publisher marks as too vague to identify anybody, and would cause false hits.
 
 use super::lists::{MAX_NAMES, too_many_error};
 use super::query::ListEntry;
@@ -71,6 +74,7 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
                 _ => read_un(&tree.root),
             }
         }
+        // Any other XML is unknown, but HTML may hold a table.
         Some(root) if !["html", "table"].contains(&root.to_lowercase().as_str()) => {
             return Err(ErrorCode::SanctionsFormat.into());
         }
@@ -256,10 +260,12 @@ fn read_table(sheets: &[Vec<Vec<Cell>>]) -> Result<ListFile> {
     for rows in sheets {
         let header = find_header(rows);
         let first = rows.first().map_or(&[][..], Vec::as_slice);
-        // OFAC's files have no header, so the first row tells them apart. In the files of aliases and of addresses,
-        // the second column is a number too.
+        // OFAC's files have no header, so the first row tells them apart. Each row begins with an entry's number. In
+        // the files of aliases and of addresses, the second column is a number too. An alias then has its type: also,
+        // formerly or now known as.
         let is_number = |row: &[Cell], column: usize| cell(row, column).parse::<u32>().is_ok();
         let is_aliases = is_number(first, 1) && ["aka", "fka", "nka"].contains(&cell(first, 2));
+        // The main file is known by its width and by OFAC's mark for an empty field.
         let is_main =
             first.len() == OFAC_MAIN_COLUMNS && !is_number(first, 1) && first.iter().any(|one| one.text == OFAC_EMPTY);
         if is_number(first, 0) && (is_main || is_aliases) {
@@ -342,6 +348,7 @@ fn table_entries(header: &[Cell], rows: &[Vec<Cell>]) -> Result<Vec<ListEntry>> 
         for text in cells(row, &aliases) {
             names.extend(text.split([';', '；', '|', '、']).map(str::to_owned));
         }
+        // A name that was decoded wrongly would never match, and nobody would notice.
         if let Some(name) = names.iter().find(|name| name.contains(char::REPLACEMENT_CHARACTER)) {
             return Err(ErrorCode::SanctionsRow.with("value", name));
         }

@@ -14,6 +14,8 @@ pub(crate) const LISTS: Shared = Shared::new(LISTS_NAMESPACE, EVERYONE)
     .reporting_overwrites()
     .with_layout(Layout { to_units, to_stored });
 
+/// Splits the store into one unit for each list, with the time stored for its entries. A list with another number of
+/// entries than the catalogue states is refused, so that the damage does not reach other computers.
 fn to_units(mut stored: Entries) -> Result<Entries> {
     let (catalogue, _) = stored.remove(CATALOGUE_KEY).unwrap_or_default();
     let catalogue: Option<Catalogue> = base::json::from_value(catalogue).map_err(UserError::bad_reply)?;
@@ -30,6 +32,7 @@ fn to_units(mut stored: Entries) -> Result<Entries> {
     Ok(units)
 }
 
+/// Rebuilds the store from the units. The new revision makes cached screenings stale.
 fn to_stored(units: &Entries) -> Result<BTreeMap<String, Value>> {
     let mut catalogue = Catalogue::default();
     let mut stored = BTreeMap::new();

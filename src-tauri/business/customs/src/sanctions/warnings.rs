@@ -1,4 +1,7 @@
 //! Warns in a review that a firm named on the document resembles an entry of a sanctions list.
+//!
+//! Such a resemblance is a hit, and is open until a user clears it as false. Records that begin or advance a deal are
+//! screened. Those that cancel or refuse one are not, so that a firm can always back out.
 
 use super::named_firms::NamedFirms;
 use super::query::screen_firms;
@@ -42,17 +45,18 @@ fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<S
             .map(subject_of)
             .chain(record.orders().cloned())
             .collect(),
+        // Accepting an invoice promises payment; disputing it does not.
         Payload::InvoiceAnswered(record) if record.owed => vec![record.invoice.clone()],
         Payload::InvoicePaid(record) => vec![record.invoice.clone()],
         Payload::PaymentConfirmed(record) => vec![record.invoice.clone()],
         Payload::Credited(record) => vec![record.invoice.clone()],
         // A deposit or refund.
         Payload::MarketplaceAnnotated(record) if is_transfer => vec![record.about.clone()],
-        // A payment to a supplier, if the annotation holds one.
+        // A payment to a supplier. An annotation that holds none gives `None`.
         Payload::MarketplaceAnnotated(_) => vec![trade::payables::paid_holder(private?)?],
         Payload::ContractOffered(record) => vec![record.order.clone()],
         Payload::ContractAccepted(record) => vec![record.contract.clone()],
-        // `add_concerned` takes the firms from the shipment's plan.
+        // Empty but not `None`: `add_concerned` takes the firms from the plan, unless the shipment is being ended.
         Payload::ShipmentPlanned(_) => Vec::new(),
         Payload::ShipmentAmended(record) if record.lifecycle == Lifecycle::Active => Vec::new(),
         Payload::Packed(record) => vec![record.shipment.clone()],
@@ -102,6 +106,7 @@ pub fn add_concerned(
     if let Some(plan) = plan_of(payload) {
         firms.add_plan(pending, plan)?;
     }
+    // An invoice also prints the firms of its orders' shipments.
     if let Payload::Invoiced(record) = payload {
         record
             .orders()
@@ -136,6 +141,7 @@ pub fn firm_warnings(workspace: &Workspace, firm: &Subject) -> Result<Vec<Signin
     screen_firms(workspace, |firms, pending| firms.add(pending, firm)).map(open_hit_warnings)
 }
 
+/// One warning for each name, with its closest open hit.
 fn open_hit_warnings(screening: SanctionsScreening) -> Vec<SigningEffect> {
     let warning = |hit: SanctionsHit| {
         effect_message(sanctions::HIT, [])

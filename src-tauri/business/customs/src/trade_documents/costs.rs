@@ -1,4 +1,6 @@
 //! The costs that a declaration states for its customs value.
+//!
+//! Articles are those of the Union Customs Code, Regulation (EU) No 952/2013.
 
 use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};

@@ -406,6 +406,7 @@ impl Certificate {
     /// Whether it is valid on a day.
     #[must_use]
     pub fn is_valid_on(&self, day: Day) -> bool {
+        // `None` sorts before any day, so an unknown first day sets no limit, like an unknown last one.
         self.revoked != Some(true) && self.from <= Some(day) && self.until.is_none_or(|until| day <= until)
     }
 }
@@ -426,6 +427,7 @@ impl DeclarationDocument {
     /// Whether a consumer bought the goods; inferred from the regime if not stated.
     #[must_use]
     pub fn is_for_consumer(&self) -> bool {
+        // The regimes of retail parcels: the EU's low-value imports, and China's direct and bonded e-commerce exports.
         let retail = matches!(self.regime, None | Some(Regime::EuH7 | Regime::Cn9610 | Regime::Cn1210));
         self.consumer.unwrap_or(retail)
     }

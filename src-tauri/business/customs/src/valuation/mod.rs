@@ -9,7 +9,10 @@
 //! - A cost that the Incoterm implies is never assumed to be zero. Until it is entered, there is no customs value.
 //! - The value is divided among the lines in proportion to their prices.
 //!
-//! Sources: Incoterms 2020, articles A9 and B9; Regulation (EU) No 952/2013, Articles 70 to 72; CEB 202205, `goodsValue` and `price`.
+//! For example, goods invoiced at 1,000 CIF, of which 80 are freight and 5 insurance, have an FOB value of 915.
+//!
+//! Sources: Incoterms 2020, articles A9 and B9; Regulation (EU) No 952/2013, Articles 70 to 72; China's
+//! e-commerce messages (CEB 202205), `goodsValue` and `price`.
 
 #[cfg(test)]
 mod tests;
@@ -83,7 +86,8 @@ pub struct Valuation {
 }
 
 impl Basis {
-    /// None for H7, which declares the intrinsic value (Delegated Regulation (EU) 2015/2446, Article 1(48)).
+    /// `None` for H7, the EU's declaration of low-value consignments, which states the price of the goods alone (their
+    /// intrinsic value, Delegated Regulation (EU) 2015/2446, Article 1(48)). All of China's export regimes use FOB.
     #[must_use]
     pub const fn for_regime(regime: Regime) -> Option<Self> {
         match regime {
@@ -93,12 +97,15 @@ impl Basis {
         }
     }
 
-    /// Whether the cost belongs in the customs value. The EU's additions and deductions do not change an FOB value.
+    /// Whether the cost belongs in the customs value. Both bases cover the way to the ship or other main carrier. Only
+    /// the EU's also covers the way to its border, and neither covers what follows.
     fn includes(self, cost: Cost) -> bool {
         match cost {
             Cost::PreCarriage | Cost::Loading => true,
             Cost::Freight | Cost::Insurance | Cost::Additions => self == Self::EuBorder,
+            // Only the EU takes these out of the price, so an FOB value keeps them.
             Cost::Deductions => self == Self::Fob,
+            // `InvoicedFreight` is never entered: `valuation_steps` decides on it separately.
             Cost::InvoicedFreight | Cost::OnCarriage | Cost::Unloading | Cost::Duties => false,
         }
     }
@@ -108,12 +115,15 @@ impl Basis {
 const fn seller_pays(incoterm: Incoterm, cost: Cost) -> bool {
     use Incoterm::{CIF, CIP, DAP, DDP, DPU, EXW, FAS, FCA, FOB};
     match cost {
+        // FCA counts as a handover at the seller's premises.
         Cost::PreCarriage => !matches!(incoterm, EXW | FCA),
         Cost::Loading => !matches!(incoterm, EXW | FCA | FAS),
         Cost::Freight | Cost::OnCarriage => !matches!(incoterm, EXW | FCA | FAS | FOB),
+        // CIF and CIP oblige the seller to insure. Under the D terms the seller bears the risk of the journey.
         Cost::Insurance => matches!(incoterm, CIF | CIP | DAP | DPU | DDP),
         Cost::Unloading => matches!(incoterm, DPU),
         Cost::Duties => matches!(incoterm, DDP),
+        // By definition, whatever the Incoterm: these are part of the invoice, and additions are what it lacks.
         Cost::InvoicedFreight | Cost::Deductions => true,
         Cost::Additions => false,
     }
@@ -134,7 +144,8 @@ fn valuation_steps(
     // An invoice that itemises freight and insurance gives the amount to subtract for FOB, unless the actual costs are
     // entered.
     let uses_invoiced_freight = basis == Basis::Fob && has_invoiced_freight && !is_carriage_entered;
-    // Under the E and F terms the buyer bears the freight, even if the seller advances and invoices it.
+    // Under EXW, FCA, FAS and FOB the buyer bears the freight, even if the seller advances and invoices it. It is taken
+    // out, so that it is not counted twice where the entered freight is added below.
     let is_freight_advanced = has_invoiced_freight && !seller_pays(incoterm, Cost::Freight);
 
     let mut steps = Vec::new();
@@ -154,12 +165,15 @@ fn valuation_steps(
         let must_be_entered = match cost {
             // No Incoterm implies commissions, royalties and the like.
             Cost::Additions | Cost::Deductions => false,
+            // The invoiced amount, subtracted above, stands for both.
             Cost::Freight | Cost::Insurance => !uses_invoiced_freight,
-            // FOB needs no split at the border, and the port of CFR and CIF is usually the place of entry.
+            // Transport within the EU need not be split from the freight for FOB, which excludes both. Under CFR and
+            // CIF there is usually none, since the seller pays only to the port of entry.
             Cost::OnCarriage => basis == Basis::EuBorder && !matches!(incoterm, Incoterm::CFR | Incoterm::CIF),
             _ => true,
         };
         let entered = costs.get(&cost).copied();
+        // A cost is not negative, and has no more decimals than its currency.
         let is_valid = |amount: &Decimal| *amount >= Decimal::ZERO && amount.rounded(digits) == *amount;
         steps.push(Step {
             cost,

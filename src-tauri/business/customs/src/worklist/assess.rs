@@ -1,5 +1,9 @@
 //! Scores a case by comparing it with the other cases: low prices, a shared MRN, the firm's earlier offences and the
 //! risk model. The reasons are added to the findings of the case's own checks.
+//!
+//! A case is a declaration before an officer: a filing on the ledger, or a declaration from an imported table. An
+//! offence is a declaration that was found to be wrong. The MRN is the EU's number of one declaration, and the EORI
+//! number that of a firm. Each reason has points, whose sum ranks the case.
 
 use super::cases::Case;
 use super::types::{RiskReason, RiskSource};
@@ -36,8 +40,10 @@ const MAX_OFFENCES: u32 = 3;
 const MODEL_POINTS_PER_POINT: i64 = 10;
 /// An MRN that two firms use weighs as much as a contradiction between documents.
 const SHARED_MRN_POINTS: u32 = 20;
+/// How many of the model's patterns a reason names.
 const NAMED_TERMS: usize = 3;
-/// With fewer rows, the top tenth of a model's trial has fewer than twenty. The page of the model warns at the same number.
+/// A model's trial scores rows that it was not trained on. With fewer rows than this, their top tenth has fewer than
+/// twenty, too few to judge by. The page of the model warns at the same number.
 const MIN_TRIAL_ROWS: usize = 200;
 
 /// What cases are compared with.
@@ -55,12 +61,14 @@ fn firm_key(case: &Case) -> String {
     spelling_key(case.shown.eori.as_ref().unwrap_or(&case.shown.firm))
 }
 
+/// Offences in filings are left out, because a filing's own findings count its declarant's earlier holds.
 fn is_table_offence(case: &Case) -> bool {
     case.offence == Some(true) && case.shown.table.is_some()
 }
 
 /// The reason for a price below [`LOW_PERCENT`] of the median.
 fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
+    // Negative, and so no reason, from `LOW_PERCENT` upwards.
     let below = u32::try_from(LOW_PERCENT - 1 - compared.percent.max(0)).ok()?;
     let mut points = LOW_POINTS + below / 2;
     if compared.count < MIN_RELIABLE_LINES {
@@ -73,6 +81,7 @@ fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
     };
     Some(worded(RiskSource::Price, points, |language| {
         let money = |amount: Decimal| {
+            // Two decimals would blur a price below 0.10.
             let digits = if amount < Decimal::from_minor(1, 1) { 4 } else { 2 };
             let padded = figure(&amount.rounded(digits).to_string(), 2, language);
             let text = format!("{padded} {}", compared.currency);
@@ -99,9 +108,11 @@ fn price_reason(compared: &[PriceComparison], lines: &Declarations) -> Option<Ri
     if let Some(low) = compared.iter().filter_map(low_price).max_by_key(|low| low.points) {
         return Some(low);
     }
+    // Without a column of values there is no price to doubt.
     let is_unconfirmed = compared.len() < lines.rows.len() && lines.position(Field::Value).is_some();
     is_unconfirmed.then(|| reason(RiskSource::Price, 1, "risk.reasons.no-comparison", &[]))
 }
+
 /// A band such as `1250.5–1300` or `≥ 4`, with its unit.
 fn band_text(band: &str, unit: &str, language: Language) -> String {
     let places = if band.contains('.') { 2 } else { 0 };
@@ -110,6 +121,7 @@ fn band_text(band: &str, unit: &str, language: Language) -> String {
     format!("{sign} {} {unit}", edges.join("–")).trim().to_owned()
 }
 
+/// Words a message that says how many of `rows` had an offence.
 fn counted(language: Language, key: &str, what: &str, offences: usize, rows: usize) -> String {
     let offences = figure(&offences.to_string(), 0, language);
     let rows = figure(&rows.to_string(), 0, language);
@@ -172,7 +184,8 @@ fn valid_mrn(case: &Case) -> Option<String> {
 
 impl<'a> Assessor<'a> {
     pub(super) fn new(cases: &[Case], model: Option<&'a Model>) -> Self {
-        // Prices come from open cases and from table declarations without an offence, until `add_closed_filings`.
+        // The prices of an offence may be false, and would lower the medians. Closed filings are left to
+        // `add_closed_filings`, which reads only those that are needed.
         let is_trusted = |case: &Case| case.is_open || (case.offence == Some(false) && case.shown.table.is_some());
         let trusted = cases.iter().enumerate().filter(|(_, case)| is_trusted(case));
         let lines = trusted.flat_map(|(at, case)| (0..case.lines.rows.len()).map(move |row| (at, &case.lines, row)));
@@ -210,7 +223,8 @@ impl<'a> Assessor<'a> {
             mrns.extend(valid_mrn(case));
             positions.insert(case.shown.id.as_str(), at);
         }
-        // A closed case is not compared with itself.
+        // A closed filing that is itself assessed keeps its position, so that it is not compared with itself. The
+        // others get a position that no case has.
         let position = |filing: &Subject| positions.get(filing.as_str()).copied().unwrap_or(usize::MAX);
         let stored = read_model::current(workspace, TYPES)?;
         for key in keys {
@@ -230,6 +244,7 @@ impl<'a> Assessor<'a> {
         Ok(())
     }
 
+    /// The reason if another case has the MRN of the case at position `at`.
     fn shared_mrn(&self, at: usize, case: &Case) -> Option<RiskReason> {
         let holders = self.mrns.get(&valid_mrn(case)?)?;
         let (_, firm) = holders.iter().find(|(other, _)| *other != at)?;

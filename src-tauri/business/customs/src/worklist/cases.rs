@@ -1,4 +1,7 @@
 //! Loads an officer's cases, which are either filings on the ledger or declarations from imported tables.
+//!
+//! A case is one customs declaration. It is open until a final decision, and is reopened if a concern, such as a
+//! recall, arises after the release. Only a filing has a list row (`shown.row`), which tells the two kinds apart.
 
 use super::tables::{self, Stored};
 use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
@@ -53,6 +56,7 @@ impl Case {
             goods.truncate(NAMED_LINES);
             goods.push("…");
         }
+        // A final decision closes the case. Goods may be released although the declarant was at fault.
         let last = decisions.last().filter(|last| last.decision.is_final());
         let offence = last.map(|last| last.at_fault || last.decision == Decision::Refuse);
         let shown = OfficerCase {
@@ -124,7 +128,8 @@ fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language)
     Ok(case)
 }
 
-/// Checks a filing, which is costly. A declaration from a table was checked when it was opened.
+/// Adds the results of checking a filing, which is costly. A declaration from a table was checked when it was opened,
+/// and a reopened filing is back only for its concerns.
 pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()> {
     if let Some(row) = &case.shown.row
         && !case.is_reopened
@@ -167,6 +172,7 @@ pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subje
     let reopened = BTreeSet::from_iter(reopened.map(|(filing, _)| filing.clone()));
     let closed = closed.into_iter().filter(|filing| !reopened.contains(filing));
     let mut closed = load_filings(workspace, closed.chain(reopened.iter().cloned()))?;
+    // Another authority's filing is not our case, and an open one comes with the undecided ones below.
     closed.retain(|view| view.declaration.authority == Some(workspace.party()) && !is_open_case(view));
     let mut cases = Vec::new();
     for view in undecided_filings(workspace)?.iter().chain(&closed) {

@@ -1,4 +1,6 @@
 //! Merges a declaration's lines from a later table into those from earlier tables. An empty cell never erases a value.
+//!
+//! A cell that both tables fill differently takes the later value, and is reported as a change.
 
 use crate::risk::table::{Column, Declarations, Field};
 use formats::decimal::Decimal;
@@ -25,6 +27,7 @@ fn restated_lines(all: &Declarations, first: usize) -> Vec<Option<usize>> {
     found.into_iter().map(|same| same.or_else(|| rest.next())).collect()
 }
 
+/// Whether two cells differ only in notation, such as the tariff codes `8517.13` and `851713`.
 fn means_the_same(column: &Column, one: &str, other: &str) -> bool {
     let digits = |text: &str| text.replace([' ', '.'], "");
     one.to_lowercase() == other.to_lowercase()

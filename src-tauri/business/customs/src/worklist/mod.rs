@@ -1,4 +1,7 @@
 //! The officer's worklist: filings and declarations from tables, ranked with reasons, and the closed cases.
+//!
+//! A *case* is one customs declaration: a filing on the ledger, or rows of an imported table. Each reason to inspect it
+//! carries risk points. The MRN is the Master Reference Number that customs gives a declaration.
 
 mod assess;
 pub mod calls;
@@ -80,6 +83,7 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
         closed_total = found.total;
     }
     let mut all = cases::load(workspace, closed_filings.into_iter().map(|related| related.subject))?;
+    // The page lists the tables that can still be removed: those with a declaration that has no decision.
     let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
     let tables: BTreeSet<String> = undecided.flat_map(|case| case.tables.clone()).collect();
     let has = |wanted| all.iter().any(|case| source(case) == wanted);
@@ -98,7 +102,8 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
         if is_counted || (is_wanted(source(case)) && search.matches(case)) {
             page.open += usize::from(case.is_open);
             page.closed += usize::from(!case.is_open && !is_counted);
-            if case.is_open != query.closed {
+            let is_on_requested_list = case.is_open != query.closed;
+            if is_on_requested_list {
                 listed.push(at);
             }
         }
@@ -155,6 +160,7 @@ pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase
     };
     assess_cases(workspace, &mut all, &[at])?;
     let mut case = all.swap_remove(at);
+    // A declaration from a table has no page on the ledger, so its cells come with the case.
     if case.shown.table.is_some() {
         let language = settings::language(&workspace.local_store)?;
         for (at, column) in case.lines.columns.iter().enumerate() {

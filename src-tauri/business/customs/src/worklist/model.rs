@@ -1,4 +1,6 @@
 //! Trains and keeps the model that orders this computer's worklist.
+//!
+//! The model learns from declarations with a known outcome which ones are likely to be wrong.
 
 use super::cases;
 use crate::cases::closed::CLOSED;
@@ -71,6 +73,7 @@ pub(crate) fn train(workspace: &Workspace, file: Option<&str>, label: Option<Str
         ..TrainOptions::default()
     };
     let model = match file.map(|file| decode_base64(file, "file")).transpose()? {
+        // A model's file is JSON.
         Some(bytes) if bytes.starts_with(b"{") => Model::parse(&bytes)?,
         Some(bytes) => risk::train(&Declarations::read(&bytes)?, &options(label))?,
         None => risk::train(&closed_cases(workspace)?, &options(Some(OUTCOME.to_owned())))?,

@@ -32,7 +32,7 @@ impl Key {
     }
 }
 
-/// The words that describe a tariff code, in all languages.
+/// The words that describe a tariff code, in all languages. An unknown code takes those of its four-digit heading.
 fn tariff_words(code: &str) -> Vec<Key> {
     let Some(line) = tariff::lookup(code).or_else(|| tariff::lookup(code.get(..4)?)) else {
         return Vec::new();

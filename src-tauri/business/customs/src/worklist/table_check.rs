@@ -40,6 +40,7 @@ fn problems(table: &Declarations, goods: usize) -> Vec<(usize, usize, &'static s
             let problem = column.field.and_then(|field| cell_problem(table, row, field));
             found.extend(problem.map(|key| (row, at, key)));
         }
+        // A row is cut off at an expected column if nothing is filled from there on.
         let last = (0..width).rfind(|at| Some(*at) != currency && table.cell(row, *at).is_some());
         let is_cut_off = |at: &usize| Some(*at) > last && table.cell(row, *at).is_none();
         let has_goods = table

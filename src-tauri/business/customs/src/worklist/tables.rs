@@ -1,4 +1,7 @@
 //! Keeps declarations that came in a table, and the decisions noted on them, in the local store.
+//!
+//! A table is a file with a row for each line of a declaration. A later table may complete or change a declaration
+//! until it has a decision. A *finding* is a fault that the checks of the rule pack find in its lines.
 
 use super::merge::{ChangedCell, merge};
 use super::types::{NotedDecision, OpenedDeclarations, RemovedDeclarations, RiskReason, RiskSource};
@@ -90,6 +93,7 @@ impl Stored {
         let mut lines = before.clone();
         let changes = merge(&mut lines, &later);
         self.findings = findings(&lines, packs);
+        // The same file, opened again without changes, is not stored twice.
         if lines != before || !self.is_in(table) {
             self.tables.push((table.to_owned(), later));
         }
@@ -131,7 +135,8 @@ fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
     Ok(declarations)
 }
 
-/// Runs those checks of a filing that need no other document, treating the lines as an H1 declaration.
+/// Runs those checks of a filing that need no other document, treating the lines as an H1 declaration, which is the
+/// EU's declaration for release for free circulation.
 fn findings(lines: &Declarations, packs: &Packs) -> Vec<RiskReason> {
     let line = |row: usize| DeclaredLine {
         tariff: lines.tariff(row),
@@ -174,6 +179,7 @@ fn declaration_key(table: &Declarations, row: usize) -> String {
             Ok(mrn) => json!([mrn, importer]),
             Err(_) => json!([number, table.text(row, Field::Date).and_then(text_table::day), importer]),
         },
+        // A row without a number is a declaration of its own.
         None => json!(table.rows[row]),
     };
     ledger::Hash::of(identity.to_string().as_bytes()).to_string()

@@ -51,6 +51,7 @@ pub fn figure(number: &str, places: usize, language: Language) -> String {
 
 /// A table's cell for display. Its numbers were stored with a decimal point, whatever the file had.
 pub fn cell_text(column: &Column, text: &str, language: Language) -> String {
+    // In an unknown column, digits without a point may be a code, which must not be grouped.
     let is_number = column.field.map_or(text.contains('.'), Field::is_amount) && Decimal::parse(text).is_ok();
     let is_money = column.field == Some(Field::Value) && text.contains('.');
     if is_number {

@@ -7,7 +7,7 @@ use ledger::Subject;
 use serde_json::json;
 use workspace::open_ledger::Workspace;
 
-/// The rejections and holds of a parcel's declaration that still stand.
+/// The rejections and holds of a parcel that still stand, except those of its payment or of a withdrawal.
 pub fn open(workspace: &Workspace, order: &Subject) -> Result<Vec<CustomsReceipt>> {
     let mut open = load(workspace, OPEN, order.as_str())?;
     open.retain(|one| !matches!(one.answers, AnsweredMessage::Payment | AnsweredMessage::Withdrawal));

@@ -57,6 +57,7 @@ fn write_shipment(declaration: &Declaration, header: &Values) -> String {
     let ioss = list(header.get("ioss"));
     let ioss = ioss.map(|id| group("DomesticDutyTaxParty", &[leaf("ID", id), leaf("RoleCode", IOSS_ROLE)]));
     let previous = |kind: &str, id: &str| document("PreviousDocument", header.get(kind), header.get(id));
+    // H1 lists each step to the customs value, and H7 only the freight.
     let valuation = match declaration.data_set {
         DataSet::H1 => charges(header)
             .into_iter()
@@ -97,6 +98,7 @@ fn write_item(number: usize, item: &Values, header: &Values) -> String {
         documents += &document("AdditionalDocument", NO_STANDARD_IDENTIFIER, "");
     }
     let tariff = item.get("tariff");
+    // The first eight digits (`TSP`) and the TARIC digits after them (`TRC`) are separate classifications.
     let (nomenclature, taric) = tariff.split_at_checked(8).unwrap_or((tariff, ""));
     let code = |id: &str, kind: &str| match id {
         "" => String::new(),

@@ -1,4 +1,8 @@
 //! Writes Denmark's national profile, DMS H1 2.3 and H7 1.9, and says which elements its schemas demand.
+//!
+//! DMS is Denmark's declaration system, H1 the full import declaration and H7 that for low values. The schemas fix the
+//! order of the XML elements. A location's *qualifier* says how the place of the goods is given: U by UN/LOCODE, V by
+//! customs office, W by coordinates, X by EORI number, Y by authorisation, otherwise by address.
 
 use super::{
     INDICATORS, IOSS_ROLE, METHOD, NAMESPACE, NO_ADDITIONAL_PROCEDURE, NO_STANDARD_IDENTIFIER, OFFICES, ORIGINAL,
@@ -72,6 +76,7 @@ pub(crate) fn needs(name: &str, header: &Values, items: &[Values]) -> bool {
         "certificate_type" => items.iter().any(|item| certificates(item).next().is_some()),
         "previous_document_type" => has("previous_document"),
         _ if is_in(ARRIVAL) => ARRIVAL.split(' ').any(has),
+        // The number that all private persons share identifies nobody, so name and address must.
         _ if is_in(IMPORTER) || name == "consignee.name" => importer_number(header) == PRIVATE_PERSON,
         _ => is_in(MANDATORY),
     }
@@ -119,11 +124,13 @@ fn declarant_number(header: &Values) -> &str {
 pub(crate) fn write(declaration: &Declaration) -> String {
     let header = &Values::new(&declaration.elements).on_one_line();
     let is_h1 = declaration.data_set == DataSet::H1;
+    // An indirect representative is itself the declarant.
     let agent = match (header.get("representative_status"), header.get("representative_number")) {
         (INDIRECT_REPRESENTATION, "") => declarant_number(header),
         (_, number) => number,
     };
     let declarant = declarant_number(header);
+    // A private declarant is the importer, and has that address.
     let seat = if declarant == PRIVATE_PERSON {
         IMPORTER
     } else {
@@ -210,6 +217,7 @@ fn consignment(header: &Values, is_h1: bool) -> String {
         header,
     );
     let mut location = [kind, place(header).unwrap_or_default()];
+    // `Name` comes before the two codes, and the other forms of a place after them.
     if header.get("location_qualifier") == "U" {
         location.reverse();
     }
@@ -333,6 +341,7 @@ fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
     let mut supporting = Vec::from_iter(documents.chain(identifiers));
     let mut references = vec![no_standard];
     for (code, id) in measures::documents(item, header) {
+        // Codes with Y are statements, such as an exemption; the others name documents.
         let list = if code.starts_with('Y') {
             &mut references
         } else {

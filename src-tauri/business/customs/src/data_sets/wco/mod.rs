@@ -168,7 +168,8 @@ fn equipment(header: &Values) -> String {
     )
 }
 
-/// The steps from the price of the goods to the customs value, summed by the EU's codes.
+/// The steps from the price of the goods to the customs value, summed by the EU's codes: AK adds transport to
+/// the border, BA deducts transport after it, and BC import duties. Deductions change their sign to positive.
 fn charges(header: &Values) -> Vec<String> {
     let sum = |costs: &str| -> Decimal {
         let steps = list(header.get("adjustments")).filter_map(|step| step.split_once(' '));

@@ -96,6 +96,7 @@ pub(crate) fn read(source: &str) -> Result<Declaration> {
     };
     let kind = text(node, "TypeCode");
     let category = text(node, "ProcedureCategory");
+    // Exports, and data sets other than H1 (full) and H7 (low value), are not supported.
     if kind.starts_with("EX") || !matches!(category, "" | "H1" | "H7") {
         return Err(UserError::relayed("format.regime"));
     }
@@ -123,6 +124,7 @@ pub(crate) fn read(source: &str) -> Result<Declaration> {
     read_shipment(shipment, &mut header);
     let items = shipment.children_named(ITEM);
     let items = items.map(|item| read_item(item, &mut header)).collect();
+    // Only the Danish layout has a category.
     if !category.is_empty() {
         read_danish(shipment, &mut header);
     }
@@ -187,6 +189,7 @@ fn read_danish(shipment: &Node, header: &mut Collector) {
         }
     }
     read_totals(shipment, header);
+    // Denmark's shared number for private persons identifies nobody; it only marks a consumer.
     let is_private = |one: &Element| one.name == "consignee.number" && one.value == danish::PRIVATE_PERSON;
     if let Some(at) = header.0.iter().position(is_private) {
         header.0.remove(at);
@@ -316,6 +319,7 @@ fn read_procedures(node: &Node, item: &mut Collector, header: &mut Collector) {
             code => procedures.push(code),
         }
     }
+    // A code for how VAT is paid is taken as the sign of a sale to a consumer.
     if procedures.iter().any(|code| VAT_PROCEDURES.contains(code)) {
         header.put("consumer", json!(true));
     }

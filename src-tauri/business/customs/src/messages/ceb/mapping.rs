@@ -1,4 +1,7 @@
 //! Maps the elements of CEB messages to the fields of the trade documents.
+//!
+//! CEB is China's system for cross-border e-commerce. Its declaration list is called `Inventory`, and its element names
+//! are kept as the schema spells them.
 
 use super::codes::{self, COUNTRIES, CURRENCIES, PACKAGES, UNITS};
 use crate::messages::consignments::CollectedDocuments;
@@ -242,6 +245,7 @@ fn read_declaration(element: &Element, exports: bool) -> DeclarationDocument {
             _ => Some(Regime::Cn9610),
         };
     }
+    // Only lines name the currency of the goods. The document has one if they all agree.
     let first = document.lines.first().and_then(|line| line.currency.clone());
     document.currency = first.filter(|first| document.lines.iter().all(|line| line.currency.as_ref() == Some(first)));
     // A document has one currency, so a cost that is given as a rate or in another currency than the goods is dropped.

@@ -1,4 +1,9 @@
 //! Writes unsigned CEB export messages (order, waybill, declaration list) for an exporter's customs client.
+//!
+//! CEB is China's system for cross-border e-commerce. Its regimes are 9610 (retail parcels), 1210 (retail from a bonded
+//! zone), 9710 (sales to firms) and 9810 (to a warehouse abroad). Values come from the trade documents and the
+//! `Particulars`. Each XML element takes the first of its candidates that has a text, so a later literal is a fallback,
+//! such as `无` (none).
 
 use super::codes::CURRENCIES;
 use super::mapping::{
@@ -187,6 +192,7 @@ pub fn write_part(
     };
     let (code, number) = match message {
         Message::Order => {
+            // Without any order, one is attempted all the same, so that its missing values are reported.
             (0..documents.orders.len().max(1)).for_each(|at| writer.write_order(at, order_type));
             ("CEB303", "orders.0.number")
         }
@@ -434,6 +440,7 @@ fn carrier_values(particulars: &Particulars) -> [Candidate; 2] {
 
 /// The header values that come from the particulars.
 fn border_values(particulars: &Particulars) -> Vec<Candidate> {
+    // The codes of China's customs for the mode of transport.
     let transport = match particulars.transport {
         _ if particulars.by_post == Some(true) => "6",
         Mode::Vessel | Mode::Barge => "2",
@@ -450,10 +457,12 @@ fn border_values(particulars: &Particulars) -> Vec<Candidate> {
         ["ownerCode", "ownerName"],
     ));
     parts.extend([
+        // The fallback for a producer that is not registered with customs.
         literal_candidate("ownerCode", "NO"),
         particular("customsCode", &particulars.office, "office"),
         particular("portCode", &particulars.border, "border"),
         particular("POD", &particulars.port, "port"),
+        // Export, not import.
         literal_candidate("ieFlag", "E"),
         (
             "ieDate",

@@ -3,6 +3,10 @@
 //!
 //! Throughout, `ours` refers to the screened name and `theirs` to the listed one. A set of words in a name is a bit
 //! mask of their positions, so a mask that is a power of two is a single word.
+//!
+//! A span is one word or a few adjacent ones, so that `Abd al-Karim` pairs with `Abdalkarim`. A unit is a distinct span
+//! of the listed names. The numeric factors here act together: after changing one, measure the rates of hits and false
+//! hits again (docs/performance.md).
 
 use super::words::{self, Class, Script, Word};
 use base::sort::IndirectSort;
@@ -70,13 +74,16 @@ impl Unit {
         if ours.text == theirs.text || matches!(ours.class, Class::Term(_)) && ours.class == theirs.class {
             return 1.0;
         }
+        // Pinyin has one spelling, so a syllable that differs is another word.
         if is_in(Script::Han) {
             return 0.0;
         }
         let same_consonants = self.consonants == other.consonants;
+        // Arabic script omits the short vowels, so only the consonants can be compared.
         if is_by_consonants(ours, theirs) {
             return if same_consonants { 0.93 } else { 0.0 };
         }
+        // A difference costs less in a long word, and least if both spellings sound alike.
         let length = ours.text.len().max(theirs.text.len());
         if self.sound == other.sound {
             return 1.0 - 0.35 / length as f32;
@@ -216,6 +223,7 @@ impl NameIndex {
         match word.class {
             Class::Filler => 0.02,
             Class::Term(_) => 0.25,
+            // A single syllable or an initial says less about who is meant than a whole word.
             Class::Name if word.script == Script::Han => 0.5,
             Class::Name if word.text.len() == 1 => 0.3,
             Class::Name => {
@@ -294,6 +302,8 @@ impl NameIndex {
     /// The share of both names' weight that is paired. One name may have more words than the other, such as a
     /// patronymic, if what they share could hardly be chance.
     fn score(&self, pairs: &[Pair], weights: &[f32], listed: &Listed) -> f32 {
+        // `paired` is the weight of the paired words, and `agreed` that weight reduced by their differences. `evidence`
+        // is roughly the number of rare letters that agree, at most eight for each word.
         let mut paired = 0.0_f32;
         let mut agreed = 0.0_f32;
         let mut evidence = 0.0_f32;
@@ -313,7 +323,8 @@ impl NameIndex {
         let share = |unpaired: f32| agreed / (paired + unpaired).max(f32::EPSILON);
         let of_ours = share(weight_of(weights, !ours));
         let of_theirs = share(weight_of(&listed.weights, !theirs));
-        // A short listed name is part of many others by chance.
+        // A short listed name is part of many others by chance, so it needs more evidence if the screened name is the
+        // one with words left over.
         let needed = if of_ours >= of_theirs { 5.0 } else { 9.0 };
         // With enough evidence, the score mostly follows the name that is covered better.
         let lenience = if evidence >= needed { 0.8 } else { 0.3 };
@@ -333,6 +344,7 @@ fn pair_words(
     for &(unit, theirs) in &listed.spans {
         for &(span, similarity) in similar.get(&unit).into_iter().flatten() {
             let ours = spans[span].places;
+            // A run of words pairs only with a single word. Two runs are paired word by word.
             if ours.is_power_of_two() || theirs.is_power_of_two() {
                 pairs.push(Pair {
                     ours,

@@ -1,4 +1,7 @@
 //! Splits a name in any script into Latin words, and derives phonetic keys that different spellings of a word share.
+//!
+//! `vocabulary.txt` lists the words that say little about who is meant, such as `Ltd` or `Trading`. The tables below
+//! are lists of `from=to`, in which `C` stands for the sounds of `sh` and `ch`.
 
 use any_ascii::any_ascii_char;
 use std::collections::HashMap;
@@ -94,6 +97,7 @@ fn replace(mut text: &str, table: &[(&str, &str)]) -> String {
 
 fn without_doubles(text: &str) -> String {
     let mut letters: Vec<char> = text.chars().collect();
+    // Romanisations differ in doubled letters, but a doubled digit makes another number.
     letters.dedup_by(|next, one| next == one && !one.is_ascii_digit());
     letters.into_iter().collect()
 }
