@@ -1,4 +1,7 @@
 //! Divides a receipt's money, bank charges and exchange difference among its parts, so that they add up exactly.
+//! An *allocation* is what one invoice or order (its `item`) gets, and a *part* is the record that books it. An item
+//! expects `open` and takes up to `most`; only an invoice has a due date. *Moved* money comes from `source`, not the
+//! bank.
 
 use super::parts::Part;
 use super::types::{Allocation, CashReceiptDraft};
@@ -31,6 +34,7 @@ impl Allocation {
 }
 
 impl CashReceiptDraft {
+    /// What the payer sent: the charges that banks kept count as paid.
     fn gross(&self) -> i64 {
         self.amount + self.charges
     }
@@ -50,7 +54,8 @@ impl CashReceiptDraft {
         self.allocations.iter().map(|allocation| allocation.amount).sum()
     }
 
-    /// Calculates the amounts that were not entered: first what is due, then what orders take beyond that.
+    /// Calculates the amounts that were not entered: first what is due, then what orders take beyond that. `worth` is
+    /// the money's value in the items' currency. With an exchange difference, each item gets all that it wants.
     pub(super) fn allocate(&mut self, worth: Option<i64>) {
         let wanted: i64 = self.allocations.iter().map(Allocation::wanted).sum();
         let currency = self.allocated_currency().to_owned();
@@ -75,6 +80,7 @@ impl CashReceiptDraft {
                 left -= more;
             }
         }
+        // A buyer reports bank transfers, so moved money confirms no report.
         if self.source.is_none() {
             for allocation in &mut self.allocations {
                 allocation.confirms = allocation.report();
@@ -101,6 +107,7 @@ impl CashReceiptDraft {
                     .push(problem(ErrorCode::AccountItemTooMuch).with("expected", money_text(item.most, &currency)));
             }
         }
+        // A receipt without money is allowed only to close an invoice: by waiving its rest, or because nothing is open.
         let only_closes = |allocation: &Allocation| {
             allocation.item.due.is_some() && (allocation.input.write_off == Some(true) || allocation.item.open == 0)
         };
@@ -113,6 +120,7 @@ impl CashReceiptDraft {
             self.problems
                 .push(ErrorCode::AccountOverallocated.with("value", money_text(-left, &currency)));
         } else if self.source.as_ref() == Some(&self.customer) && self.allocated() == 0 {
+            // The money would move from the customer's account to the same account.
             self.problems.push(ErrorCode::AccountNothingChosen.into());
         }
     }
@@ -168,12 +176,14 @@ impl CashReceiptDraft {
         let mut gross_used = 0;
         let mut charges_left = self.charges;
         for (at, allocation) in self.allocations.iter().enumerate() {
+            // The last paid item takes the remaining value, and so any exchange gain.
             let value = if self.exchange_difference && Some(at) == last {
                 self.value() - value_used
             } else {
                 allocation.amount.min(self.value() - value_used)
             };
             value_used += value;
+            // Converting the running total keeps rounding errors from adding up. The first parts bear the charges.
             let gross = pro_rata(self.gross(), value_used, self.value()) - gross_used;
             let charges = charges_left.min(gross);
             gross_used += gross;
@@ -202,6 +212,7 @@ impl CashReceiptDraft {
             parts.push(part);
             parts.extend(withdrawal(gross)?);
         }
+        // The rest goes on account, unless it is already there.
         if self.rest > 0 && self.source.as_ref() != Some(&self.customer) {
             let mut rest = self.part(receipt, &self.customer, self.rest, charges_left)?;
             rest.line.transfer.received = self.received_by(self.gross());

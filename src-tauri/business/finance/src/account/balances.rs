@@ -72,6 +72,7 @@ fn credits(model: ReadModel<'_>, side: AccountSide, sums: &[FirmBalance]) -> Res
     Ok(credits)
 }
 
+/// What is left to invoice of agreed sales, by currency. Empty for suppliers.
 fn uninvoiced(model: ReadModel<'_>, side: AccountSide) -> Result<Vec<Money>> {
     let mut sums = BTreeMap::<String, i64>::new();
     if side == AccountSide::Customer {
@@ -86,6 +87,7 @@ fn uninvoiced(model: ReadModel<'_>, side: AccountSide) -> Result<Vec<Money>> {
         .collect())
 }
 
+/// A page of the accounts, the earliest due first. The totals cover all pages.
 pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit: u32) -> Result<AccountBalances> {
     let model = side.read_model(workspace)?;
     let sums = model.firm_balances(side.accounts(), days::today(workspace))?;
@@ -101,6 +103,7 @@ pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit:
             totals.entry(currency.clone()).or_default().include(&sum.balance);
         }
     }
+    // The balances already include these credits; `in_credit` only shows them apart.
     for (firm, currency, amount) in credits(model, side, &sums)? {
         if let Some(total) = totals.get_mut(&currency)
             && let Some(account) = accounts.get_mut(&(resolved(workspace, &firm)?, currency.clone()))
@@ -131,6 +134,7 @@ pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit:
     })
 }
 
+/// A row in the order of [`HEADERS`]. Amounts in the buyer's favour are negative.
 fn cells(name: &str, next_due: Option<&str>, balance: &CustomerBalance) -> Vec<Cell> {
     let on_account = balance.on_account.unwrap_or_default();
     let mut amounts = vec![balance.net(), balance.open];

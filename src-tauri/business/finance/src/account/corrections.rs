@@ -1,5 +1,7 @@
 //! Keeps received money in place when records are voided. A payment that is voided only to make way for a correction is
-//! entered again: on its invoice, on the invoice that replaces it, or on the customer's account.
+//! entered again: on its invoice, on the invoice that replaces it, or on the customer's account. A *holder* is an
+//! invoice, order or customer on which money lies. A payment with `whole` settles its invoice; it is set aside before
+//! an earlier payment or credit note is voided, since the invoice may then be unpaid.
 
 use super::money;
 use super::parts::{Part, holder_of, read_complete, receipt_of, record_of};
@@ -192,7 +194,7 @@ pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
         if let Some(voided) = voided_creation(correction, &parse_subject(&part.subject)?) {
             match replacement(correction, &part, voided)?.filter(|_| part.line.gross() >= 0) {
                 Some(invoice) => {
-                    // Refunds go on account, and so does the money that they paid back.
+                    // `left` is what the voided invoice kept after refunds; the new invoice gets no more than that.
                     let left = net.entry(part.subject).or_default();
                     part.subject = invoice.to_string();
                     refunded = part.split_off(*left);
@@ -233,9 +235,11 @@ fn require_covered(workspace: &Workspace, subject: &Subject) -> Result<()> {
     let after = read_complete(workspace, subject)?;
     for currency in after.free.keys() {
         let left = cover(&after, subject, currency);
+        // A deficit that this correction does not deepen is no reason to refuse it.
         if left >= 0 || left >= cover(&read_complete(&workspace.without_plan(), subject)?, subject, currency) {
             continue;
         }
+        // Name the record to take back first: the last refund or move, or else the last invoice with a set-off.
         let spent = after
             .lines
             .iter()
@@ -258,6 +262,7 @@ fn require_covered(workspace: &Workspace, subject: &Subject) -> Result<()> {
     Ok(())
 }
 
+/// Says what is open of an invoice after the correction, or what an order or account holds where that has changed.
 fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
     let read = |workspace: &Workspace| MoneyHolder::read(&workspace.pending(), subject);
     let after = read(workspace)?;

@@ -1,5 +1,6 @@
 //! Deducts a supplier's credits from the invoices that a payment pays. That is a reallocation of its own, so it stays
-//! when the payment is corrected.
+//! when the payment is corrected. A *credit* is a credit note or an overpaid invoice. With a credit of 20, a transfer
+//! of 80 pays an invoice of 100.
 
 use super::proposal::{exact_match, mentions};
 use super::types::{CashReceiptDraft, CashReceiptInput, SupplierCredit};
@@ -18,6 +19,7 @@ pub(super) fn choose(
 ) -> Result<Vec<SupplierCredit>> {
     let mut entered = input.credits.iter().flatten();
     if let Some(gone) = entered.find(|id| credits.iter().all(|credit| credit.subject != **id)) {
+        // The last line of an item's id is its number.
         let number = gone.lines().next_back().unwrap_or_default();
         return Err(ErrorCode::AccountItem.at("credits").with("value", number));
     }

@@ -34,6 +34,7 @@ impl FirmTotals {
         self.amounts(CustomerBalance::net)
     }
 
+    /// All ageing buckets but the first, which holds what is not yet due.
     pub fn overdue(&self) -> Vec<Money> {
         self.amounts(|balance| balance.ageing[1..].iter().sum())
     }

@@ -1,5 +1,6 @@
 //! The records of a receipt. Each part is an ordinary payment, deposit or entry on account that names the receipt, so
-//! balances and earlier programs need not know of receipts. A payment that names none is a receipt by itself.
+//! balances and earlier programs need not know of receipts. A payment that names none is a receipt by itself. A line's
+//! *gross* amount includes the bank's charges. Money *on account* lies with the firm and pays no document.
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -75,6 +76,7 @@ impl Part {
             _ => None,
         };
         let balance = holder.invoices.first().and_then(|sheet| sheet.balance.as_ref());
+        // A confirmation that only closes the invoice has no payment line, and is read as a payment of zero.
         let without_money = confirmation.zip(balance).map(|(confirmation, balance)| {
             let transfer = BankTransfer {
                 day: days::day_of_event(&confirmation.at).to_string(),
@@ -117,7 +119,8 @@ impl Part {
         }
     }
 
-    /// Keeps at most `most`, and returns the rest as money on account.
+    /// Keeps at most `most`, and returns the rest as money on account; `None` if all fits. The kept part bears the
+    /// charges first. The exchange difference and the foreign amount are divided pro rata.
     pub(super) fn split_off(&mut self, most: i64) -> Option<Self> {
         let gross = self.line.gross();
         let most = most.max(0);
@@ -147,11 +150,13 @@ impl Part {
         Some(rest)
     }
 
+    /// The amount and charges in the currency in which they passed the bank.
     pub(super) fn arrived(&self) -> ForeignAmount {
         self.line.arrived(&self.currency)
     }
 
-    /// The cash discount on what is `open`, for a payment that a correction enters after the credit notes that followed it.
+    /// The cash discount on what is `open`, for a payment that a correction enters after the credit notes that followed
+    /// it. The discount shrinks with the invoice: 98 paid of 100, of which 50 is then credited, keeps a discount of 1.
     fn kept_discount(&self, invoices: &[InvoiceSheet], open: i64) -> i64 {
         let notes = invoices
             .iter()
@@ -169,6 +174,8 @@ impl Part {
     /// account.
     pub(super) fn into_changes(mut self, pending: &PendingView<'_>) -> Result<Vec<Change>> {
         let subject = parse_subject(&self.subject)?;
+        // Only money that pays an invoice is a confirmation. Deposits, money on account and withdrawals are
+        // annotations.
         if !subject.is_a(SubjectType::Invoice) || self.line.gross() < 0 {
             let annotation = details::annotation(pending.workspace, &subject, true)?;
             let change = self.with_fields(Payload::MarketplaceAnnotated(annotation));
@@ -177,8 +184,10 @@ impl Part {
         let MoneyHolder { item, invoices, .. } = MoneyHolder::read(pending, &subject)?;
         let (open, reports) = item.map(|item| (item.open, item.reports)).unwrap_or_default();
         let rest = self.split_off(open - self.kept_discount(&invoices, open));
+        // The part settles the invoice if it may waive all that it leaves unpaid.
         let whole = open - self.line.gross() <= self.waives;
         let mut changes = Vec::new();
+        // A pure waiver is no share of the bank transfer.
         if self.line.gross() == 0 {
             self.line.transfer.receipt = None;
         }

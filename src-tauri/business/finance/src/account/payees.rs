@@ -38,7 +38,8 @@ pub(super) fn narrow(
     Ok(())
 }
 
-/// Names the pledged invoices that a draft pays, and refuses it if any of its money is with another payee.
+/// Names the pledged invoices that a draft pays, and refuses it if any of its money is with another payee. A rest on
+/// account and moved money are both with the supplier, not with the lender.
 pub(super) fn check(pending: &PendingView<'_>, draft: &mut CashReceiptDraft) -> Result<()> {
     let mut payees = BTreeSet::new();
     let mut numbers = Vec::new();

@@ -1,4 +1,5 @@
 //! Proposes what a receipt pays, and recognises one that was entered before.
+//! An *item* is an invoice or order that can be paid. `aliases` are the subjects under which one firm is known.
 
 use super::supplier;
 use super::types::CashReceiptDraft;
@@ -68,6 +69,7 @@ pub(super) fn complete(
             chosen.push(item.clone());
         }
     }
+    // Nothing more is proposed once the money is used up, or if another currency makes the rest unknown.
     let mut left = money - chosen.iter().map(|item| item.most).sum::<i64>();
     if left <= 0 || chosen.iter().any(|item| item.currency != currency) {
         return;
@@ -109,7 +111,8 @@ fn received_around(workspace: &Workspace, aliases: &[Subject], day: NaiveDate) -
     Ok(lines)
 }
 
-/// The day of another payment on this account that the draft may repeat.
+/// The day of another payment on this account that the draft may repeat: its day or reference is alike, and its parts
+/// add up to the same amount. The receipt that a correction has `replaced` does not count.
 pub(super) fn repeated(
     workspace: &Workspace,
     aliases: &[Subject],

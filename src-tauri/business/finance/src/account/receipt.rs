@@ -6,6 +6,9 @@
 //! - Money that no item takes stays on the firm's account.
 //! - A transfer that the bank has returned pays nothing: it is entered on account and reversed.
 //! - A correction is drafted as if the replaced receipt did not exist, and inherits the inputs that are left empty.
+//!
+//! An *item* is an invoice or an order (for its deposit). It expects `open` and takes up to `most`; only an invoice has
+//! a due date. A *part* is the share of a receipt on one item or on account. *Gross* amounts include bank charges.
 
 use super::parts::{Part, receipt_of};
 use super::types::{Allocation, AllocationInput, CashReceiptDraft, CashReceiptInput};
@@ -36,6 +39,7 @@ use workspace::signing::types::{Correcting, Review};
 const MAX_ALLOCATIONS: usize = 400;
 /// Further open items in a draft; the others are found by their number.
 const MAX_LISTED: usize = 50;
+/// Invoices in the customer's favour that the form names, for each of the customer's subjects.
 const MAX_CREDITS: usize = 5;
 const MAX_REFERENCE_LENGTH: usize = 140;
 /// Hardly anybody pays, or enters a payment, more than this many days before it is due.
@@ -89,6 +93,7 @@ fn replaced_parts(workspace: &Workspace, side: AccountSide, corrects: Option<&Co
         .map_err(|_| ErrorCode::UnknownRecord.at("record").with("value", record))?;
     let step = Step::read(workspace, &id)?;
     if voided::void_of(workspace, &step.record)?.is_some() {
+        // A receipt that is already void cannot be corrected again.
         return Err(ErrorCode::SharedVoidAgain.into());
     }
     receipt_of(workspace, &step)
@@ -96,6 +101,7 @@ fn replaced_parts(workspace: &Workspace, side: AccountSide, corrects: Option<&Co
 
 /// Fills in what a correction leaves as it was.
 fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
+    // A negative part takes moved money from its source, so it shows that this was a move and from where.
     let (paid, withdrawn): (Vec<&Part>, Vec<&Part>) = replaced.iter().partition(|part| part.line.gross() >= 0);
     let first = paid.first().ok_or(ErrorCode::AccountNoReceipt)?;
     let customer = names::subject_of(&first.customer).to_string();
@@ -103,6 +109,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
         .first()
         .map_or_else(|| customer.clone(), |part| part.subject.clone());
     input.moves = Some(!withdrawn.is_empty());
+    // The old division holds only while the money is unchanged. Otherwise the same items get new amounts.
     let keeps_money = input.amount.is_none()
         && input.charges.is_none()
         && input.currency.is_none()
@@ -110,6 +117,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
         && input.exchange_difference.is_none();
     let returned = first.line.transfer.returned.as_ref();
     input.returned = input.returned.take().or_else(|| returned.cloned());
+    // The old items are kept unless the transfer was returned, or the user has chosen other items or another firm.
     if returned.is_none()
         && input.allocations.is_none()
         && input.customer.as_ref().is_none_or(|chosen| *chosen == customer)
@@ -169,6 +177,7 @@ impl Basis<'_> {
         self.input.moves == Some(true)
     }
 
+    /// Whether an invoice, order or account belongs to the firm of this receipt.
     fn is_customers(&self, holder: &MoneyHolder) -> bool {
         self.aliases.contains(&names::subject_of(&holder.customer))
     }
@@ -379,6 +388,7 @@ impl Basis<'_> {
     /// Fills in the amount, the supplier's credits that are deducted, and the allocations.
     fn add_money(&self, draft: &mut CashReceiptDraft, items: &[PayableItem]) -> Result<()> {
         let is_sent = self.side == AccountSide::Supplier;
+        // `charges` are kept out of a customer's money; a `fee` is what our bank adds to a real transfer to a supplier.
         if is_sent && draft.charges > 0 {
             return Err(ErrorCode::AccountCharges.at("charges"));
         }
@@ -391,6 +401,7 @@ impl Basis<'_> {
         let invoices = self.purchase_invoices(&draft.currency)?;
         let awaited = self.about.awaited + invoices.iter().map(|invoice| invoice.open).sum::<i64>();
         let mut offered = Vec::new();
+        // Only a new transfer deducts credits: those of a corrected one are moves of their own, which stay.
         if is_sent && !self.moves() && self.replaced.is_empty() {
             offered = payables::credits(self.pending.workspace, &self.aliases[0])?;
         }
@@ -405,6 +416,8 @@ impl Basis<'_> {
             payees::narrow(&self.pending, about, draft)?;
         }
         let deducted = draft.deduct_credits();
+        // The default amount: none without an exchange rate, else what the opened document awaits, else what the chosen
+        // items want.
         let expected = if draft.allocated_currency() != draft.currency {
             0
         } else if input.allocations.is_none() && self.about.item.is_some() {
@@ -455,6 +468,8 @@ impl Basis<'_> {
         Ok(())
     }
 
+    /// Builds the draft: the transfer's particulars, then its allocations, and last the warnings that depend on them.
+    /// Most mistakes go into `problems` instead of failing, so that the form can still show the draft.
     fn draft(&self) -> Result<CashReceiptDraft> {
         let workspace = self.pending.workspace;
         let input = &self.input;
@@ -470,6 +485,7 @@ impl Basis<'_> {
             .iter()
             .flat_map(PayableItem::reported_transfers)
             .map(|report| &report.transfer.reference);
+        // Without an entered reference, that of the buyer's payment report is proposed.
         let reference = input.reference.iter().chain(reported).next();
         let currency = self.currency(&items)?;
         let mut draft = CashReceiptDraft {
@@ -558,6 +574,7 @@ pub(super) fn draft(
         inherit(&mut input, &replaced)?;
     }
     input.returned = input.returned.take().filter(|day| !day.trim().is_empty());
+    // A returned transfer pays nothing and deducts nothing.
     if input.returned.is_some() {
         input.allocations = Some(Vec::new());
         input.credits = None;
@@ -593,6 +610,7 @@ fn is_day_doubtful(workspace: &Workspace, draft: &CashReceiptDraft) -> Result<bo
 /// Adds the receipt's warnings and amounts to the review.
 fn explain(correction: &mut Plan, draft: &CashReceiptDraft) -> Result<()> {
     let side = draft.side.unwrap_or_default();
+    // Less money than the items is our loss when we receive it, and our gain when we pay.
     let (transferred, loss) = match side {
         AccountSide::Customer => ("consequence.receipt-arrived", draft.difference),
         AccountSide::Supplier => ("consequence.supplier-paid", -draft.difference),
@@ -643,6 +661,7 @@ fn explain(correction: &mut Plan, draft: &CashReceiptDraft) -> Result<()> {
 
 /// Reviews the records of a receipt. Its first problem is the error.
 pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: Option<&Correcting>) -> Result<Review> {
+    // The user has stated that the money is for no pledged invoice, so the review does not warn of them.
     let is_confirmed = input.not_pledged == Some(true);
     let mut draft = draft(workspace, input, corrects)?;
     if is_confirmed {

@@ -51,7 +51,8 @@ fn label_key(side: AccountSide, code: &str) -> String {
     }
 }
 
-/// The number of an entry's own document, and what it refers to.
+/// The number of an entry's own document, and what it refers to. A supplier's credit note is entered on its invoice and
+/// has its own number in `reference`, so the two change places.
 fn numbers_of(entry: &StatementEntry) -> (&str, &str) {
     if entry.kind == EntryKind::CreditNote.name() && !entry.reference.is_empty() {
         (&entry.reference, &entry.document.number)
@@ -147,6 +148,7 @@ impl Tables<'_> {
         ]];
         for entry in &self.account.entries {
             balance += entry.amount;
+            // An invoice debits a customer's account, but credits a supplier's.
             let debit = match self.side {
                 AccountSide::Customer => entry.amount,
                 AccountSide::Supplier => -entry.amount,

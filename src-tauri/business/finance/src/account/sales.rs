@@ -74,6 +74,7 @@ pub(super) fn report(
             .as_ref()
             .map(|subject| names::row(workspace, subject))
             .transpose()?;
+        // A member firm has only its key, and a generated number means nothing to the reader.
         let numbered = row
             .as_ref()
             .filter(|row| !row.is_a(SubjectType::Party) && row.generated_number.is_none());
@@ -94,6 +95,7 @@ pub(super) fn report(
         currency,
         rows,
         row_count: page.row_count,
+        // An invoice or a web shop's parcel that cannot be read here is missing from the sums.
         is_incomplete: model.related(UNREAD_INVOICE.name, "", 0, 0)?.total > 0
             || model.related(PARCEL_STAGE.name, UNREADABLE, 0, 0)?.total > 0,
     })

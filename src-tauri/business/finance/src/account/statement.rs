@@ -1,4 +1,5 @@
-//! Calculates a statement of account from the entries of one side.
+//! Calculates the statement of account of one customer or supplier: for each currency the opening balance, the entries
+//! of a period, and the items open at its end. `aliases` are the subjects under which the firm is known.
 
 use super::supplier::paid_since;
 use base::error::{ErrorCode, Result, UserError};
@@ -218,6 +219,7 @@ fn supplier_entries(workspace: &Workspace, supplier: &Subject, from: NaiveDate) 
             .filter(|sent| sent.currency != entry.currency || sent.amount != -entry.amount)
             .cloned();
         let due = entry.due.map(|due| days::parse_day(&due, "due")).transpose()?;
+        // Money on account has no number, and a deposit on a purchase has no due date.
         let document = if entry.number.is_empty() {
             Document::ACCOUNT
         } else {
@@ -276,6 +278,7 @@ pub fn read(
         by_currency.entry(entry.currency.clone()).or_default().push(entry);
     }
     let accounts = by_currency.into_iter().map(|(currency, mut entries)| {
+        // Within a day, invoices come before the entries that pay them.
         entries.order_by_key(|entry| (entry.day, entry.kind != EntryKind::Invoice.name()));
         CurrencyAccount::build(currency, entries, (from, to))
     });

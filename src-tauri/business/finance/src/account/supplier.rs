@@ -20,6 +20,7 @@ use workspace::open_ledger::Workspace;
 /// Lines read per query.
 const PAGE_SIZE: u32 = 500;
 
+/// The parts of a recorded payment. One that names no document is money on account.
 pub(super) fn parts_of(workspace: &Workspace, payment: &str) -> Result<Vec<Part>> {
     let mut parts = Vec::new();
     for placed in supplier_payment::parts(workspace, payment)? {
@@ -54,6 +55,7 @@ pub(super) fn paid_since(
     loop {
         let (page, total) = payables::lines(workspace, Some(supplier), offset, PAGE_SIZE)?;
         for line in page.iter().map(|placed| &placed.line) {
+            // The lines come newest first, so all further ones are too old.
             if line.transfer.day < first {
                 return Ok(paid);
             }

@@ -1,5 +1,7 @@
 //! The available actions, awaited answers and Home notes of inquiries, guarantees and invoice financing. Each action
-//! comes with the code of the rule that refuses it at present, if any.
+//! comes with the code of the rule that refuses it at present, if any. In invoice financing a seller asks lenders for
+//! offers (`Asked`) and accepts one (`Pledged`). The lender reports paying the advance (`Sent`) and the seller confirms
+//! it (`Drawn`). In a view, `over` means that its deadline has passed.
 
 use super::lending::has_reported_payment;
 use base::convert::parse_party;
@@ -69,6 +71,7 @@ pub(crate) fn inquiry_actions(view: &InquiryView, us: &Party) -> Vec<AvailableAc
 pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<AvailableAction> {
     let us = us.to_string();
     let over = view.over.then_some("credit.over");
+    // Either side can end an offer. Once it is accepted, only the creditor, whom it protects, can give it up.
     let ended = (KindId::GuaranteeReleased, None);
     let is_creditor = view.creditor == us;
     let is_guarantor = view.guarantor == us;
@@ -90,6 +93,7 @@ pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<Av
     let drawn = KindId::FinanceDrawn;
     let repaid = KindId::FinanceRepaid;
     let ended = KindId::FinanceEnded;
+    // The request has lapsed if its invoice is pledged under another request or can be financed no more.
     let lapsed = ["credit.invoice-pledged", "credit.invoice-over"]
         .into_iter()
         .find(|rule| view.obstacle.as_deref() == Some(*rule));
@@ -106,11 +110,13 @@ pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<Av
         }
         Pledged if is_seller || is_lender => vec![drawn, ended],
         Sent if is_seller => vec![drawn],
+        // Only the lender can say that it was repaid; the seller sees the action with that reason.
         Drawn if is_seller => return vec![(repaid, Some("credit.loan-sides"))],
         Sent if is_lender => vec![repaid, ended],
         Drawn if is_lender => vec![repaid],
         _ => Vec::new(),
     };
+    // Closing before the buyer's reported payment is confirmed would leave that money out of the balance.
     let is_early = || {
         viewer
             .lookups
@@ -121,7 +127,7 @@ pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<Av
     kinds.into_iter().map(|kind| (kind, refusal(kind))).collect()
 }
 
-/// The lender whose offer was accepted.
+/// The lender whose offer was accepted. After `Asked`, the view's first offer is the accepted one.
 fn accepted_lender(view: &FinanceView) -> Option<&String> {
     let accepted = view.offers.first().filter(|_| view.stage != FinanceStage::Asked);
     accepted.map(|offer| &offer.lender)
@@ -141,6 +147,7 @@ pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingActi
     answer.into_iter().filter(|_| open).collect()
 }
 
+/// Who waits for whom: the seller for offers and then the advance, a lender for acceptance and then confirmation.
 pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> {
     let seller = &view.seller;
     let due = view.due.as_ref();

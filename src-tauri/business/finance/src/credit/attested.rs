@@ -1,4 +1,5 @@
 //! Gets a light desktop's credit reports from the validators, and keeps the last of each for use offline.
+//! A light desktop may not read the credit files behind a score, so validators calculate and sign (*attest*) it.
 
 use super::types::{CreditPage, CreditReport, ReportAttestation};
 use base::convert::saturating_u32;
@@ -70,6 +71,8 @@ pub(super) fn attested_page(workspace: &Workspace, question: &CreditQuestion) ->
             }
             return Ok(fresh.into_page(true));
         }
+        // A refusal means that the firm does not consent. Our own report needs no consent, and after any other failure
+        // our last knowledge of the consent counts.
         Err(NodeError::AttestationRefused) if *question != CreditQuestion::Firm(us) => false,
         Err(_) => is_known_consent,
     };

@@ -1,4 +1,5 @@
-//! Relates inquiries and requests for finance, and declares when the time changes their views and those of guarantees.
+//! Lists open and answered credit inquiries by firm, and open requests for finance by invoice. It also declares the
+//! deadlines after which they and guarantees must be derived again, since time alone changes their views.
 
 use crate::lending::roles::ANSWERED_INQUIRY;
 use base::error::Result;
@@ -40,6 +41,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
             if view.stage == FinanceStage::Asked {
                 derivation.expire_after_each(view.offers.iter().map(|offer| &offer.until));
             }
+            // Only a request whose invoice can still be financed is open; reviews warn of such requests.
             if derivation.row.has_status(FinanceStage::Asked) && view.obstacle.is_none() {
                 derivation.relate(FINANCING_ASKED, view.invoice.as_str());
             }

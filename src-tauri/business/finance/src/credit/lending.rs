@@ -1,5 +1,6 @@
 //! Previews what the steps of a loan bind to and how a financing closes, and warns a lender who is about to exceed its
-//! own limit.
+//! own limit. *Exposure* is what we have at risk with a firm. A *one-sided* loan is with a partner that has no key and
+//! signs nothing.
 
 use crate::lending::query::exposure::Exposures;
 use crate::lending::query::{balance, book, confirmations, figures, loan, schedule, under_correction};
@@ -45,6 +46,7 @@ pub(super) fn has_reported_payment(workspace: &Workspace, finance: &FinanceView)
     Ok(matches!(invoice, Some(View::Invoice(invoice)) if invoice.standing == InvoiceStatus::Reported))
 }
 
+/// Refuses to record a repayment while [`has_reported_payment`] holds.
 pub(super) fn early_repayment_error(workspace: &Workspace, finance: &Subject) -> Result<Option<UserError>> {
     let Some(View::Finance(view)) = workspace.pending().view(finance)? else {
         return Ok(None);
@@ -116,11 +118,13 @@ fn agreement_effects(
             Bps::WHOLE,
         )?);
     } else if matches!(lender, PartyRef::Party(_)) {
+        // Only a lender on the ledger can declare a default that reaches our score.
         effects.push(effect_message("consequence.loan-default-risk", []));
     }
     Ok(effects)
 }
 
+/// What a step of a loan means in money. Nothing is said while its terms cannot be read here.
 fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Vec<SigningEffect>> {
     // The loan may be signed together with this step.
     let Some(loan) = if_on_this_device(loan::read(&signing.workspace.pending(), &record.loan))? else {
@@ -166,6 +170,7 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
 
 /// The effects of a lender's confirmation. One that settles the invoice closes its financing, however little it is.
 fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> Result<Vec<SigningEffect>> {
+    // The seller owns the invoice; its own confirmations are explained by the receipt's review.
     if record.invoice.owner() == Some(*signing.us) {
         return Ok(Vec::new());
     }
@@ -227,6 +232,7 @@ fn closing_effects(
     Ok(vec![effect_message(code, values)])
 }
 
+/// Checks an offered advance against our limits for both seller and buyer, since either may have to repay it.
 fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Result<Vec<SigningEffect>> {
     let Some(found) = figures::read(&workspace.pending(), &offer.finance)? else {
         return Ok(Vec::new());

@@ -27,6 +27,7 @@ pub fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Result<PdfDa
     let page = inquiry_page(workspace, view)?;
     let report = match page.answer.ok_or(ErrorCode::PaperTooEarly)? {
         ReportCheck::Same => page.report,
+        // The reports differ while records are missing here, so the user is asked to try again.
         ReportCheck::Unsure => require_complete(page.report, page.missing)?,
         ReportCheck::Differs | ReportCheck::OtherBlock => return Err(ErrorCode::ReportDiffers.into()),
     };

@@ -123,6 +123,7 @@ impl Score {
         }
         sheet.add_facts(self.fact_cells(f, &self.facts));
         if self.role == ScoredRole::Merchant && self.facts.in_time.is_some() {
+            // Only scoring models that judge the delivered quantity report overdue orders.
             let counts_quantities = self.summary.overdue_orders.is_some();
             sheet.add_text(f.message(if counts_quantities {
                 "score-in-full"

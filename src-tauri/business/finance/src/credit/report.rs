@@ -1,4 +1,5 @@
 //! Provides credit reports: calculated from the records held here, or by the validators if we may not read them.
+//! An *inquiry* is one firm's request for another's report. We recalculate the answer instead of trusting it.
 
 use super::attested;
 use super::types::{CreditPage, CreditReport, DepositModelPage, ReportCheck};
@@ -112,6 +113,7 @@ pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Res
     require_complete(report, u32::try_from(missing.len()).unwrap_or(u32::MAX))
 }
 
+/// Fails, as an error worth retrying, while any of the report's dependencies is `missing`.
 pub(super) fn require_complete<T>(report: T, missing: u32) -> Result<T> {
     match missing {
         0 => Ok(report),

@@ -1,4 +1,5 @@
 //! Previews the financial effects of signing guarantee and invoice financing records.
+//! Amounts are private, so records state shares: a guarantee's `cap` of the contract, an `advance` of the invoice.
 
 use super::proof_field;
 use base::convert::parse_party;
@@ -69,6 +70,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::Credited(record) => open_requests(workspace, &record.invoice, "consequence.finance-lapses"),
         Payload::FinanceOffered(record) => offer_effects(workspace, record),
         Payload::FinanceAccepted(record) => acceptance_effects(workspace, record),
+        // Both sides sign this kind: the seller, who owns the request, for receiving, and the lender for sending.
         Payload::FinanceDrawn(record) if record.finance.owner() == Some(*us) => {
             transfer_effects(workspace, us, &record.finance, "consequence.loan-drawn")
         }
@@ -147,6 +149,7 @@ fn transfer_effects(workspace: &Workspace, us: &Party, subject: &Subject, code: 
     let Some(View::Finance(finance)) = workspace.pending().view(subject)? else {
         return Ok(Vec::new());
     };
+    // Once an offer is accepted, it is the view's first.
     let Some(offer) = finance.offers.first() else {
         return Ok(Vec::new());
     };

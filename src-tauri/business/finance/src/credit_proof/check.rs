@@ -1,4 +1,6 @@
 //! Checks a credit proof against an anchor, or against the networks that are trusted here.
+//! A proof shows that a score reaches a threshold without revealing it. An *anchor* identifies a network and its
+//! validators.
 
 use super::types::{CreditProofCheck, CreditProofClaim, CreditProofTerms};
 use super::{parse_threshold, purpose_name};
@@ -52,6 +54,7 @@ pub fn check(
         return Ok(refused(Refusal::Form));
     };
     Ok(match proof.check(&expected) {
+        // What a forged proof claims is not shown. A genuine one shows its claim even if it misses our terms.
         Err(refusal) if refusal.is_inauthentic() => refused(refusal),
         outcome => CreditProofCheck {
             holds: outcome.is_ok(),

@@ -51,6 +51,7 @@ pub(crate) fn review_answer(
     if let Some(refusal) = checked.refusal {
         return Err(UserError::relayed(&format!("proof.refusal.{refusal}")));
     }
+    // Consent would disclose the whole report, which the proof replaces.
     let answer = CreditAnswered {
         inquiry,
         consent: false,

@@ -1,5 +1,6 @@
 //! Proves that our credit score is at least a threshold, in a file or as the answer to an inquiry, and checks such
-//! proofs.
+//! proofs. A proof hides the score itself. Its *binding* names the verifier, purpose and challenge, so it cannot be
+//! used elsewhere.
 
 pub mod calls;
 mod check;
@@ -58,6 +59,7 @@ fn prove(workspace: &Workspace, terms: &CreditProofTerms) -> Result<(Vec<u8>, Cr
     if binding.verifier.is_empty() {
         return Err(ErrorCode::ProofNoVerifier.at("verifier"));
     }
+    // A firm that is not yet on the ledger has no score for validators to sign.
     if workspace
         .confirmed_state(&Subject::party(&workspace.party()))?
         .is_none()
@@ -73,6 +75,7 @@ fn prove(workspace: &Workspace, terms: &CreditProofTerms) -> Result<(Vec<u8>, Cr
     let score = (workspace.party(), terms.role.unwrap_or(ScoreRole::Overall));
     let proof = match workspace.node.prove_credit(score, at_least, &binding) {
         Ok(Ok(proof)) => proof,
+        // The validators have answered, but our score of `points` is below the threshold.
         Ok(Err(points)) => {
             let error = ErrorCode::ProofBelow.at("at_least");
             return Err(error.with("value", at_least).with("score", points));

@@ -1,6 +1,7 @@
 //! Corrects the payouts and repayments of loans and financings.
 //!
-//! A repayment states the share paid in all, so the later ones are taken back with it and entered again.
+//! A repayment states the share paid in all, so the later ones are taken back with it and entered again. A *one-sided*
+//! loan is with a partner without a key, so all of its steps are ours.
 
 use super::query::loan;
 use super::types::LoanStepInput;
@@ -41,6 +42,8 @@ impl CorrectionHooks for LendingCorrections {
         Ok(())
     }
 
+    /// A proposal, an acceptance and a default are undone by a step of their own, and other steps by a void. Returns
+    /// whether the record was one of lending.
     fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         let step = match &original.payload {
             Payload::LoanProposed(_) => LoanStep::Cancelled,
@@ -56,6 +59,7 @@ impl CorrectionHooks for LendingCorrections {
         correction.add(vec![(payload, fields)]).map(|_| true)
     }
 
+    /// Enters the later steps again, the oldest first. One that does not fit the corrected loan is named in the error.
     fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         if corrected_loan(correction).is_none() {
             return Ok(());
@@ -116,6 +120,7 @@ fn later_records(workspace: &Workspace, original: &Step) -> Result<Vec<DecodedRe
 /// Voids a step. If a later record prevents that, the error names the newest one.
 fn add_void(correction: &mut Plan, original: &Step) -> Result<()> {
     let mut void = void_with_figures(correction.after(), &original.record)?;
+    // The repayment released the invoice, so its void must name the invoice to pledge it again.
     if let Payload::FinanceRepaid(repaid) = &original.payload
         && let Some(State::Finance(finance)) = correction.after().pending().state(&repaid.finance)?.as_deref()
     {

@@ -1,4 +1,7 @@
 //! Derives the list facts and tasks of financings, loans and guarantees, and our exposure and payment records from them.
+//! A *position* is one of these with us as lender or guarantor, and the *book* lists the open ones. Its *obligors* are
+//! the borrower (account `LENT`) and, of a financed invoice, the buyer (`FINANCED`). *Exposure* is what they may cost
+//! us.
 
 use super::query::figures::{self, Figures};
 use super::query::{alerts, book, firm};
@@ -48,6 +51,7 @@ impl DerivationHooks for Lending {
             obligors.extend(debtor.map(|debtor| (FINANCED, debtor)));
         }
         let figures = figures::build(derivation.pending, derivation.subject, found, view);
+        // An exposure of unknown amount keeps the limits of these firms from looking checked.
         if figures.is_err() && derivation.is_open() {
             add_exposure(derivation, &obligors, None);
         }
@@ -73,6 +77,7 @@ impl DerivationHooks for Lending {
                 finance_tasks::note_balance(derivation, finance, balance)?;
             }
         }
+        // The tasks above are for every side; the rest is only for the lender or guarantor.
         let Some((_, borrower)) = obligors.first() else {
             return Ok(());
         };
@@ -153,6 +158,7 @@ fn instalments_begun(derivation: &Derivation<'_>, figures: &Figures) -> usize {
         .count()
 }
 
+/// Feeds a firm's payment record: paid instalments ranked by their days late, and overdue ones by their due day.
 fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, repaid: &[u32], overdue: &[NaiveDate]) {
     let obligor = names::subject_of(obligor);
     for (position, days_late) in repaid.iter().enumerate() {

@@ -1,4 +1,5 @@
 //! Writes the positions of the lender's book, or the schedule of a loan, as a workbook or CSV file.
+//! The *book* lists our open loans, financings and guarantees; each is a *position*.
 
 use super::query::{book_page, loan, under_correction};
 use super::types::{LendingFirm, LendingPosition, LoanLine};

@@ -17,6 +17,8 @@ use workspace::hooks::system::HomeColumn;
 use workspace::query::names;
 use workspace::read_model::Derivation;
 
+/// Adds the tasks of our side: as a lender, as the seller while lenders are involved, or as the seller of a lapsed
+/// request.
 pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()> {
     let workspace = derivation.workspace;
     let lenders = open_lenders(view);
@@ -32,6 +34,7 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
         let mut sharing = Sharing::read(derivation.pending, &view.invoice)?;
         for lender in lenders {
             let hidden = sharing.hidden_from(&lender, workspace.clock.now())?;
+            // A task is only of use if we can grant access ourselves.
             if hidden.iter().any(|(_, can_grant)| *can_grant) {
                 let name = names::display_name(workspace, &PartyRef::Party(lender))?;
                 derivation.add_task(
@@ -46,6 +49,7 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
     } else if derivation.is_ours() && view.obstacle.as_deref() == Some("credit.invoice-over") {
         let state = derivation.pending.state(&view.invoice)?;
         let invoice = state.as_deref().and_then(State::invoice);
+        // A request that ended because its invoice was settled or fell due needs no notice.
         if invoice.is_some_and(|invoice| !invoice.settled && !derivation.is_past(invoice.due)) {
             derivation.add_task(HomeColumn::Now, home_entry("finance-lapsed", None, None, &[]));
         }

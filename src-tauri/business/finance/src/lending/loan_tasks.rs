@@ -43,6 +43,7 @@ pub(super) fn add(derivation: &Derivation<'_>, loan: &Loan) -> Result<()> {
             derivation.add_task(column, task);
         }
     } else if loan.state.stage == LoanStage::Cancelled && loan.state.links.contains(&Subject::party(&us)) {
+        // A cancellation is news only if the other side signed it, and only for a few days.
         let last = derivation.found()?.and_then(|found| found.records.last());
         if last.is_some_and(|last| *last.stored.record.party() != us)
             && !derivation.is_day_past(days::day_of_text(&row.at) + TimeDelta::days(NOTICE_DAYS))
@@ -53,6 +54,8 @@ pub(super) fn add(derivation: &Derivation<'_>, loan: &Loan) -> Result<()> {
     Ok(())
 }
 
+/// What an open loan asks of us. `sheet.steps` are the steps that we may sign, and `sheet.reported` is what the
+/// borrower has reported as paid and the lender has not confirmed.
 fn loan_lines(derivation: &Derivation<'_>, loan: &Loan) -> Vec<Line> {
     let state = &loan.state;
     let sheet = &loan.sheet;

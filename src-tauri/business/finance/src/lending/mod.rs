@@ -1,4 +1,6 @@
 //! Makes loans and their steps, keeps the lender's limits, and exports its book (protocol section 39).
+//! A borrower reports a repayment and the lender confirms it. Amounts are private, so the ledger holds only the share
+//! repaid. A *one-sided* loan is with a partner without a key: nobody accepts it, and we record all of its steps.
 
 pub mod calls;
 pub mod corrections;
@@ -118,12 +120,14 @@ pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Rev
 fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Option<Money>> {
     let sheet = &loan.sheet;
     let schedule = sheet.schedule.as_ref().ok_or(ErrorCode::LendingTermsUnread)?;
+    // A report adds to earlier reports, while a confirmation adds only to what is confirmed.
     let (before, can_take_back) = match record.step {
         LoanStep::RepaymentReported => (sheet.paid + sheet.reported, sheet.reported),
         LoanStep::RepaymentConfirmed if loan.state.is_one_sided() => (sheet.paid, sheet.paid),
         _ => (sheet.paid, 0),
     };
     let is_settlement = record.step == LoanStep::Settled;
+    // A settlement waives the rest, so it alone needs no money.
     if (amount == 0 && !is_settlement) || (amount < 0 && can_take_back == 0) {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
@@ -143,6 +147,7 @@ fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Opt
     Ok((amount != 0).then_some(Money { amount, currency }))
 }
 
+/// The record of a step. Steps that move money get a day, and a default the share that is past its grace period.
 fn step_change(workspace: &Workspace, input: &LoanStepInput) -> Result<details::Change> {
     use LoanStep::{Defaulted, PaidOut, Received, RepaymentConfirmed, RepaymentReported, Settled};
     let mut record = plain_step(input.loan.clone(), input.step);

@@ -1,4 +1,5 @@
-//! The relations and accounts of lending in the read model.
+//! The relations and accounts of lending in the read model. A *position* is a financing, loan or guarantee that we
+//! give. A relation files a subject under a *target*, by which it is looked up; the empty target makes one list.
 
 use systems::SubjectType;
 use workspace::read_model::Role;

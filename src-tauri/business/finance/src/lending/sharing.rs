@@ -42,7 +42,8 @@ fn missing_grants(pending: &PendingView<'_>, invoice: &Subject, lenders: &[Party
     Ok(grants)
 }
 
-/// Reviews a request for finance together with its grants.
+/// Reviews a request for finance together with its grants (read permissions). With `score_until`, the lenders may also
+/// read our credit file until then.
 pub(super) fn review_request(
     workspace: &Workspace,
     request: &FinanceRequested,

@@ -455,6 +455,7 @@ pub struct GuaranteeDebt {
 }
 
 impl GuaranteeDebt {
+    /// The share decides only where the amount is not known here.
     pub(crate) fn is_open(&self) -> bool {
         self.open.as_ref().map_or(self.share > Bps(0), |open| open.amount > 0)
     }
@@ -466,6 +467,7 @@ impl GuaranteeDebt {
         Some(rest)
     }
 
+    /// Whether the payer has more to pay. Once it has reported everything, it is the payee's turn to confirm.
     pub(super) fn awaits_payer(&self) -> bool {
         self.is_open() && self.unreported().is_none_or(|rest| rest.amount > 0)
     }

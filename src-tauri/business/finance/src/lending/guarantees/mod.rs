@@ -1,4 +1,7 @@
 //! Records the payment of a called guarantee, and its repayment by the debtor.
+//! A creditor *calls* a guarantee for one clause of a contract. That gives two debts: the *claim*, which the guarantor
+//! owes the creditor, and the *recourse*, which the debtor then owes the guarantor. The payer reports, and the payee
+//! confirms.
 
 pub(super) mod sign_preview;
 pub(super) mod tasks;
@@ -62,6 +65,8 @@ pub(super) fn payment_change(workspace: &Workspace, input: &GuaranteePaymentInpu
     Ok((Payload::GuaranteePayment(payment), fields))
 }
 
+/// A payee can confirm all that is open, and a payer report what it has not yet reported. An unknown debt sets no
+/// limit.
 fn check_amount(debt: &GuaranteeDebt, input: &GuaranteePaymentInput) -> Result<()> {
     let paid = &input.amount;
     if !(1..=MAX_BILLED).contains(&paid.amount) {

@@ -1,4 +1,6 @@
 //! Says who pays whom under a guarantee, and warns a creditor that is about to credit the wrong payer.
+//! The guarantor pays the creditor (`Paid`, confirmed by `Received`), and the debtor repays the guarantor (`Repaid`,
+//! confirmed by `Recovered`). A *set-off* meets a contract's clause by deducting its amount from an invoice.
 
 use crate::lending::query::guarantee;
 use base::error::Result;
@@ -85,6 +87,7 @@ fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> R
     Ok(Vec::from_iter(covered.map(warning)))
 }
 
+/// Whether the call is owed no more, so that the record can only be about an earlier payment.
 fn is_closed(workspace: &Workspace, record: &GuaranteePayment) -> Result<bool> {
     let guarantee = if_on_this_device(guarantee::read(&workspace.pending(), &record.guarantee))?;
     let calls = guarantee.map(|guarantee| guarantee.sheet.calls).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! The tasks on Home of the three firms of a called guarantee.
+//! The tasks on Home of the three firms of a called guarantee. Each call has a *claim*, which the guarantor owes the
+//! creditor, and a *recourse*, which the debtor owes the guarantor for what that has paid.
 
 use crate::lending::query::guarantee::Guarantee;
 use crate::lending::types::GuaranteeDebt;
@@ -45,6 +46,7 @@ pub(crate) fn add(derivation: &Derivation<'_>, guarantee: &Guarantee) -> Result<
     Ok(())
 }
 
+/// Adds our tasks for one debt: its payment while it `is_owed`, and in any case the confirmation of a reported payment.
 fn add_debt(derivation: &Derivation<'_>, sides: &Sides, debt: &GuaranteeDebt, is_owed: bool) -> Result<()> {
     let us = derivation.workspace.party();
     let add = |column: HomeColumn, code: &str, amount: Option<Money>| -> Result<()> {

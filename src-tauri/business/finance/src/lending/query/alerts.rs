@@ -60,6 +60,7 @@ fn of_invoice(pending: &PendingView<'_>, invoice: &Subject, concerns: &Concerns)
     Ok(alerts)
 }
 
+/// Alerts for an open return, a disputed invoice or claim, and a recall of an ordered product or any of its lots.
 fn of_invoiced_order(pending: &PendingView<'_>, invoice: &Subject, subject: &Subject) -> Result<Vec<LendingAlert>> {
     let Some(found) = pending.find(subject)? else {
         return Ok(Vec::new());

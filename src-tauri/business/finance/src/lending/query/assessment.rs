@@ -1,4 +1,5 @@
 //! Collects what a lender knows from its own dealings about the borrower and the debtor of a request.
+//! The *debtor* is the buyer of a financed invoice. *Exposure* is what we have at risk with a firm in one currency.
 
 use super::exposure::{Exposures, no_exposure};
 use super::{alerts, book, figures, firm, under_correction};
@@ -37,6 +38,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &Subject) -> Result<Lending
     for (who, is_debtor) in std::iter::once((borrower, false)).chain(debtor.map(|debtor| (debtor, true))) {
         let firm = firm(workspace, &who)?;
         let mut exposures = all.select(|exposure| exposure.firm.id == firm.id)?;
+        // The requested currency always gets a row, even with nothing at risk in it yet.
         if let Some(asked) = &found.amount
             && exposures.iter().all(|exposure| exposure.currency != asked.currency)
         {

@@ -32,6 +32,7 @@ pub(super) fn build(
     invoiced: &Money,
 ) -> Result<Option<FinanceBalance>> {
     use FinanceStage::{Drawn, Repaid, Sent};
+    // At these stages the view's first offer is the accepted one.
     let (Sent | Drawn | Repaid, Some(offer)) = (view.stage, view.offers.first()) else {
         return Ok(None);
     };
@@ -71,6 +72,7 @@ fn received(workspace: &Workspace, records: &[DecodedRecord], invoiced: &Money) 
         };
         let record = &decoded.stored.record;
         let stated = amount_of(workspace, &record.id())?;
+        // The record has an amount, but this computer cannot read it.
         if stated.is_none() && record.commits().iter().any(|field| field.name == AMOUNT_FIELD) {
             return Ok(None);
         }

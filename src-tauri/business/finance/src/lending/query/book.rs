@@ -1,5 +1,6 @@
 //! The lender's book: open positions, the exposure to each firm against our limits, and ageing. Nothing is added across
-//! currencies.
+//! currencies. A *position* is a loan, financing or guarantee that we have granted, and *exposure* is what we have at
+//! risk in them.
 
 use super::exposure::Exposures;
 use super::{alerts, figures, firm, under_correction};
@@ -23,7 +24,8 @@ use workspace::query::{days, names};
 /// The upper bounds of the ageing buckets, in days late. A last bucket takes the rest.
 const BUCKET_DAYS: [u32; 4] = [0, 30, 60, 90];
 
-/// The borrower and the debtor of a financing, loan or guarantee, if we are its lender or guarantor.
+/// The borrower and the debtor of a financing, loan or guarantee, if we are its lender or guarantor. Only a financing
+/// has a debtor: the invoice's buyer. While it is a request, every asked lender that has not declined counts.
 pub(crate) fn obligors(view: &View, us: &Party) -> Option<(PartyRef, Option<PartyRef>)> {
     let key = us.to_string();
     match view {
@@ -125,6 +127,7 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
     Ok((found, offers))
 }
 
+/// Sums the positions by currency and days late. Money that is not yet paid out cannot be late, and is summed apart.
 fn ageing(positions: &[LendingPosition]) -> Vec<LendingAgeing> {
     let mut found: BTreeMap<&str, LendingAgeing> = BTreeMap::new();
     for position in positions {

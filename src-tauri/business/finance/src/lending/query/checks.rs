@@ -1,4 +1,6 @@
 //! Checks the invoice of a request for finance: who has signed what, and what this computer cannot know.
+//! A lender wants to know three things: has the buyer accepted the invoice, has it received the goods, and is the
+//! invoice free of other pledges?
 
 use super::{invoiced_orders, visibility};
 use crate::lending::types::{FinanceChecks, InvoiceCheck, InvoiceFinding};
@@ -68,6 +70,7 @@ fn is_by_seller(decoded: &DecodedRecord, invoice: &Subject) -> bool {
     invoice.owner() == Some(*decoded.stored.record.party())
 }
 
+/// Only the buyer's own answer counts, not one that the seller entered for it.
 fn check_acceptance(pending: &PendingView<'_>, invoice: &Subject) -> Result<InvoiceCheck> {
     let history = pending.history(invoice)?;
     let accepts = |decoded: &&DecodedRecord| {
@@ -90,6 +93,7 @@ fn check_receipt(pending: &PendingView<'_>, invoice: &Subject) -> Result<Invoice
         let Some(View::Order(order)) = views::build_view(pending, &subject, &found.entry, &found.records)? else {
             return Ok(unsigned(InvoiceFinding::ReceiptUnknown));
         };
+        // Rejected or returned goods make the receipt partial, since the buyer may not pay for them.
         is_whole &= order.complete
             && order
                 .lines

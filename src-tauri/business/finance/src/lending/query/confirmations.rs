@@ -29,6 +29,7 @@ pub(crate) fn warnings(
 ) -> Result<Vec<SigningEffect>> {
     let workspace = pending.workspace;
     let money = amount(workspace, new, stated)?;
+    // An unknown amount counts as money; only a stated zero merely closes the invoice.
     let brings_money = |money: Option<&Money>| money.is_none_or(|money| money.amount != 0);
     let day = day_of_event(&new.at);
     let mut paid_on = brings_money(money.as_ref()).then_some(day);

@@ -1,4 +1,6 @@
 //! Our limits, and the exposure to each firm, which the read model sums. Nothing is added across currencies.
+//! *Exposure* is what we have at risk with a firm in our *positions*: open loans, financings and guarantees. `LENT`
+//! sums it for the firm as borrower, and `FINANCED` as the buyer (debtor) of invoices that we have financed.
 
 use crate::lending::roles::{FINANCED, LENT, TYPES, UNREADABLE_POSITION};
 use crate::lending::types::{LendingExposure, LendingFirm};
@@ -35,6 +37,7 @@ pub(crate) struct Limit {
 impl Details for Limits {
     const NAME: &'static str = "lending_limits";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    /// Two computers' edits are joined row by row, and rows are matched by their firm.
     const MERGE: Merge = Merge::Fields(&Shape::Group(&[("limits", Shape::Rows(&Rows::by(&["firm"])))]));
 }
 

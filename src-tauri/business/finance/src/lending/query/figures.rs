@@ -117,13 +117,16 @@ impl Figures {
         if let Some(invoiced) = &self.amount {
             self.balance = balance::build(workspace, view, records, invoiced)?;
         }
+        // Once an offer is accepted, it is the view's first.
         let advance = view.offers.first().map_or(Bps(0), |offer| offer.advance);
+        // Without a balance nothing has been received; with one, `None` means that a payment is unreadable.
         let received = self.balance.as_ref().map_or(Some(0), |balance| balance.received);
         self.outstanding = received.and_then(|received| {
             with_amount(self.amount.as_ref(), |whole| {
                 advance.of(whole).saturating_sub(received).max(0)
             })
         });
+        // A financing ends with the seller's repayment, or with the buyer's last payment of the invoice.
         let repaid_on = records.iter().rev().find_map(|decoded| match &decoded.payload {
             Payload::FinanceRepaid(record) => Some(days::day_of_event(&record.at)),
             Payload::PaymentConfirmed(record) if record.whole => last_payment_day(records),
@@ -143,6 +146,7 @@ impl Figures {
     /// At risk is what can be called, what is called and unpaid, and what is paid and not recovered.
     fn add_guarantee(&mut self, view: &GuaranteeView, guarantee: Guarantee) {
         let calls = &guarantee.sheet.calls;
+        // The contract's value as of the calls comes before our own, so that all three firms count alike.
         let stated = calls.iter().rev().find_map(|call| call.value.as_ref());
         let value = stated.or(guarantee.sheet.own_value.as_ref());
         let claims = calls.iter().filter(|call| !call.is_closed).map(|call| &call.claim);

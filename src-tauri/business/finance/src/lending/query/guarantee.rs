@@ -1,4 +1,6 @@
 //! Reads a guarantee's calls in money: what the guarantor owes the beneficiary, and the debtor the guarantor.
+//! A *call* demands payment for one clause of the contract. The guarantor's debt is its *claim*, and the debtor's its
+//! *recourse*. The ledger holds both only as shares (`Bps`) of the contract's value, because amounts are private.
 
 use super::guarantee_payments::Payments;
 use super::{amount_of, money_field};
@@ -89,8 +91,10 @@ impl CallReader<'_> {
         let facts = self.contract.and_then(State::contract);
         let due = facts.and_then(|facts| facts.due(call.clause, self.workspace.clock.now()));
         let open = due.map_or(Bps(0), |due| call.open(due));
+        // The contract asks for nothing more, although the guarantor has not paid all that was called.
         let already_met = open == Bps(0) && call.unpaid() > Bps(0);
         let share = if already_met { self.met_otherwise(call) } else { open };
+        // The whole claim: the share found above, plus what the guarantor has paid.
         let total = value.clone().map(|value| Money {
             amount: Bps(share.0 + call.paid.unwrap_or_default().0).of(value.amount),
             ..value
@@ -98,6 +102,7 @@ impl CallReader<'_> {
         let mut claim = self.payments(call, false, value.as_ref())?.debt(total, share);
         claim.step = self.our_step(&claim, GuaranteeStep::Paid, GuaranteeStep::Received);
         let mut recourse = None;
+        // The recourse concerns only the debtor and the guarantor, so the beneficiary is not shown it.
         if self.is_author(GuaranteeStep::Repaid) || self.is_author(GuaranteeStep::Recovered) {
             let repayments = self.payments(call, true, value.as_ref())?;
             let mut debt = repayments.debt(claim.confirmed.clone(), call.recourse());
@@ -154,6 +159,7 @@ impl CallReader<'_> {
         Payments::read(self.workspace, &found, value)
     }
 
+    /// Whether we are the firm that signs this step.
     fn is_author(&self, step: GuaranteeStep) -> bool {
         self.state.author_of(self.subject, step) == Some(self.workspace.party())
     }

@@ -1,4 +1,5 @@
 //! Adds up the payments on one debt under a guarantee, and matches reports with confirmations.
+//! The payer *reports* a payment and the payee *confirms* it, in either order. Only a confirmation reduces the debt.
 
 use super::amount_of;
 use crate::lending::types::GuaranteeDebt;
@@ -51,6 +52,7 @@ impl Payments {
     /// Counts a payment once although both sides record it: a report that follows its confirmation is dropped.
     fn add(&mut self, record: &GuaranteePayment, amount: i64) {
         let day = days::day_of_event(&record.at);
+        // A report matches an earlier confirmation of the same amount, unless it was paid after that money had arrived.
         let is_same = |&(known, received): &(i64, NaiveDate)| known == amount && day <= received;
         if record.step.is_confirmation() {
             self.confirmed = self.confirmed.saturating_add(amount);
@@ -76,6 +78,7 @@ impl Payments {
             amount: total.amount.saturating_sub(self.confirmed).max(0),
             ..total
         });
+        // No more awaits confirmation than is open. Without amounts, the ledger's share says whether anything is.
         let reported = match &open {
             Some(open) => self.reported.min(open.amount),
             None if share > Bps(0) => self.reported,

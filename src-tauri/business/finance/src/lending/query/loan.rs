@@ -1,4 +1,6 @@
-//! Folds the records of one loan into its sheet.
+//! Folds the records of one loan into its sheet: what is paid, open and late, in money. The ledger states instalments
+//! and repayments only as *shares* of the total. The amounts are private fields, which may not have reached this
+//! device.
 
 use super::{amount_of, days_after, schedule};
 use crate::lending::types::{BlockedLoanStep, LoanSchedule, LoanSheet, LoanTerms};
@@ -41,6 +43,7 @@ pub(super) fn build(workspace: &Workspace, subject: &Subject, found: &PendingSub
     add_steps(workspace, &mut sheet, subject, state);
     if let Some(mut schedule) = agreed_schedule(workspace, &first.stored.record.id(), state)? {
         add_repayments(workspace, &mut sheet, &mut schedule, &found.records)?;
+        // A closed loan owes nothing more. One that is not paid out yet shows its lines as open, but never as late.
         if state.is_outstanding() || matches!(state.stage, LoanStage::Proposed | LoanStage::Agreed) {
             add_open_lines(
                 &mut sheet,
@@ -88,6 +91,7 @@ fn add_steps(workspace: &Workspace, sheet: &mut LoanSheet, subject: &Subject, st
     {
         let refused = match step {
             LoanStep::Accepted if Some(now) > state.until => "credit.over",
+            // A default needs an unpaid instalment whose days of grace are over.
             LoanStep::Defaulted if state.share_past_grace(now) <= state.repaid => "credit.loan-not-overdue",
             _ => {
                 sheet.steps.push(step);
@@ -119,6 +123,8 @@ fn add_repayments(
             continue;
         }
         let stated = amount_of(workspace, &id)?.filter(|money| money.currency == schedule.amount.currency);
+        // A stated amount is one payment, and a share is the total so far. A report adds to earlier reports, while a
+        // confirmation adds only to what the lender has confirmed.
         let before = if record.step == RepaymentReported {
             sheet.paid.max(reported)
         } else {

@@ -1,4 +1,5 @@
-//! Calculates a loan's instalments from its amount and terms, in integers, and their shares on the ledger.
+//! Calculates a loan's instalments from its amount and terms, in integers. The amounts are private, so the ledger holds
+//! each instalment only as a *share* of the total in basis points: four equal instalments are 2,500 each.
 
 use crate::lending::types::{LoanLine, LoanSchedule, LoanTerms, RepaymentMethod};
 use base::error::{ErrorCode, Result};
@@ -47,6 +48,7 @@ fn periods(terms: &LoanTerms) -> Result<Vec<(NaiveDate, i64)>> {
         return Err(ErrorCode::LendingMaturity.at("maturity").with("most", MAX_TERM_YEARS));
     }
     let interval = u32::from(terms.interval_months);
+    // An interval of 0 means a single payment at maturity.
     let between = (1..).map_while(|count| after(count * interval).filter(|day| interval > 0 && *day < maturity));
     let days: Vec<NaiveDate> = between.chain([maturity]).collect();
     if days.len() > MAX_LOAN_INSTALMENTS || terms.interval_months > MAX_INTERVAL_MONTHS {
@@ -87,6 +89,7 @@ fn annuity(amount: i64, rate: Bps, periods: &[(NaiveDate, i64)]) -> Vec<LoanLine
     let lines = |payment: i64| amortise(amount, rate, periods, |interest| payment - interest);
     let excess = |payment: i64| lines(payment).last().map_or(0, LoanLine::amount) - payment;
     let mut too_low = 0;
+    // An upper bound, since a period lasts at most a year and the rate is at most 100 %.
     let mut enough = 3 * amount;
     while enough - too_low > 1 {
         let middle = too_low + (enough - too_low) / 2;
@@ -142,6 +145,7 @@ fn shares(schedule: &LoanSchedule) -> Vec<i64> {
     for line in &schedule.lines {
         sum += line.amount();
         later -= 1;
+        // Rounds the running sum, and leaves at least one basis point for this line and for each later one.
         let reached = pro_rata(WHOLE, sum, schedule.total).max(before + 1).min(WHOLE - later);
         shares.push(reached - before);
         before = reached;

@@ -1,4 +1,5 @@
-//! Finds our positions whose figures are in doubt, because a correction has been asked for and is not made yet.
+//! Finds our positions (the financings, loans and guarantees that we give) whose figures are in doubt, because a
+//! correction has been asked for and is not made yet. The result is `None`, never an empty list, if there are none.
 
 use super::book::obligors;
 use crate::lending::roles::TYPES;
@@ -34,6 +35,7 @@ pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Res
             .view(position)?
             .and_then(|view| obligors(&view, &workspace.party()));
         let Some((borrower, debtor)) = sides else { continue };
+        // A financed invoice is owed by two firms: its seller as the borrower, and its buyer as the debtor.
         for obligor in std::iter::once(borrower).chain(debtor) {
             let obligor = resolve(workspace, &obligor)?;
             if firm.is_none_or(|firm| *firm == obligor) {

@@ -1,4 +1,5 @@
-//! Finds which of the shipments and filings behind an invoice its lenders cannot read.
+//! Finds which of the shipments and customs filings behind an invoice its lenders cannot read. A lender reads one if it
+//! is a party to it, or if one of the parties has given it a *grant*: a read permission that may expire.
 
 use super::{firm, invoiced_orders};
 use crate::lending::types::UnsharedSubject;
@@ -32,6 +33,7 @@ impl<'a> Sharing<'a> {
             subjects: BTreeMap::new(),
             expiries: Vec::new(),
         };
+        // Only in an alliance do lenders read the same ledger.
         let Some(seller) = invoice.owner().filter(|_| pending.workspace.is_alliance()) else {
             return Ok(sharing);
         };
@@ -48,6 +50,7 @@ impl<'a> Sharing<'a> {
     fn add_shipment(&mut self, subject: Subject, seller: Party) -> Result<()> {
         let pending = self.pending;
         let Some(state) = pending.state(&subject)? else {
+            // Of a shipment that is not held here, the only known party is its owner.
             let owner = BTreeSet::from_iter(subject.owner());
             self.subjects.insert(subject, owner);
             return Ok(());
@@ -91,6 +94,7 @@ impl<'a> Sharing<'a> {
 /// The lenders that still decide on a request or have lent on it.
 pub(crate) fn open_lenders(view: &FinanceView) -> Vec<Party> {
     let is_open = |lender: &&String| match view.stage {
+        // An obstacle is a rule that prevents financing the invoice, which leaves nothing to decide.
         FinanceStage::Asked => view.obstacle.is_none() && !view.declined.contains(lender),
         FinanceStage::Pledged | FinanceStage::Sent | FinanceStage::Drawn => {
             view.offers.iter().any(|offer| offer.lender == **lender)
