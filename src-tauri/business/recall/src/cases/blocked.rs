@@ -1,4 +1,6 @@
-//! Blocks the goods of suppliers' notices until someone here releases them.
+//! Blocks the goods of suppliers' recall notices until someone here releases them. Once we *pass a notice on*, by
+//! starting a recall of our own (a case), that case decides instead. Of the lots that a notice reaches, `same` surely
+//! hold its goods and `possible` only may.
 
 use super::mail::{self, Notice};
 use base::error::{ErrorCode, Result};
@@ -25,6 +27,7 @@ pub(super) struct Released(BTreeSet<Subject>);
 impl Details for Released {
     const NAME: &'static str = "notice_released";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // Concurrent changes merge lot by lot.
     const MERGE: Merge = Merge::Fields(&Shape::Set);
 }
 
@@ -56,6 +59,7 @@ pub(super) fn release(workspace: &Workspace, id: &str, is_released: bool) -> Res
     let goods = if is_released {
         reached(workspace, &notice)?
     } else {
+        // Storing an empty set blocks everything again.
         Matches::default()
     };
     if goods
@@ -87,6 +91,7 @@ pub fn recalled_by_suppliers(workspace: &Workspace) -> Result<Vec<(Subject, Time
             .iter()
             .rfind(|case| case.details.notice.as_ref() == Some(&notice.id));
         let goods = match case.map(Case::status) {
+            // Not passed on. The lots that only may hold the goods are left to `suspects`.
             None => unreleased(workspace, &notice)?.same,
             Some(RecallStatus::Withdrawn) => continue,
             // Our own recall does not cover goods that the supplier has added to its notice since.

@@ -1,4 +1,6 @@
-//! Tells a supplier that its buyer has recalled its goods, and makes that a task at the supplier.
+//! Tells a supplier that its buyer has recalled its goods, and makes that *report* a task at the supplier. The supplier
+//! recalls the lots itself or declines. A report recalls nothing by itself, since a buyer could otherwise stop a
+//! maker's whole lot; `responsible_buyers` has the one exception.
 
 use super::responsible_buyers;
 use crate::impact::impact;
@@ -94,8 +96,10 @@ pub(super) fn suppliers_of(
     let pending = workspace.pending();
     let us = PartyRef::Party(workspace.party());
     let mut found = BTreeMap::<PartyRef, BTreeSet<Subject>>::new();
+    // Tier 0 are the faulty lots themselves, without those that were made from them.
     let named = impact.lots.iter().filter(|lot| lot.tier == 0);
     for lot in named.filter_map(|lot| lot.goods.lot.clone()) {
+        // A member's lot came from its owner. A lot that we entered ourselves names its maker.
         let supplier = match lot.owner().map(PartyRef::Party).filter(|owner| *owner != us) {
             None => LotRecords::read(&pending, &lot)?.and_then(|records| records.maker),
             owner => owner,

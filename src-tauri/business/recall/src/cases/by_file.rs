@@ -1,4 +1,5 @@
-//! Recall notices from and to firms on other ledgers, which travel as files.
+//! Recall notices from and to firms on other ledgers, which travel as files. Reads the imported notices, keeps our
+//! supplier's identity out of a notice that we pass on, and says what each firm is to be told of our own recalls.
 
 use super::mail::{self, Notice};
 use super::types::RecallHoldings;
@@ -88,6 +89,7 @@ pub(super) fn hide_supplier(
         let carton = notice.recall.cartons.iter().find(|carton| carton.lot == *lot);
         let number = carton.map_or_else(|| names::number_of(lot), |carton| carton.number.clone());
         for ours in supplier_recalls::deliveries_of(workspace, &notice, lot)?.same {
+            // A number stays readable if it is on cartons that customers got, or on our own if we sold none.
             if (sold.is_empty() || sold.contains(&ours)) && carton_number(&pending, &ours)?.starts_with(&number) {
                 shown.insert(number.clone());
             }
@@ -123,6 +125,7 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
     let Some(holder) = find(customer.as_str()).or_else(|| find(&member)) else {
         return Ok(None);
     };
+    // Serial numbers are listed only for lots of which single items are recalled.
     let partial = holdings.partial_lots();
     let mut items = BTreeSet::new();
     for line in &holder.lines {
@@ -186,9 +189,12 @@ pub fn addressed(workspace: &Workspace) -> Result<Vec<AddressedRecall>> {
         let details = &case.details;
         let customers = match details.closing {
             None => page::present_customers(workspace, case, &notices)?,
+            // An ended recall is not traced. Its stored customers get a constant in place of their deliveries'
+            // checksum.
             Some(_) => details.customers.iter().map(|id| (id.clone(), 0)).collect(),
         };
         let mut news = Vec::from_iter(customers.iter().map(|(id, deliveries)| (id.clone(), json!(deliveries))));
+        // The supplier whose notice we pass on gets our totals, so any progress is news to it.
         if let Some(notice) = page::notice_of(case, &notices)
             && let Some(supplier) = file_answers::addressee(workspace, notice)?
         {
@@ -196,6 +202,7 @@ pub fn addressed(workspace: &Workspace) -> Result<Vec<AddressedRecall>> {
             news.retain(|(id, _)| id != supplier.as_str());
             news.push((supplier.to_string(), progress));
         }
+        // The suppliers of goods that we recall on our own account hear only of changes to the recall itself.
         for (supplier, _) in &details.suppliers {
             let id = names::id_of(&names::survivor(workspace, supplier)?);
             if news.iter().all(|(known, _)| *known != id) {

@@ -1,4 +1,6 @@
-//! Remembers who has the goods of each recall, so that Home and the list need not trace them on every visit.
+//! Remembers who has the goods of each recall, so that Home and the list need not *trace* them (follow the goods
+//! through all lots and shipments) on every visit. A trace holds until a subject that it found gains a record, or until
+//! one of its [`other_sources`] changes.
 
 use super::types::RecallHoldings;
 use crate::impact::period::UntracedSales;
@@ -178,7 +180,8 @@ pub(super) fn remembered(workspace: &Workspace, case: &Case, scope: &RecallScope
     };
     let outbox = workspace.node.outbox()?;
     let height = workspace.height();
-    // In an alliance, notices and sealed details also arrive between blocks.
+    // Without a new block or a waiting record nothing has changed, except in an alliance, where notices and sealed
+    // details also arrive between blocks.
     if height == traced.height
         && outbox.is_empty()
         && traced.waiting.is_empty()

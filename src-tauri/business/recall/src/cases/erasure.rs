@@ -1,4 +1,4 @@
-//! Tells an erasure which open recalls still have to reach a partner.
+//! Tells the erasure of a partner's personal data which open recalls still have to reach that partner.
 
 use super::{mail, page};
 use base::error::Result;

@@ -1,4 +1,6 @@
-//! Extends a recall that has begun: to a lot that a person includes, and to a later delivery of a recalled lot.
+//! Extends a recall that has begun: to a lot that a person includes, and to a later delivery of a recalled lot. A
+//! recall is a private *case* plus the public `recalled` records that *mark* its goods. Added goods get such records
+//! too.
 
 use super::types::RecallReview;
 use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled, suspects, warnings};
@@ -51,6 +53,7 @@ fn is_marked(workspace: &Workspace, goods: &Subject, case: &Case, all: &[Case]) 
 
 /// Our faulty lots whose labels show no recall, such as one that another computer received while the recall began.
 pub(super) fn unmarked(workspace: &Workspace, impact: &RecallImpact) -> Result<Vec<ImpactGap>> {
+    // Tier 0 are the faulty lots themselves; the lots made from them inherit the mark.
     let mut faulty = Vec::new();
     for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole && lot.tier == 0) {
         if let Some(subject) = &lot.goods.lot {
@@ -105,7 +108,7 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: &[Subject]) -> R
     })
 }
 
-/// The lots that get a number or a supplier in these steps.
+/// The lots that get a number or a supplier in these steps. Either can show that a lot holds recalled goods.
 pub(super) fn identified_lots(correction: &Plan) -> BTreeSet<Subject> {
     let lots = correction.added.iter().filter_map(|step| match &step.payload {
         Payload::LotMade(made) if made.maker.is_some() => {
@@ -156,6 +159,7 @@ impl CorrectionHooks for LaterDeliveries {
             return Ok(());
         }
         let all = recall_cases::all(correction.after())?;
+        // A closed recall counts too, because its goods are still dangerous.
         let standing = Vec::from_iter(all.iter().filter(|case| case.status() != RecallStatus::Withdrawn));
         if standing.is_empty() {
             return Ok(());

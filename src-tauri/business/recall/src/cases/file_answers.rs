@@ -34,7 +34,7 @@ pub fn to_supplier(workspace: &Workspace, case: &Case, partner: &Subject) -> Res
     Ok(None)
 }
 
-/// What a customer has reported.
+/// The totals that a customer has reported by file; `None` if it has sent none or they cannot be read.
 pub(super) fn of(case: &Case, holder: &str) -> Option<RecallTotals> {
     Some(AnswerBody::parse(&case.filed.get(holder)?.body)?.totals)
 }

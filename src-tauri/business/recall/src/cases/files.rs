@@ -64,6 +64,7 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
         line.goods.numbers()
     };
     let row = |(at, serials): (usize, &[String])| {
+        // Quantities stand only in a line's first row, so that their columns add up.
         let once = |cell: Cell| if at == 0 { cell } else { Cell::Empty };
         vec![
             text(in_language(name, language)),
@@ -255,6 +256,7 @@ pub(crate) fn paper(
     let page = page::read(workspace, &recall_cases::require(workspace, id)?.details.id)?;
     let papers = papers(workspace, &page)?;
     let number = &page.summary.number;
+    // A firm that got the product from an unknown lot may hold the goods, so it gets a letter too.
     let customers = Vec::from_iter(page.holdings.customers.iter().chain(page.holdings.possible_customers()));
     let chosen = language.unwrap_or_default();
     let named = |kind: &str| file_name(kind, &format!("{number}-{}", chosen.tag()), "pdf");

@@ -1,4 +1,6 @@
-//! Arranges the impact of a recall by holder, with what each has answered and recovered.
+//! Arranges the impact of a recall by holder (our firm and each direct customer), with what each has answered and
+//! recovered. A *line* is one lot in one shipment, and an *amount* sums a holder's lines of one product. Goods from an
+//! unknown lot are only *possible*, and stay out of the affected quantity.
 
 use super::mail;
 use super::types::{RecallAmount, RecallHolding, RecallHoldings, RecallTotals};
@@ -76,6 +78,7 @@ struct Sums {
 /// Sums a holder's lines by product and unit.
 fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
     let mut by_product: BTreeMap<(&String, &Subject, Unit), (&ImpactLine, Sums)> = BTreeMap::new();
+    // Goods that we sent back to another firm are not for it to recover.
     let is_own = role == HolderRole::Own;
     for line in lines
         .iter()
@@ -96,11 +99,13 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
         ) = by_product
             .entry((&goods.article, product, unit))
             .or_insert((line, Sums::default()));
+        // A customer's return counts as recovered from that customer, so it must not count as affected here again.
         if is_own && line.is_return {
             *taken_back = taken_back.saturating_add(line.quantity.millionths_in(unit));
             continue;
         }
         *held = held.saturating_add(line.quantity.millionths_in(unit));
+        // Returns that we have sold again or processed count where they went.
         *returned = returned.saturating_add(line.returned.millionths_in(unit) - line.reused);
     }
     let mut amounts = Vec::new();
@@ -207,6 +212,7 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
         match holder.role {
             HolderRole::Own => own.lines.extend(holder.lines),
             HolderRole::Customer => customers.push(holding(workspace, holder)?),
+            // It only got its own goods back.
             HolderRole::Supplier => {}
         }
     }

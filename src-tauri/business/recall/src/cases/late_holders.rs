@@ -1,4 +1,6 @@
-//! Finds the customers whose deliveries have changed since they were told, or since the recall was closed.
+//! Finds the *late holders*: customers whose deliveries have changed since they were told, or since the recall was
+//! closed, for example because a shipment was entered late. A checksum of a customer's deliveries is stored with its
+//! progress and with the closing, and is compared with the present one.
 
 use super::holdings::holder_ref;
 use super::mail::{Answers, Notice};
@@ -33,6 +35,7 @@ fn notified_checksums(workspace: &Workspace, case: &Case) -> Result<BTreeMap<Str
         }
     }
     for (holder, progress) in &case.progress {
+        // In an open recall, a holder whose answer is still awaited does not count as told.
         if is_closed || progress.answer != RecallAnswer::Awaited {
             by_firm
                 .entry(firm_id(workspace, holder)?)
@@ -57,6 +60,7 @@ pub(super) fn of_case(
     let notified = notified_checksums(workspace, case)?;
     for (holder, checksum) in page::present_customers(workspace, case, notices)? {
         let is_late = match notified.get(&firm_id(workspace, &holder)?) {
+            // Without any stored checksum, a change cannot be detected.
             Some(known) => known.iter().any(Option::is_some) && !known.contains(&Some(checksum)),
             // In an open recall, a new holder is simply awaited like the others.
             None => {

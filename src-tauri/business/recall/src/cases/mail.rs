@@ -1,4 +1,6 @@
-//! Sends and reads the sealed mail of recalls: notices to direct customers, and their answers, which hold only totals.
+//! Sends and reads the sealed mail of recalls between the members of an alliance. A *notice* tells a direct customer
+//! which of its goods are recalled. Its *answer* holds only totals, so that we do not learn its customers. Mail keeps
+//! these pairs of firms off the ledger.
 
 use super::buyer_recalls;
 use super::types::{RecallHolding, RecallHoldings, RecallPage, RecallTotals};
@@ -50,7 +52,7 @@ pub struct NoticeBody {
 }
 
 impl NoticeBody {
-    /// Reads another firm's notice.
+    /// Reads another firm's notice. `Received` is refused: it is our own label for a notice, and no stage of a recall.
     pub fn parse(body: &Value) -> Option<Self> {
         let mut body = Self::deserialize(body).ok()?;
         body.lines.truncate(LINES_PER_MAIL);
@@ -121,6 +123,8 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         let mut goods = BTreeSet::new();
         let mut unlocated = BTreeSet::new();
         for (subject, shipment) in body.lines {
+            // If we entered this delivery as lots of our own, those stand for it. Otherwise the supplier's subject
+            // counts, provided that we know it and that the supplier really shipped to us.
             let ours = super::met::bought_in(workspace, &mail.from, (&subject, &shipment), &mut unlocated)?;
             goods.extend(ours.goods);
             if ours.has_delivery {
@@ -141,6 +145,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
                 notice.goods.extend(goods);
                 notice.unlocated.extend(unlocated);
             }
+            // A notice about nothing that we got is ignored.
             None if goods.is_empty() => {}
             None => notices.push(Notice {
                 id,
@@ -318,6 +323,7 @@ fn fingerprint(workspace: &Workspace, case: &Case, notices: &[Notice], answers: 
     let late = late_holders::of_case(workspace, case, notices, answers)?;
     // A partner that has become a member since is told too.
     let met = twins::members_met(workspace)?;
+    // Only a notice from a file has `as_of`. Once it also comes by mail, it is answered by mail.
     let is_mailed = notices
         .iter()
         .any(|notice| notice.as_of.is_none() && Some(&notice.id) == details.notice.as_ref());
@@ -360,6 +366,7 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
             });
             send_if_changed((workspace, network), (ANSWER_TOPIC, supplier, id), vec![body])?;
         }
+        // A recall that began with us is reported to the suppliers of its goods.
         for (supplier, _) in &case.details.suppliers {
             if let Some(member) = party_of(workspace, &names::id_of(supplier))? {
                 let report = buyer_recalls::stated_to(workspace, &case, supplier)?;

@@ -53,6 +53,7 @@ pub(super) fn bought_in(
     for supplier in &partners {
         let lots = suppliers::our_lots(workspace, supplier, &line.lot)?;
         let (_, filed) = Deliveries::read(workspace, supplier, &line.lot)?;
+        // A lot that no file explains was typed in. It names no shipment of the supplier, so it may be this delivery.
         let is_entered_by_hand = lots.len() > filed.0.len();
         found.has_delivery |= is_entered_by_hand
             || filed
@@ -74,6 +75,7 @@ pub(super) fn add_filed(workspace: &Workspace, notices: &mut Vec<Notice>, filed:
     let is_plain = filed.recall.parse::<ledger::Hash>().is_ok();
     let is_alike =
         |mailed: &Notice| mailed.terms.reason == filed.terms.reason && !mailed.goods.is_disjoint(&filed.goods);
+    // Mailed notices are those without `as_of`, the time of a file.
     let mut all = notices
         .iter_mut()
         .filter(|notice| notice.as_of.is_none() && notice.from == from);

@@ -1,4 +1,7 @@
-//! Starts a recall, passes on a supplier's, notes its progress and ends it (protocol section 36).
+//! Starts a recall, passes on a supplier's, notes its progress and ends it (protocol section 36). A recall consists of
+//! public `recalled` records about our own goods, and a sealed *case* with its scope (the goods to start from), its
+//! terms (what holders are told) and its progress. Its *impact* is all that the scope reaches: the faulty lots (tier
+//! 0), the lots made from them, and their holders. A lot is `whole` unless only single items of it are affected.
 
 mod balance_table;
 pub mod blocked;
@@ -257,6 +260,7 @@ pub(crate) fn save_progress(
         .chain([&holdings.own])
         .find(|known| known.id == holder);
     let known = known.ok_or_else(|| ErrorCode::RecallHolder.at("holder").with("value", holder))?;
+    // No more can be recovered from a holder than it may have got.
     for (at, (product, quantity)) in progress.recovered.iter().enumerate() {
         let mut amounts = known.amounts.iter();
         let amount =
@@ -337,6 +341,7 @@ pub(crate) fn review_end(workspace: &Workspace, id: &str, note: &str, withdrawn:
         Vec::new()
     };
     let at = workspace.clock.now().to_string();
+    // The customers and their deliveries are fixed with the first end, so that later entries show as late holders.
     if case.status() == RecallStatus::Open {
         let present = page::present_customers(workspace, &case, &mail::notices(workspace)?)?;
         case.details.customers = present.keys().cloned().collect();

@@ -1,4 +1,6 @@
-//! Reads recalls and suppliers' notices: their list, the page of each, and their entries on Home.
+//! Reads recalls and suppliers' notices: their list, the page of each, and their entries on Home. A *case* is a recall
+//! of ours. A supplier's *notice* is listed by itself until we acknowledge it, which starts a case that passes it on. A
+//! *gap* is a doubt that the page shows, such as a lot that only may hold the goods.
 
 use super::customers::Deliveries;
 use super::mail::{self, Answers, Notice};
@@ -80,6 +82,7 @@ pub(super) fn impact_with_notice(
     Ok(impact)
 }
 
+/// Follows a case's goods to their holders. Unless it is withdrawn, a faulty lot without a recall record is a gap.
 fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<RecallHoldings> {
     let scope = scope_of(case, notices);
     customers::remember(workspace, case, &scope, || {
@@ -93,6 +96,7 @@ fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Recal
     })
 }
 
+/// The customers who have the goods at present, each with a checksum of its deliveries (0 if that is unknown).
 pub(super) fn present_customers(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Deliveries> {
     if let Some(known) = customers::remembered(workspace, case, &scope_of(case, notices))? {
         return Ok(known);
@@ -210,6 +214,7 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
     let details = &case.details;
     let mut holdings = trace(workspace, case, notices)?;
     suspects::apply_answers(workspace, suspects::answer_id(case), &mut holdings)?;
+    // A withdrawn recall was unfounded, so nobody has to decide on doubtful lots.
     if details.closing.as_ref().is_some_and(|closing| closing.withdrawn) {
         holdings.gaps.retain(|gap| gap.code != GapCode::PossiblySameLot);
     }
@@ -289,6 +294,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             (recall.supplier.as_ref()).is_some_and(|supplier| supplier.status == RecallStatus::Withdrawn);
         let (code, column) = match recall.status {
             RecallStatus::Received => ("recall-received", &mut home.now),
+            // The supplier has withdrawn the notice on which our recall rests.
             RecallStatus::Open if is_unfounded => ("recall-unfounded", &mut home.now),
             RecallStatus::Open if awaited > 0 && awaits_shop(workspace, &recall.id)? => {
                 ("recall-awaited-shops", &mut home.now)

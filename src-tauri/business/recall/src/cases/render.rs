@@ -165,6 +165,7 @@ impl RecallPapers<'_> {
             .iter()
             .filter(|line| products.contains(&line.goods.product));
         let notice = self.notice_sheet(wording, customer.lines.iter().chain(untraced));
+        // Our own web shop stands for consumers, who get the notice and no dealer's letter.
         if customer.is_shop.is_some() {
             return form::to_pdf(&notice, language, self.time, None);
         }
@@ -199,7 +200,8 @@ impl RecallPapers<'_> {
     /// The notice about all goods that have left us. It names no customer and no quantity.
     pub(crate) fn notice(&self, wording: Wording<'_>) -> Result<Vec<u8>> {
         let holdings = &self.page.holdings;
-        // A shop records no sales, so for it the goods are those in its stock.
+        // A retailer records no sales, so its own stock says which goods it has sold. We may be one if we have no
+        // customers or pass on a supplier's notice.
         let own = holdings.customers.is_empty() || self.page.summary.supplier.is_some();
         let holders = holdings.customers.iter().chain(own.then_some(&holdings.own));
         let sheet = self.notice_sheet(wording, holders.flat_map(|holder| &holder.lines).chain(&self.untraced));
@@ -410,6 +412,7 @@ impl RecallPapers<'_> {
         };
         let row = |(product, lines): (Option<&Subject>, Vec<&ImpactLine>)| {
             let marks = self.marks(wording, &lines);
+            // "Sold since" stays empty if the product was also sold from unknown lots, perhaps earlier.
             let is_traced = self.untraced.iter().all(|line| line.goods.product.as_ref() != product);
             let since = lines.iter().copied().filter_map(day_of).min().filter(|_| is_traced);
             let name = lines

@@ -1,4 +1,6 @@
-//! Publishes a buyer's recall without waiting for a decision, if we have named that buyer as the responsible person.
+//! Publishes a buyer's recall without waiting for a decision, if we have named that buyer as the responsible person:
+//! the firm that answers for the product's safety in its market. Any other buyer's *report* of its recall is only a
+//! task. To *follow* a report is to start our own recall of the same lots.
 
 use super::buyer_recalls::{Declined, Report, lots_named, lots_sold, reports, stored};
 use base::error::Result;
@@ -114,6 +116,7 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
 /// Tells of each recall that has followed a buyer's, and again if the buyer withdraws, until a person has noted that.
 pub(super) fn home_entries(workspace: &Workspace, reports: &[Report]) -> Result<Vec<HomeEntry>> {
     let mut entries = Vec::new();
+    // `Declined` also stores the ids of the entries that a person has noted.
     let noted = stored::<Declined>(workspace)?;
     for followed in stored::<Followed>(workspace)? {
         let report = reports.iter().find(|report| report.recall.recall == followed.theirs);

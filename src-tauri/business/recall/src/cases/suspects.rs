@@ -1,4 +1,6 @@
-//! Finds the lots that may hold the goods of a recall, and stores a person's answer that they do not.
+//! Finds the *suspect* lots, which may hold the goods of a recall, and stores a person's answer that they do not. A lot
+//! is suspect if, for example, its number is missing or may be a mistyped form of a recalled one. It is not picked
+//! automatically until a person includes it in the recall or *excludes* it here.
 
 use super::mail::{self, Notice};
 use super::types::RecallHoldings;
@@ -131,6 +133,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
         found.extend(of_case(workspace, case, &notices)?.into_iter().map(|lot| (lot, since)));
     }
     for notice in notices.iter().filter(|notice| notice.status != RecallStatus::Withdrawn) {
+        // A notice that we have passed on is covered by its case, above.
         if cases.iter().all(|case| answer_id(case) != notice.id) {
             let lots = &blocked::unreleased(workspace, notice)?.possible - &excluded(workspace, &notice.id)?;
             found.extend(lots.into_iter().map(|lot| (lot, notice.since)));

@@ -18,6 +18,7 @@ fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
         .filter_map(|lot| Some((lot.goods.product.clone()?, false)))
         .collect();
     let conditions = [&scope.supplier, &scope.site, &scope.from, &scope.to];
+    // Any condition narrows a named product to some of its lots.
     if conditions.iter().all(|condition| condition.is_none()) {
         let named = scope.subjects.iter().filter_map(|text| text.parse::<Subject>().ok());
         all.extend(
@@ -29,6 +30,7 @@ fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
     all
 }
 
+/// A line that only names goods. The notice for consumers shows no quantity, so the unit (pieces) does not matter.
 fn line_without_quantities(goods: ImpactGoods) -> ImpactLine {
     let none = || Quantity::from_millionths(0, Unit::H87);
     ImpactLine {

@@ -1,4 +1,6 @@
-//! Warns of goods that a recall covers or may cover: when they arrive, when they are used, and on Home.
+//! Warns of goods that a recall covers or may cover: when they arrive, when they are used, and on Home. A recall
+//! *covers* every delivery of a lot that it names, and *may cover* a lot that cannot be told apart from one. The recall
+//! is a case of ours, or a supplier's notice that came by mail or in a file.
 
 use super::mail::{self, Answers, Notice};
 use super::{extension, late_holders, page, suspects};
@@ -82,6 +84,7 @@ pub(super) fn of_arrival(correction: &Plan) -> Result<Vec<SigningEffect>> {
     }
     let workspace = correction.after();
     let cases = recall_cases::all(workspace)?;
+    // Once we have passed a notice on, it lasts as long as our own recall.
     let is_our_case_over = |notice_id: &str| {
         let case = cases
             .iter()

@@ -30,6 +30,7 @@ impl Wording<'_> {
         parse_language(self.0).unwrap_or(Language::En)
     }
 
+    /// Whether this is one of the languages that exist only for consumers' notices.
     pub(super) fn is_further(self) -> bool {
         FURTHER.get(self.0).is_some()
     }

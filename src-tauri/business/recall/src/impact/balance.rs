@@ -1,8 +1,8 @@
-//! How much of each affected lot is where? Amounts are millionths of the lot's unit.
+//! Says how much of each affected lot is where. Amounts are millionths of the lot's unit.
 //!
 //! A lot has an account for each shipment that carried it, and one for our stock if the lot is ours. A packing
 //! transfers goods from one account to another. It is a return if it brings goods back to us, or takes them back to
-//! their supplier. All other stock moves change a single account.
+//! their supplier. All other stock moves change a single account. A *gap* notes a doubt about the figures.
 
 use super::reach::{Reach, ReachedLot};
 use super::shortage;
@@ -79,6 +79,7 @@ impl Account {
         {
             *self.places.entry(place).or_default() += moved.change_at(place);
         }
+        // The counterpart is where goods came from or went. A decrease is negative, so `-=` adds to a loss or a use.
         match (moved.counterpart, &*moved.kind) {
             (StockPlace::Origin, "missing") => self.not_received -= moved.millionths,
             (StockPlace::Origin, _) => self.received += moved.millionths,
@@ -143,6 +144,7 @@ fn suppliers_of(snapshot: &Snapshot<'_>, pending: &PendingView<'_>, lot: &Subjec
 
 /// Whether the shipment fulfils an order in which we are the seller.
 fn is_sale(snapshot: &Snapshot<'_>, shipment: &ShipmentState) -> Result<bool> {
+    // `tells` lists the customs filings, one for each entry of `held`, and then the orders.
     for order in shipment.tells.iter().skip(shipment.held.len()) {
         if matches!(snapshot.state(order)?.as_deref(), Some(State::Order(order)) if snapshot.is_us(&order.seller)) {
             return Ok(true);
@@ -284,6 +286,7 @@ impl Balance {
                 Some(from) => self.goes_back(snapshot, from, &to),
                 None => is_to_supplier,
             };
+            // Goods of ours from a shipment that we do not know came through a firm to which we never sent them.
             let Some(source) = self.account(&lot, from.as_ref()) else {
                 if snapshot.is_ours(&lot) {
                     self.gaps.insert((GapCode::UnknownSender, to));
@@ -343,7 +346,8 @@ impl Balance {
         }
     }
 
-    /// Books what customers did not receive.
+    /// Books what customers did not receive. A receipt names no items, so only a wholly affected lot is reduced. A
+    /// shortage that cannot be laid on one lot comes as 0, and is only a gap.
     fn book_shortages(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
         for (shipment, Carrier { state, .. }) in &self.shipments {
             if snapshot.is_us(&state.consignee) {
@@ -390,6 +394,7 @@ pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
     for (subject, lot) in &reach.lots {
         moves.extend(affected_moves(model, subject, lot)?);
     }
+    // A packing is a move out of stock towards a consignee.
     let (packings, others): (Vec<_>, Vec<_>) = moves
         .into_iter()
         .partition(|stored| stored.moved.counterpart == StockPlace::Consignee && stored.moved.millionths < 0);

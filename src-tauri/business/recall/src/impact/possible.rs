@@ -58,6 +58,7 @@ fn sale_line(workspace: &Workspace, sale: &UnpackedSale, goods: &ImpactGoods) ->
 fn shipped_line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit: Unit) -> ImpactLine {
     ImpactLine {
         goods: goods.clone(),
+        // A packing that the ledger rejected or the stock did not cover shows only that the goods were sent.
         stage: match unknown.cause {
             UnknownLotCause::Rejected | UnknownLotCause::Overdrawn => ImpactStage::InTransit,
             UnknownLotCause::Elsewhere | UnknownLotCause::Unexplained => ImpactStage::Delivered,
@@ -141,6 +142,7 @@ fn sales_of(
         .shipped
         .retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
     let count_of_all_days = sales.count();
+    // Sales from before the affected lots existed are sound, unless every lot of the product is recalled.
     if count_of_all_days > 0
         && !is_whole
         && let Some(first) = period::first_day(pending, product, impact)?

@@ -1,4 +1,5 @@
-//! Walks from the faulty goods to every lot made from them, and collects the items and shipments of all these.
+//! Walks from the faulty goods to every lot made from them, and collects the items and shipments of all these. Records
+//! do not say which part of an output holds a faulty input, so the whole output is affected. A *gap* notes a doubt.
 
 use super::scope::Faulty;
 use super::snapshot::Snapshot;
@@ -108,6 +109,7 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
             reach.shipments.extend(snapshot.derived_from(item)?);
         }
     }
+    // A doubtful lot needs a person's decision only if the walk has not included it anyway. It gets one gap at most.
     for lot in faulty.possible.difference(&seen) {
         reach.gaps.insert((GapCode::PossiblySameLot, lot.clone()));
     }

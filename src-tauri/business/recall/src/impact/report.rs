@@ -124,6 +124,7 @@ fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consign
 fn destination_name(destination: Option<&str>) -> LocalText {
     let unnamed = |language| Some(translate(language, "mapping.no-destination", &[]));
     match destination {
+        // EPCIS names a place by a URI, or by a bare Global Location Number.
         Some(gln) if !gln.contains(':') => LocalText::in_all_languages(&format!("GLN {gln}")),
         Some(uri) => LocalText::in_all_languages(uri),
         None => LocalText {
@@ -207,6 +208,7 @@ impl<'a> Report<'a> {
             .map(|one| (one.departed, one.more_containers))
             .unwrap_or_default();
         let first = state.container.clone();
+        // `tells` lists the customs filings, one for each entry of `held`, and then the orders.
         let orders = state.tells.iter().skip(state.held.len());
         let sheets = orders.clone().filter_map(|order| {
             if_on_this_device(trade::orders::query::order_sheet(self.snapshot.workspace, order)).transpose()
@@ -267,6 +269,7 @@ impl<'a> Report<'a> {
         })
     }
 
+    /// A lot's series of serial numbers. None if only single items are affected, since those are listed one by one.
     fn series(&self, subject: &Subject, lot: &ReachedLot) -> Result<Vec<SerialSeries>> {
         // The state of a disclosed lot does not count its series.
         let may_have = !self.snapshot.is_ours(subject) || lot.state.as_ref().is_some_and(|lot| lot.series.is_some());
@@ -281,6 +284,7 @@ impl<'a> Report<'a> {
     /// Who has the goods of an account, and at which stage.
     fn locate(&self, shipment: Option<&Subject>, account: &Account) -> (PartyRef, ImpactStage) {
         let Some(Carrier { state, .. }) = shipment.and_then(|shipment| self.balance.shipments.get(shipment)) else {
+            // Without a shipment this is a lot of ours. One that we bought may have been entered before it arrives.
             let is_awaited = account.at(StockPlace::InTransit) > 0 && account.held() > 0;
             let stage = if is_awaited {
                 ImpactStage::InTransit
@@ -373,6 +377,8 @@ impl<'a> Report<'a> {
     /// Adds the lines of a lot's events, and returns what they have taken from its stocks.
     fn add_events(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> TakenByEvents {
         let reported = self.add_event_deliveries(subject, lot, goods, unit);
+        // Single items count as the events report them. Of a whole lot only what no packing explains is taken
+        // (`at_least`, which includes `used`), because an event may repeat a shipment.
         let (sent, used) = match self.by_events.get(subject) {
             _ if !lot.is_whole => (reported, 0),
             Some(left) => (left.at_least.millionths_in(unit) - left.used, left.used),
@@ -416,6 +422,7 @@ impl<'a> Report<'a> {
         let quantity = |amount: i64| Quantity::from_millionths(amount, unit);
         let own = self.snapshot.is_ours(subject);
         let series = self.series(subject, lot)?;
+        // All series of our own lot are affected. Of a supplier's series we may have got only a part.
         let mut units: u64 = series.iter().filter(|_| own).map(|one| u64::from(one.count)).sum();
         let mut at = BTreeMap::<ImpactStage, i64>::new();
         let mut used = 0_i64;
@@ -426,6 +433,7 @@ impl<'a> Report<'a> {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
             let lost = account.written_off + account.missing();
             let in_stock = if stage == ImpactStage::Stock { account.held() } else { 0 };
+            // The stock books still hold what only EPCIS events have shipped or processed.
             let (gone, processed) = by_events.take(in_stock);
             let held = account.held() - gone - processed;
             let line = ImpactLine {
@@ -515,6 +523,7 @@ impl<'a> Report<'a> {
     fn join_linked(&mut self, with_progress: &[&String]) -> Result<()> {
         let has_progress = |who: &PartyRef| with_progress.contains(&&names::id_of(who));
         let mut all = Vec::from_iter(std::mem::take(&mut self.holdings));
+        // The first of a member's ids names the holder: those with progress sort first, then partners.
         all.sort_by_cached_key(|(who, _)| (!has_progress(who), matches!(who, PartyRef::Party(_))));
         let mut first: BTreeMap<Party, PartyRef> = BTreeMap::new();
         for (who, holding) in all {
@@ -539,6 +548,8 @@ impl<'a> Report<'a> {
         Ok(())
     }
 
+    /// The holders: we, then customers, then suppliers. `with_progress` are the ids under which progress is stored.
+    /// They are never merged into another holder, or that progress would be lost from view.
     fn holders(&mut self, with_progress: &[&String]) -> Result<Vec<ImpactHolder>> {
         let workspace = self.snapshot.workspace;
         let mut holders = Vec::new();

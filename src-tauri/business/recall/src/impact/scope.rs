@@ -189,6 +189,8 @@ impl Conditions {
         }
     }
 
+    /// Whether a lot meets all conditions. The supplier may be its maker or the sender of one of its deliveries.
+    /// `unstated` says whether nobody has stated its place or day of making, as for a lot from a stock count.
     fn are_met_by(&self, snapshot: &Snapshot<'_>, subject: &Subject, packed: &Arrivals) -> Result<Meets> {
         if self.is_empty() {
             return Ok(Meets::Yes);
@@ -218,6 +220,7 @@ impl Conditions {
                 arrivals.push(Arrival { sender, days });
             }
         }
+        // If the supplier made the lot, or none is asked for, every delivery counts; otherwise only the supplier's.
         let is_by_maker = self.supplier.is_none() || self.supplier == maker;
         arrivals.retain(|arrival| is_by_maker || self.supplier.as_ref() == Some(&arrival.sender));
         let by_source = if self.is_by_receipt {
@@ -261,6 +264,7 @@ fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
         let mut lots = BTreeSet::new();
         for packed in snapshot.packings(&subject)? {
             for content in packed.packages.iter().flat_map(|package| &package.contents) {
+                // Goods that were taken from a shipment of our own are a return.
                 let before = content.received_in.as_ref().map(|before| snapshot.shipment(before));
                 let before = before.transpose()?.flatten();
                 if !before.is_some_and(|before| snapshot.is_us(&before.consignor)) {
@@ -303,6 +307,7 @@ fn named_goods(snapshot: &Snapshot<'_>, subjects: &[Subject]) -> Result<Faulty> 
                 }
             }
             (SubjectType::Lot, state) if state.is_some() || is_disclosed => faulty.lots.extend([subject.clone()]),
+            // Another firm's product may be withheld from us although we hold its lots.
             (SubjectType::Product, state) if state.is_some() || !snapshot.is_ours(subject) => {
                 let derived = snapshot.derived_from(subject)?.into_iter();
                 faulty.lots.extend(derived.filter(|lot| lot.is_a(SubjectType::Lot)));
@@ -452,6 +457,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     }
     apply_conditions(snapshot, &conditions, &arrivals, &named_lots, &mut faulty)?;
     if !conditions.is_empty() {
+        // Conditions choose among a product's lots, so it is not faulty as a whole.
         faulty.products.clear();
         // No carton tells on which day it came, so a lot is recalled with all its deliveries.
         let chosen = Vec::from_iter(faulty.lots.iter().cloned());

@@ -17,6 +17,7 @@ fn received(
     state: &ShipmentState,
 ) -> Result<BTreeMap<Subject, Vec<Quantity>>> {
     let mut all = BTreeMap::<Subject, Vec<Quantity>>::new();
+    // `tells` lists the customs filings, one for each entry of `held`, and then the orders.
     for order in state.tells.iter().skip(state.held.len()) {
         let mut sums = BTreeMap::new();
         for (_, payload) in snapshot.records(order, KindId::GoodsReceived)? {
@@ -31,6 +32,7 @@ fn received(
             if receipt.shipment != *shipment || receipt.order != *order {
                 continue;
             }
+            // A long receipt is stored in parts. If they could not be joined, its lines are incomplete.
             if receipt.parts.is_some() {
                 return Ok(BTreeMap::new());
             }
@@ -71,6 +73,7 @@ pub(super) fn missing(
                 .state(&content.subject)?
                 .map(|goods| goods.links())
                 .unwrap_or_default();
+            // Goods of an unknown product could belong to any line of the receipt, so no shortage is certain.
             let Some(product) = link(&links, SubjectType::Product) else {
                 return Ok(found);
             };
@@ -84,7 +87,7 @@ pub(super) fn missing(
         let Some((counts, (first, Quantity { unit, .. }))) = received.get(product).zip(contents.first()) else {
             continue;
         };
-        // Pieces and cartons cannot be compared.
+        // Different units can be compared only if both are weights: pieces and cartons cannot.
         if counts
             .iter()
             .any(|one| one.unit != *unit && one.unit.grams().and(unit.grams()).is_none())

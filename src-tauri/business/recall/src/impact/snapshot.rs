@@ -55,6 +55,7 @@ impl<'a> Snapshot<'a> {
                     if item.void {
                         voided_items.insert(subject.clone());
                     }
+                    // An item is reached through its lot, not through its product.
                     sources.retain(|source| source.is_a(SubjectType::Lot));
                 }
                 _ => continue,
@@ -152,6 +153,7 @@ impl<'a> Snapshot<'a> {
             .into_iter();
         let waiting = self.pending.outbox_of(subject)?.iter().cloned();
         let records: Vec<Record> = confirmed.map(|stored| stored.record).chain(waiting).collect();
+        // Starting with the voided ids skips those records, as well as one that is both confirmed and in the outbox.
         let mut seen: BTreeSet<_> = void_pairs(subject, records.iter());
         let wanted = records
             .iter()

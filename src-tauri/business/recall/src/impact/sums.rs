@@ -1,4 +1,5 @@
-//! Adds up where the goods of each lot number are, over all its deliveries.
+//! Adds up where the goods of each lot number are. Each delivery of a bought lot is a lot of its own on the ledger, but
+//! people know the goods by the number on their cartons. Tier 0 is a faulty lot, and tier 1 one made from it.
 
 use super::types::{ImpactGoods, RecallBalance};
 use base::sort::IndirectSort;
