@@ -43,6 +43,7 @@ pub fn language_of(country: &str) -> &'static str {
     }
 }
 
+/// A part of a carrier's Chinese name, and its international name.
 const LATIN_CARRIERS: [(&str, &str); 6] = [
     ("云途", "YunExpress"),
     ("递四方", "4PX"),

@@ -67,6 +67,7 @@ pub(crate) fn contents_of(pending: &PendingView<'_>, packings: &[Packed]) -> Res
                 .iter()
                 .flat_map(|state| state.links())
                 .find(|link| link.is_a(SubjectType::Product));
+            // Goods that link to no product stand for themselves.
             let product = product.unwrap_or_else(|| content.subject.clone());
             contents.push(ParcelContent {
                 product: shipped_product(pending, &packed.shipment, &content, &product)?,

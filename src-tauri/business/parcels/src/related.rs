@@ -30,10 +30,12 @@ pub(crate) fn is_replacement(order: &ConsumerOrder) -> bool {
         Some(&source.follows)
     });
     sources
+        // The chain of sources is no longer than the sale has parcels. The bound guards against a cycle.
         .take(order.further.len() + 1)
         .any(|follows| follows.is_replacement)
 }
 
+/// `None` for the only parcel of a sale. A part was split off another order, or has had goods split off.
 pub(crate) fn role(order: &ConsumerOrder) -> Option<ParcelRole> {
     if is_replacement(order) {
         Some(ParcelRole::Replacement)

@@ -99,6 +99,7 @@ impl<'a> Run<'a> {
             let order = order.clone();
             self.problems.push(ParcelProblem { order, number, reason });
         }
+        // Within a day, shorter numbers come first, so that order 999 precedes 1000.
         found.sort_by_cached_key(|order| (order.sale.ordered_on.clone(), order.sale.number.len()));
         Ok(found)
     }
@@ -134,6 +135,8 @@ impl<'a> Run<'a> {
         if records.is_empty() {
             return Ok(Vec::new());
         }
+        // Records hold only hashes of private fields. The values are stored first, so that no accepted record lacks
+        // them.
         private::store_openings(self.workspace, &records, salted)?;
         let receipts = submit_with_timeout(self.workspace, records)?;
         private::discard_refused(self.workspace, &receipts)?;

@@ -51,6 +51,7 @@ fn were_made_apart(returns: &[(Hash, ParcelReturn)]) -> bool {
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    // This is checked only on an alliance ledger, which several computers write to.
     if !derivation.workspace.is_alliance() || !is_consumer_order(derivation) {
         return Ok(());
     }

@@ -1,4 +1,6 @@
-//! Books the returns of goods that came back before their lot was named, so that a recall sees them come back.
+//! Books the returns of goods that came back before their lot was named, so that a recall sees them come back. Such a
+//! return has added its goods to a lot by a plain stock entry, as no shipment held them. Once the lot is named, a
+//! return shipment is booked for them as for any other return.
 
 use super::restock;
 use super::returns::{as_sent, booked};

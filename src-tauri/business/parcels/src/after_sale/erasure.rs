@@ -1,4 +1,5 @@
-//! Erases what orders hold about their consumers. Goods, amounts, countries and statuses stay.
+//! Erases what orders hold about their consumers. Goods, amounts, countries and statuses stay. Personal data lies in
+//! sealed fields beside the records, so it can be erased while the ledger stays intact.
 
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};

@@ -1,4 +1,5 @@
-//! Finds the orders of one consumer. A name alone never makes two orders one person's.
+//! Finds the orders of one consumer. A name alone never makes two orders one person's. The result is offered for
+//! erasure, which cannot be undone, so each order is marked as certain or merely possible.
 
 use super::types::{ParcelErasure, ParcelPerson};
 use super::{find_order, returns};
@@ -27,6 +28,7 @@ pub(super) const PARCEL_PERSONAL: Role = Role::new("parcel-personal", &[SubjectT
 pub(super) const ALL: &str = "all";
 /// An e-mail address with more names is a platform's or a shop's, and not that of somebody who sends gifts.
 const MAX_NAMES: usize = 3;
+/// A shorter number does not tell persons apart.
 const MIN_PHONE_DIGITS: usize = 7;
 
 /// The first 12 bits of a key's hash. So short a hash fits many people, so the index identifies nobody.
@@ -181,6 +183,7 @@ pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
         email: text.to_owned(),
         ..Consumer::default()
     });
+    // `chosen` holds the named order and the other parcels of its sale; it is `None` in a search by e-mail.
     let (person, chosen) = if by_email.email.is_some() {
         let mut all = candidates(&pending, &by_email, BTreeSet::new())?
             .into_iter()

@@ -65,6 +65,7 @@ fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>>
         }
     }
     for view in collect_recalls(workspace, lots)? {
+        // The same reason is taken to be the same recall, which is told once.
         if all.iter().any(|known| known.reason == view.reason) {
             continue;
         }
@@ -140,6 +141,7 @@ fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeM
                 .map_err(UserError::bad_reply)?;
             orders.entry(order).or_default().push(line);
         }
+        // Goods that were shipped outside Sealroad are deducted by a shipment that names no order.
         if shipment.orders.is_empty()
             && let Some(order) = PARCEL_SENT_IN.first(workspace, shipment.subject.as_str())?
         {
@@ -151,6 +153,7 @@ fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeM
 
 fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>> {
     let pending = workspace.pending();
+    // Possible holders got goods of an unknown lot, which may be the recalled one.
     let known = page.holdings.customers.iter().map(|holder| (&holder.id, &holder.lines));
     let possible = page.holdings.possible_holders.iter().flatten();
     let mut found = Vec::new();
@@ -257,6 +260,7 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
         summary.untraced += u32::from(goods.iter().any(|goods| goods.lot.is_none()));
         summary.orders += u32::from(sales.insert(first_of(order)));
         summary.erased += u32::from(consumer.is_none());
+        // Platforms mask addresses with `*`.
         summary.without_email +=
             u32::from(consumer.is_some_and(|who| !who.email.contains('@') || who.email.contains('*')));
     }

@@ -1,4 +1,6 @@
-//! Keeps consumers' return requests as sealed details of the order, so that they reach every computer of the firm.
+//! Keeps consumers' return requests as sealed details of the order, so that they reach every computer of the firm. A
+//! consumer posts a request on the parcel's page. The newest is open until a return is booked or the request is
+//! dismissed.
 
 use super::returns::unreturned_lines;
 use super::types::ParcelReturnRequest;
@@ -35,8 +37,8 @@ impl Details for Requests {
     const MERGE: Merge = Merge::Fields(&Shape::Computed(all_requests));
 }
 
-/// Merges two concurrent versions, keeping the requests of both. The result stays open unless whoever closed a version
-/// had seen every request.
+/// Merges two concurrent versions, keeping the requests of both. Requests are never removed, so the common ancestor is
+/// not needed. The result stays open unless whoever closed a version had seen every request.
 fn all_requests([_, ours, theirs]: Sides<'_>) -> Value {
     let known = rows(&theirs["all"]);
     let added = rows(&ours["all"]).iter().filter(|request| !known.contains(request));
@@ -132,6 +134,7 @@ pub(crate) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str)
         return Ok(None);
     };
     let workspace = pending.workspace;
+    // Posting the open request again only repeats its receipt.
     let mut requests = read(pending, &order.order)?;
     if requests
         .open()

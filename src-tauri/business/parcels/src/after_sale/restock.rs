@@ -1,4 +1,6 @@
 //! Brings returned goods back by an ordinary shipment, so that they keep their lot and a recall sees them come back.
+//! Goods that are not to be sold again come back too, and are then written off. Goods that left in no shipment of ours
+//! are added by a stock entry instead.
 
 use super::types::{ParcelReturn, ParcelReturnReason};
 use crate::packed::{self, ParcelContent};
@@ -202,6 +204,7 @@ pub(super) fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &Parcel
     else {
         return Err(ErrorCode::UnknownSubject.with("value", parcel));
     };
+    // The return reverses the parcel's last leg, and is dated no earlier than the parcel's last event.
     let home = shipment::way_back(std::slice::from_ref(out))?;
     let at = EventTime {
         time: state.last.map_or(entry.at, |last| last.max(entry.at)),

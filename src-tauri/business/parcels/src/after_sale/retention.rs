@@ -1,4 +1,5 @@
-//! Erases all consumers after the period that the firm has set.
+//! Erases all consumers after the period that the firm has set. The period starts at shipping, or with the order if
+//! there is no parcel. Orders that wait to be shipped, or that an open recall must reach, are spared.
 
 use super::erasure;
 use super::persons::{ALL, PARCEL_PERSONAL};
@@ -35,6 +36,7 @@ pub(super) struct Period(u32);
 impl Details for Period {
     const NAME: &'static str = "consumer_retention";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    /// The period is one value, so different concurrent changes are a conflict.
     const MERGE: Merge = Merge::Fields(&Shape::Atomic);
 }
 

@@ -1,4 +1,6 @@
-//! Proposes, books and corrects the returns and refunds of a consumer's order.
+//! Proposes, books and corrects the returns and refunds of a consumer's order. A return is a sealed note on the order:
+//! the lines that came back, the refund, and the records that moved the goods. A line left either in our parcel or
+//! "elsewhere", that is, the shop shipped it outside Sealroad. Amounts are in minor units.
 
 use super::types::{
     ParcelReturn, ParcelReturnEntry, ParcelReturnLine, ParcelReturnReason as Reason, ParcelReturnable, ParcelReturns,
@@ -98,6 +100,7 @@ fn is_in_parcel(order: &ConsumerOrder, line: u32) -> bool {
 /// The order with the shipment, if any, by which a line has left our stock.
 pub(super) fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u32) -> Result<ConsumerOrder> {
     let mut sent = order.clone();
+    // The line was shipped elsewhere, so it has a shipment only if its goods were deducted from stock afterwards.
     if order.shipment.is_none() || !is_in_parcel(order, line) {
         for sold in &mut sent.sale.lines {
             sold.product = order.sale.product_ahead(sold).or(sold.product.as_ref()).cloned();
@@ -115,6 +118,7 @@ fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &ParcelReturn) -> 
     let pending = steps.after().pending();
     let mut by_shipment = BTreeMap::new();
     for back in &entry.lines {
+        // Goods cannot return to a lot until it is named.
         if order.is_lot_unknown() && is_in_parcel(order, back.line) {
             return Err(ErrorCode::UnknownLotOpen.with("value", &order.sale.number));
         }
@@ -170,6 +174,7 @@ fn proposal(
     let events = tracking::events(pending, order)?;
     let has = |status| events.iter().any(|event| event.status == status);
     let is_undelivered = !has(ParcelStatus::Delivered) && (has(ParcelStatus::Returning) || has(ParcelStatus::Returned));
+    // A parcel that never reached the consumer comes back whole, whatever was requested.
     let request = requests::return_request(pending, &order.order)?.filter(|_| !is_undelivered);
     let reason = match &request {
         Some(request) => Reason::deserialize(json!(request.reason)).map_err(UserError::bad_reply)?,
@@ -314,6 +319,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     let open = returnable(pending, order)?;
     let (reason, lines) = proposal(pending, order, &open, entry)?;
     let is_lost = reason == Reason::Lost;
+    // An empty list means a refund alone. For a lost parcel the proposed lines still give the amount.
     let mut lines = entry
         .lines
         .clone()
@@ -347,6 +353,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     } else {
         0
     };
+    // A refund in the shop proves a payment, whatever the order's status says.
     let was_paid = sale.is_paid || sale.refunded_in_shop > 0;
     let paid = if was_paid { sale.amounts.total } else { 0 };
     let most = (paid - sale.refunded_here).max(0);
@@ -361,6 +368,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
         lines.clear();
     }
     let refund = entry.refund.unwrap_or_else(|| due.clamp(0, most));
+    // Returns are ordered by time, so the new one follows all others even if this clock is behind.
     let after = booked.iter().map(|(_, earlier)| earlier.at.plus_millis(1));
     Ok(ParcelReturns {
         currency: sale.currency.clone(),
@@ -433,6 +441,7 @@ pub(super) fn correct(
         .find(|(id, _)| id.to_string() == record);
     let (id, mut wrong) = found.ok_or(ErrorCode::AfterSaleChanged)?;
     let mut steps = Plan::new(workspace);
+    // A new day alone keeps the amount.
     if let Some(refund) = refund.or(day.map(|_| wrong.refund)) {
         wrong.day = refund_day(steps.after(), &known, day)?.or(wrong.day);
         let most = sale.amounts.total - sale.refunded_here + wrong.refund;
@@ -458,6 +467,7 @@ pub(super) fn take_back_goods(steps: &mut Plan, original: &Step) -> Result<()> {
     let has_later_goods = all
         .iter()
         .any(|(_, other)| other.at > wrong.at && !other.lines.is_empty());
+    // Returns of goods are taken back newest first, since a later one builds on the records of an earlier one.
     if !wrong.lines.is_empty() && has_later_goods {
         return Err(ErrorCode::AfterSaleStands.into());
     }

@@ -19,6 +19,7 @@ pub(super) fn warnings(pending: &PendingView<'_>, packed: &Packed) -> Result<Vec
         return Ok(Vec::new());
     };
     let is_parcel = matches!(&state.consignee, PartyRef::Partner(partner) if is_shop(partner));
+    // `tells` lists the shipment's orders and customs filings.
     let order = state.tells.iter().find(|one| is_parcel && one.is_a(SubjectType::Order));
     let Some(order) = order.map_or(Ok(None), |order| consumers::read(pending, order))? else {
         return Ok(Vec::new());

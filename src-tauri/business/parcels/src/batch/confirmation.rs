@@ -1,4 +1,6 @@
-//! Decides which parcels are confirmed to their shops, and how.
+//! Decides which parcels are confirmed to their shops, and how. A confirmation is a file of tracking numbers that the
+//! user uploads to a shop, which then marks those orders as shipped. A sale may travel in several parcels; a
+//! replacement is not confirmed, as the shop has no order for it.
 
 use super::confirmation_layout::{ConfirmedParcel, layout_of};
 use super::types::{ShopConfirmation, ShopConfirmations, ShopKeyQuestion};

@@ -142,6 +142,7 @@ impl Layout {
         } = *parcel;
         let sale = order.paid_sale();
         let key = formats::spelling::spelling_key;
+        // A layout with Chinese headers takes the carrier's name as entered; the others get it in Latin letters.
         let is_chinese = self.columns.iter().any(|(header, _)| !header.is_ascii());
         let carrier = if is_chinese { carrier } else { latin_carrier(carrier) };
         let code = AMAZON_CARRIERS.into_iter().find(|code| key(code) == key(carrier));

@@ -1,4 +1,6 @@
-//! Splits goods off an order or sends them again, as a further parcel; and puts a part back.
+//! Splits goods off an order or sends them again, as a further parcel; and puts a part back. A further parcel is an
+//! order of its own that follows the sale's first order: `1001-P2` follows `1001`. A part takes unshipped goods out of
+//! its source order; a replacement repeats goods that were shipped.
 
 use super::types::{FurtherParcels, ParcelPart};
 use crate::related::first_of;
@@ -59,6 +61,7 @@ fn goods(
     if part.lines.is_none() {
         taken.clone_from(&open);
     }
+    // A split must leave something in the source order.
     if taken.is_empty() || (!is_replacement && taken == open) {
         Err(run.text("parcel-batch.part-empty", &[]))
     } else {
@@ -176,6 +179,7 @@ pub(super) fn rejoin(workspace: &Workspace, orders: &[Subject]) -> Result<Furthe
             run.skip(&order, "parcel-batch.no-part");
             continue;
         };
+        // A part stays separate once either parcel has left, or if a further parcel or a return refers to it.
         let has_left = |parcel: &ConsumerOrder| parcel.shipment.is_some() || parcel.sale.is_shipped_elsewhere;
         if has_left(&order) || has_left(&consumers::require(&pending, &follows.source)?) {
             run.skip(&order, "parcel-batch.rejoin-shipped");

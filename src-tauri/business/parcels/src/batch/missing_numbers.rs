@@ -1,4 +1,5 @@
-//! Fills in missing tracking numbers from a carrier's status sheet. An existing number is never replaced.
+//! Fills in missing tracking numbers from a carrier's status sheet. An existing number is never replaced. The last-mile
+//! number is that of the carrier who delivers in the country of destination.
 
 use super::numbers::{merge, parse_number};
 use crate::selection::{CHUNK, Exclusive, Run, problem, sign};
@@ -41,6 +42,7 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
     let mut listed = BTreeMap::new();
     for order in run.read(&pending, &Vec::from_iter(reported.keys().cloned()))? {
         match merged(&order.numbers, &reported[&order.order]) {
+            // A tracking number leads to a person, so an erased order gets none.
             _ if order.consumer.is_none() => {}
             Err(error) => run.problems.push(problem(&order, run.reason(error)?)),
             Ok(None) => run.skip(&order, "parcel-batch.order-twice"),
@@ -52,6 +54,7 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
             }
         }
     }
+    // A number that another order has, or that the sheet gives to two orders, is left to the user.
     let mut free = Vec::new();
     for (order, numbers) in &found {
         let mut reason = None;

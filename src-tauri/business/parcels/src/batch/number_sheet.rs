@@ -7,7 +7,8 @@ use formats::spelling::spelling_key;
 use formats::table::{Cell, join_names, raw};
 use formats::values::{CodeWarning, parse_code};
 
-// Headers as spelling keys, the most telling first.
+/// Headers of the order's number. All lists hold spelling keys (lower case, no spaces or punctuation), the most telling
+/// first.
 pub const ORDER: &str = "客户单号 客户订单号 平台订单号 平台单号 customerordernumber customerorderno ordernumber orderno orderid amazonorderid \
     订单号 订单编号 bestellnummer bestellnr sendungsreferenz kundenreferenz auftragsnummer auftragsnr order bestellung \
     orderreference customerreference referencenumber referenceno reference refno referenznummer referenz 客户参考号 参考号";
@@ -109,6 +110,7 @@ pub(super) fn read_entries(
             numbers.retain(|cell| !formats::text_table::says_nothing(&cell.text));
             numbers.dedup_by_key(|cell| code(cell));
             let order = cell(&columns.order);
+            // A spreadsheet turns a long number into `1.23E+15`, which loses digits.
             let is_rounded = numbers
                 .iter()
                 .chain(&order)

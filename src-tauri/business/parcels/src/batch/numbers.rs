@@ -1,4 +1,6 @@
-//! Gives orders their tracking numbers. A number belongs to one box, and none is replaced unasked.
+//! Gives orders their tracking numbers. A number belongs to one box, and none is replaced unasked. An order has a main
+//! number and may have a last-mile number, from the carrier who delivers it. Entries are first checked against each
+//! other, then against the stored numbers, and only then signed.
 
 use super::number_sheet;
 use super::types::{NumberedParcels, ParcelNumberEntry, ParcelNumberProblem};
@@ -25,6 +27,7 @@ const MAX_CARRIER_CHARS: usize = 100;
 const TOKEN_DIGITS: usize = 32;
 /// From this length on, a group of characters is a whole number. Labels print one number in shorter groups.
 const MIN_LISTED_CHARS: usize = 8;
+/// Up to this many letters before the digits belong to the number, as in `JJD 0123456789`.
 const MAX_PREFIX_LETTERS: usize = 4;
 const COUNTRY_LETTERS: usize = 2;
 
@@ -117,6 +120,7 @@ fn new_numbers(known: &ParcelNumbers, entry: &ParcelNumberEntry, carrier: Option
     let last_mile = entry.last_mile_tracking.as_deref().map(parse_number).transpose()?;
     let mut numbers = known.clone();
     match both(known).position(|number| number == tracking) {
+        // The same main number, so the last-mile number still holds. A new main number drops it.
         Some(0) => numbers.tracking = Some(tracking),
         // A sheet that knows the parcel only by its last mile.
         Some(_) if last_mile.is_none() => return Ok(numbers),
@@ -289,6 +293,7 @@ impl Numbering<'_> {
                 ));
                 let other = consumers::require(&self.pending, &holder)?;
                 has_reports |= is_reported(&self.pending, &other)?;
+                // A holder that is itself in `assigned` gets its numbers from its own entry.
                 if self.options.replace && !assigned.contains_key(&holder) {
                     let known = other.numbers.clone();
                     let (_, left) = losers.entry(holder).or_insert((other, known));
@@ -362,6 +367,7 @@ pub(super) fn save(
     };
     read_model::current(workspace, &[SubjectType::Order])?;
     for entry in typed {
+        // A "tracking number" that names an order is a packing slip that was scanned instead of the label.
         let is_slip = !entry.tracking.is_empty() && !numbering.candidates(&entry.tracking)?.is_empty();
         entries.push((entry, is_slip.then_some("parcel-batch.slip-twice")));
     }
@@ -372,6 +378,7 @@ pub(super) fn save(
     numbering.store(&losers)?;
     numbering.report.orders = numbering.store(&assigned)?;
     for (order, numbers) in assigned.values() {
+        // The number is saved, but the user is warned of a label for an order that is not to be shipped.
         let is_stopped = matches!(
             order.stage,
             ParcelStage::Cancelled | ParcelStage::Unpaid | ParcelStage::OnHold

@@ -1,4 +1,5 @@
-//! The plan and the packages of a parcel.
+//! The plan and the packages of a parcel. A consumer is never named on the ledger, so the shop is the consignee and the
+//! places are countries. The mode is assumed: by road at home, by air abroad.
 
 use ledger::Subject;
 use systems::logistics::records::{Content, Leg, Package, ShipmentPlanned};

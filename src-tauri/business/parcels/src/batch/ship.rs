@@ -1,4 +1,7 @@
-//! Ships a selection: the oldest orders get the oldest lots, and an order is packed whole or not at all.
+//! Ships a selection: the oldest orders get the oldest lots, and an order is packed whole or not at all. Each parcel is
+//! a shipment with two records, its plan and its packing. A problem leaves an order out; a warning does not. With
+//! `make_lots`, a new lot is recorded for what is short of our own products, unless a recall or blocked stock may be
+//! the cause.
 
 use super::packing;
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
@@ -83,12 +86,14 @@ fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<&'st
     if source.stage == ParcelStage::ShippedElsewhere {
         return Ok(Some("parcel-batch.part-sent-elsewhere"));
     }
+    // The source order may have lost goods or changed its address since the part was split off.
     let is_outdated = !source.covers_parts() || source.latest_address() != order.latest_address();
     Ok(is_outdated.then_some("parcel-batch.part-outdated"))
 }
 
 /// The message keys of what the packer should check, although the order is shipped.
 fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
+    // Part of the refund has not been assigned to any goods, so it may be meant for some in this parcel.
     let is_refunded = order.paid_sale().refunded() > order.sale.refund_assigned.unwrap_or_default();
     let lacks_street = order
         .consumer
@@ -271,6 +276,7 @@ impl Plan {
             // A new number on the pick list would send the blocked goods out.
             _ if !suspected.is_empty() => Some("parcel-batch.short-suspected"),
             _ if !blocked.is_empty() => Some("parcel-batch.short-blocked"),
+            // Only a product's owner can make a lot of it, and a lot needs a country of origin.
             Some(_) if product.owner() == Some(run.workspace.party()) => {
                 origin.is_none().then_some("parcel-batch.short-origin")
             }
@@ -304,6 +310,7 @@ impl Plan {
             .filter(|(product, amount)| **amount > self.stock.held(product));
         let short = Vec::from_iter(short.map(|(product, _)| *product));
         if !short.is_empty() {
+            // The rest is in stock, so the short lines are offered for splitting off.
             if short.len() < demand([&order]).len() {
                 let lines = (0..).zip(order.parcel_lines());
                 let lines = lines.filter(|(_, line)| line.product.iter().any(|product| short.contains(&product)));
@@ -418,6 +425,7 @@ fn next_shipment(
             None => return Ok((shipment, true)),
             Some(State::Shipment(state)) if state.tells.contains(order) => match state.stage {
                 Stage::Planned if state.destination.name == to.name => return Ok((shipment, false)),
+                // A cancelled plan, or one to another country, cannot be used: try the next number.
                 Stage::Planned | Stage::Cancelled => {}
                 _ => return Err(ErrorCode::ParcelShippedBefore.into()),
             },

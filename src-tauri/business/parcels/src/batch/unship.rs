@@ -43,12 +43,14 @@ pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> 
             match &order.shipment {
                 None => run.skip(order, "parcel-batch.not-shipped"),
                 Some(_) if has_left(&pending, order)? => run.skip(order, "parcel-batch.has-left"),
+                // Its replacement rests on this parcel having been sent.
                 Some(_) if order.is_replaced() => run.skip(order, "parcel-batch.resent-before"),
                 Some(_) if !force && crate::declare::is_declared(&pending, &order.order)? => {
                     run.skip(order, "parcel-batch.declared");
                     report.forceable.push(order.order.clone());
                 }
                 Some(shipment) => {
+                    // An address that arrived after shipping applies to the next parcel.
                     let mut changes = match order.new_address() {
                         Some(address) => trade::consumers::readdress(&pending, order, address)?,
                         None => Vec::new(),

@@ -1,4 +1,5 @@
-//! Divides an address among the columns that a template has, so that no part of it is lost.
+//! Divides an address among the columns that a template has, so that no part of it is lost. A template is a carrier's
+//! upload sheet. Without a column of their own, the house number, further lines and company go into the street.
 
 use super::types::{BookingField, BookingTemplate};
 use trade::consumers::types::Consumer;

@@ -68,6 +68,7 @@ fn column(header: &str, group: &str) -> BookingColumn {
     });
     let number = words.iter().find_map(|word| word.parse::<u32>().ok());
     let number = number.filter(|number| !counts_digits && (1..=MAX_ITEMS).contains(number));
+    // A numbered value or weight, such as `Weight 2`, is that of an item and not of the parcel.
     let field = match field_of(header) {
         _ if rule_of(group) == Some(NO_FIELD) => None,
         Some(BookingField::Value) if number.is_some() => Some(BookingField::ItemValue),

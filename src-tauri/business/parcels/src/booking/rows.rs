@@ -1,4 +1,5 @@
-//! Fills a template's columns for one parcel.
+//! Fills a template's columns for one parcel. A template is a carrier's upload sheet. It takes either one row for each
+//! item, or one row for the parcel, with the items in numbered columns or summed up.
 
 use super::address::Address;
 use super::types::{BookingColumn, BookingField, BookingTemplate};
@@ -130,6 +131,7 @@ impl BookedParcel<'_> {
             F::CountryName => text(&LocaleFormat::new(Language::En).country(&order.sale.country)),
             F::Phone => text(&person.phone),
             F::Email => text(&person.email),
+            // The gross mass would be too low while any net mass is unknown.
             F::Weight => weight(sum(&document.lines, |line| line.net).and(document.gross)?, column),
             F::Currency => text(&order.sale.currency),
             F::Freight => number(document.freight?),

@@ -1,4 +1,6 @@
-//! Writes the booking sheet of a selection, and says what it leaves out or lacks.
+//! Writes the booking sheet of a selection, and says what it leaves out or lacks. The user uploads the sheet to a
+//! carrier to buy labels, and a template describes that carrier's columns. Orders that travel in one box are booked
+//! under one of them, the lead. `force` overrides doubts about a label, but never a recall.
 
 use super::address::Address;
 use super::rows::BookedParcel;
@@ -189,6 +191,7 @@ fn warnings(run: &Run<'_>, parcel: &BookedParcel<'_>, rows: &[Vec<Cell>]) -> Vec
     if let Some(method) = parcel.person.shipping_method.as_ref().filter(|_| lacks_code) {
         warnings.push(run.text("booking.no-service", &[("method", method)]));
     }
+    // Without the seller's IOSS (EU import VAT) number, the consumer would pay VAT again at the border.
     let has_paid_vat = parcel.route.crosses(ParcelBorder::Import) && parcel.order.paid_sale().amounts.vat > 0;
     if has_paid_vat && parcel.template.has(BookingField::Ioss) && parcel.ioss.is_none() {
         warnings.push(run.text("booking.no-ioss", &[]));
@@ -238,6 +241,7 @@ pub(super) fn write(
             }
         };
         let concerns = concerns_of(&mut finder, &packed)?;
+        // Kinds of concern are ordered gravest first. Recalls stop the booking; the others only warn.
         if let Some(recall) = concerns
             .iter()
             .find(|concern| concern.kind <= ConcernKind::MaterialRecall)
@@ -269,6 +273,7 @@ pub(super) fn write(
             reasons.push(run.text("booking.respelled", &[]));
         }
         reasons.extend(concerns.iter().map(|concern| concern_text(&run, concern)));
+        // A sheet names no place of dispatch, so parcels from another country than the first get a warning.
         let country = &parcel.route.from;
         let first: &String = first_country.get_or_insert_with(|| country.clone());
         if first != country {

@@ -1,4 +1,6 @@
-//! Makes, checks and stores booking templates.
+//! Makes, checks and stores booking templates. A template is the layout of the sheet that a carrier takes for booking
+//! parcels: its header rows, and the field that fills each column. It is proposed from the carrier's file and confirmed
+//! by the user.
 
 use super::headers::{self, MAX_ITEMS};
 use super::types::{BookingColumn, BookingField, BookingTemplate};
@@ -134,6 +136,7 @@ pub fn propose(name: &str, bytes: &[u8], first_row: Option<u32>) -> Result<Booki
         has_item_rows: false,
         services: Vec::new(),
     };
+    // A unit price without numbered columns makes sense only if each item has a row.
     proposed.has_item_rows = proposed.has(BookingField::UnitValue) && proposed.item_limit().is_none();
     Ok(proposed)
 }

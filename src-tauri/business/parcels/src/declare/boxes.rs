@@ -1,4 +1,5 @@
 //! Finds the orders that travel in one box. Customs take the box as one consignment, and their limits apply to its sum.
+//! Orders share a box if they have the same tracking number and recipient.
 
 use super::route::Route;
 use super::types::ParcelDeclared;
@@ -142,6 +143,7 @@ fn rank(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Rank> {
     let mut stated = declarations.filter_map(|declaration| declaration.stated.as_ref());
     Ok(Rank {
         is_unshipped: order.shipment.is_none(),
+        // `under` names the lead under whose reference an order was declared; the lead itself has none.
         lacks_own_files: !stated.any(|stated| stated.under.is_none()),
         is_undeclared: declared.export.is_none() && declared.import.is_none(),
         order: order.order.clone(),

@@ -1,4 +1,7 @@
-//! Notes with each order what was declared, and puts undeclared parcels into the read model.
+//! Notes with each order what was declared, and puts undeclared parcels into the read model. A parcel may need two
+//! declarations: 9610 for export from China, and H7 for import into the EU. One without `stated` was left to a carrier
+//! or broker. Orders in one box are declared under one of them, the lead: its `further` lists the others, and their
+//! `under` names it.
 
 use super::boxes::{self, ParcelBox};
 use super::entries::stored_entries;
@@ -41,6 +44,7 @@ pub(super) const UNDECLARED_UNDER_WAY: Role =
 impl Details for ParcelDeclared {
     const NAME: &'static str = "parcel_declared";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    /// Concurrent changes merge field by field, and a clash is not reported to the user.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::FLAT));
 }
 
@@ -221,6 +225,7 @@ pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Re
         for one in own {
             let known = declared.at(one.border);
             let stated = Some(one.stated.clone());
+            // Repeating the call keeps the time of the first.
             if known.as_ref().is_none_or(|known| known.stated != stated) {
                 *known = Some(ParcelDeclaration { at, stated });
             }
@@ -255,6 +260,7 @@ pub(super) fn mark(
         chosen.insert(order, is_rejected);
     }
     change_all(workspace, chosen.clone(), |declared, is_rejected| {
+        // An export that customs rejected does not count as declared; any other declaration is kept when marking.
         if is_rejected {
             declared.export = None;
         }
@@ -327,6 +333,7 @@ impl DerivationHooks for ParcelCustoms {
             return Ok(());
         };
         let mut declared = ParcelDeclared::standing(derivation.pending, &order)?;
+        // Customs' answers quote the order's number or our reference, by which this finds the order.
         if let Some(stated) = declared
             .export
             .as_ref()
@@ -345,6 +352,7 @@ impl DerivationHooks for ParcelCustoms {
             derivation.relate(PARCEL_UNDECLARED, "changed");
         }
         let open = receipts::open(derivation.workspace, &order.order)?;
+        // A parcel that has arrived is evidently not held any more.
         if !has_arrived(&order) && open.iter().any(|receipt| receipt.outcome == CustomsOutcome::Held) {
             derivation.relate(PARCEL_UNDECLARED, "held");
         }

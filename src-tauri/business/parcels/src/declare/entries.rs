@@ -47,6 +47,7 @@ pub(super) struct Stored {
 impl Details for Stored {
     const NAME: &'static str = "parcel_customs";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    /// Concurrent changes merge entry by entry; different values for one name are a conflict.
     const MERGE: Merge = Merge::Custom(&MergeRules {
         to_fields: |value| value["entries"].clone(),
         to_value: |entries| json!({ "entries": entries }),
@@ -215,7 +216,7 @@ impl<'a> Form<'a> {
         Ok(value)
     }
 
-    /// Euros for one unit of a currency. Customs fix their rates for a month.
+    /// Euros for one unit of a currency. Customs fix their rates for a month, hence entries such as `rate.USD/2026-03`.
     pub(super) fn rate(&mut self, currency: &str) -> Result<Decimal> {
         if currency == "EUR" {
             return Ok(1.into());
@@ -236,6 +237,7 @@ pub(super) fn save(workspace: &Workspace, entries: Vec<ParcelCustomsValue>) -> R
         if let Some(error) = Rule::Optional(MAX_CHARS).problem(&value) {
             return Err(error.at(&name));
         }
+        // Codes are often typed with spaces or dots, as in `6109.10`.
         let value = match kind {
             "ioss" | "eu-code" | "taric" | "made-in" | "exporter_country" => {
                 tidy(&value).replace([' ', '.'], "").to_uppercase()

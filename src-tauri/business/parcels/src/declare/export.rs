@@ -1,4 +1,6 @@
-//! A parcel's order, waybill and declaration list for China's customs, under 9610.
+//! A parcel's order, waybill and declaration list for China's customs, under 9610. 9610 is the customs procedure for
+//! e-commerce retail exports. Details that the order lacks are asked on the `Form`, which returns the stored or
+//! proposed value and notes what is missing.
 
 use super::declared::digest;
 use super::entries::{Form, Rule, too_vague};
@@ -84,6 +86,7 @@ pub(super) fn particulars(
     };
     let border = form.ask(&firm, "border", &office, rule)?;
     let exchange = form.ask(&firm, "exchange", known(B::Exchange), Rule::Text(30))?;
+    // The declaring agent and the producer default to our firm, and then take our credit code.
     let mut us_or_other = |role: &str, rule| -> Result<NamedParty> {
         let name = form.ask(&firm, role, &us, NAME)?;
         let (proposed, rule) = if name == us {
@@ -97,6 +100,7 @@ pub(super) fn particulars(
     let producer = us_or_other("producer", Rule::Optional(CODE_CHARS))?;
     let simplified = form.ask(&firm, "list", "", Rule::Choice(&[SIMPLIFIED_LIST, "B"]))? == SIMPLIFIED_LIST;
     let carrier = parcel.order.numbers.carrier.as_ref().or(parcel.shop.carrier.as_ref());
+    // These entries are kept for each carrier or, if none is known, for each shop.
     let of = |name: &str| format!("{name}.{}", carrier.unwrap_or(&parcel.shop.code).to_uppercase());
     let carrier = party(
         form.ask(&firm, &of("carrier"), "", NAME)?,
@@ -197,6 +201,7 @@ pub(super) fn documents(
 ) -> Result<TradeDocuments> {
     let sale = &parcel.order.sale;
     let mut list = parcel.document.clone();
+    // Amounts in a currency for which China's customs have no code are declared in euros.
     let currency = if knows_currency(&sale.currency) {
         &sale.currency
     } else {

@@ -1,4 +1,5 @@
-//! Proposes the exporter's street, city and postcode from the address in our profile, which is one text.
+//! Proposes the exporter's street, city and postcode from the address in our profile, which is one text. An EU import
+//! declaration needs them apart. What is ambiguous is left for the user to enter.
 
 use formats::gazetteer::trade_places_named;
 use std::collections::BTreeSet;

@@ -1,4 +1,6 @@
-//! What the full declaration H1 adds to H7, for a parcel above the limit of value.
+//! What the full declaration H1 adds to H7, for a parcel above the limit of value. H7 is the EU's reduced import
+//! declaration for low values. H1 also needs the terms of delivery, ten-digit TARIC codes and a customs value for each
+//! item.
 
 use super::entries::{Form, Rule};
 use super::parcel::{Parcel, product_owner};

@@ -1,4 +1,6 @@
-//! A parcel's H7 declaration, and the reasons why it cannot have one.
+//! A parcel's H7 declaration, and the reasons why it cannot have one. H7 is the EU's reduced import declaration for low
+//! values; H1 is the full one. Under IOSS the seller collects the import VAT at the sale. A tariff code has six digits
+//! (HS) or ten (the EU's TARIC). Missing details are asked on the `Form`.
 
 use super::entries::{Form, Rule, not_latin};
 use super::exporter_address;
@@ -64,6 +66,7 @@ impl Header {
         // The header is asked for once and shared, so its faults are kept apart from those of the current parcel.
         let was_faulty = std::mem::take(&mut form.is_faulty);
         let office = form.value(&firm.about, "import_office", "")?;
+        // Denmark's system, DMS, has its own layout, which also names a submitter.
         let layout = if office.starts_with("DK") { "dms" } else { "wco" };
         let is_danish = form.ask(&firm, "layout", layout, Rule::Choice(&["wco", "dms"]))? == "dms";
         let profile = us.address.as_deref().unwrap_or_default();
@@ -269,6 +272,7 @@ pub(super) fn h7_obstacle(
         .low_value
         .iter()
         .find(|limit| limit.rule.is_in_force(form.today));
+    // Without a limit in force, no parcel qualifies.
     let is_above = limit.is_none_or(|limit| euros.rounded(2) > Decimal::from_minor(limit.cents, 2));
     Ok(is_above.then_some(ParcelCause::AboveLimit))
 }
@@ -283,6 +287,7 @@ pub(super) fn notices(order: &ConsumerOrder, document: &DeclarationDocument, joi
     let all = [
         (document.regime == Some(Regime::EuH1), ParcelCause::FullDeclaration),
         (
+            // IOSS tells customs that VAT was collected, but this order shows none.
             document.ioss.is_some() && order.paid_sale().amounts.vat == 0,
             ParcelCause::NoVat,
         ),

@@ -1,4 +1,6 @@
-//! What both declarations state of a parcel: its packed goods with their origin, mass and intrinsic value.
+//! What both declarations state of a parcel: its packed goods with their origin, mass and intrinsic value. The two are
+//! China's export list (9610) and the EU's import declaration (H7). The intrinsic value is the price without VAT and
+//! freight.
 
 use super::boxes::ParcelBox;
 use super::declared::reference;
@@ -119,6 +121,7 @@ impl ParcelReader {
             });
             products.push(product);
         }
+        // A product's gross mass is optional and zero if unknown, so its net mass is the least that counts.
         let masses: Vec<Decimal> = lines.iter().filter_map(|line| line.net.max(line.gross)).collect();
         let net: Decimal = lines.iter().filter_map(|line| line.net).sum();
         let firm = form.firm(ParcelEntryGroup::General);

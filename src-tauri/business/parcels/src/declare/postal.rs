@@ -1,4 +1,6 @@
-//! What CN22 and CN23 state of a parcel. It comes from the same entries as H7, so that the two agree.
+//! What CN22 and CN23 state of a parcel. It comes from the same entries as H7, so that the two agree. CN22 and CN23 are
+//! the customs forms on a postal parcel, and H7 is the EU's import declaration for low values. An entry is a customs
+//! detail that the user enters once.
 
 use super::boxes::ParcelBox;
 use super::entries::{Form, not_latin};

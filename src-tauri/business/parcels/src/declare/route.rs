@@ -133,6 +133,7 @@ pub(super) fn usual_dispatch_country(pending: &PendingView<'_>) -> Result<String
     let mut entries = stored_entries(pending, &Subject::party(&pending.workspace.party()))?;
     Ok(match entries.remove("exporter_country") {
         Some(country) => country,
+        // A firm that declares only exports from China evidently sends from there.
         None if entries.get("scope").is_some_and(|scope| scope == "export") => "CN".to_owned(),
         None => home,
     })
@@ -181,6 +182,7 @@ pub(super) fn eu_warehouse(pending: &PendingView<'_>, subject: &Subject) -> Resu
         .links
         .iter()
         .any(|link| matches!(link.subject_type(), SubjectType::Party | SubjectType::Partner));
+    // A bought lot's place is taken for the supplier's, unless the lot states another country of origin.
     let is_suppliers_place = has_supplier && (lot.origin.is_none() || lot.origin == country);
     Ok(country.filter(|country| is_in_eu(country) && !is_suppliers_place))
 }

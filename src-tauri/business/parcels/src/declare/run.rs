@@ -1,4 +1,8 @@
-//! Goes through a selection, and collects its files and exceptions. A preview makes the same checks.
+//! Declares a selection of parcels at two borders: the export from China (procedure 9610, sent as CEB messages) and the
+//! import into the EU (data set H7 for low values, else H1). A *box* is one physical parcel; it may hold several orders
+//! and is declared under its *lead* order. An *exception* says why an order is left out or needs attention. The `Form`
+//! collects the details that the user enters once, and is *faulty* while the present box lacks one. A preview makes the
+//! same checks as the run that writes files.
 
 use super::boxes::{self, ParcelBox};
 use super::declared::{self, UNDECLARED_UNDER_WAY, checksum};
@@ -93,8 +97,10 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
     let packs = customs::cases::packs(workspace)?;
     let scopes = Rule::Choice(&["both", "export", "import"]);
     let scope = form.ask(&form.firm(ParcelEntryGroup::General), "scope", "both", scopes)?;
+    // The broker's sheet covers imports only, whichever borders the firm has chosen to declare itself.
     let borders = Border::in_scope(if mode == Mode::Broker { "import" } else { &scope });
     let mut selected: BTreeSet<Subject> = orders.into_iter().flatten().cloned().collect();
+    // Without a selection, the run takes every parcel under way that lacks a declaration.
     if orders.is_none() {
         for border in borders {
             selected.extend(UNDECLARED_UNDER_WAY.subjects(workspace, border.target())?);
@@ -148,7 +154,8 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
     Ok(run.finish())
 }
 
-/// The boxes of these orders, each once.
+/// The boxes of these orders, each once. An order whose sealed details have not reached this computer becomes an
+/// exception, so that it does not stop the others.
 fn read_boxes(form: &Form<'_>, selected: BTreeSet<Subject>, exceptions: &mut Exceptions) -> Result<Vec<ParcelBox>> {
     let pending = &form.pending;
     let mut add_unread = |order: &Subject, error: UserError| {
@@ -232,6 +239,7 @@ impl Run<'_> {
         if due.is_empty() {
             return Ok(drafts);
         }
+        // This and `PartlyInsideEu` only warn: the parcel is still declared.
         if self.mode == Mode::New && declared::has_arrived(order) {
             self.exceptions.add(order, Cause::Arrived, None, "");
         }
@@ -254,6 +262,7 @@ impl Run<'_> {
             let before = known.as_ref().and_then(|known| known.stated.as_ref());
             let checksum = checksum(self.form.pending.workspace, packed, border)?;
             let repeated = before.filter(|_| self.mode == Mode::Rejected);
+            // Only a declaration that we made can be amended, and a rejected amendment is repeated as an amendment.
             let is_change =
                 (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|stated| stated.is_change);
             // Customs reject a message that they have already, so accepted messages are sent again only if the order
@@ -265,6 +274,7 @@ impl Run<'_> {
             let content = match border {
                 Border::Export => self.export(&parcel, before, messages)?,
                 Border::Import => {
+                    // Somebody else declares it: this run is for a broker, or the import was left to one earlier.
                     let is_elsewhere =
                         self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none());
                     self.import(&parcel, is_elsewhere)?
@@ -284,6 +294,7 @@ impl Run<'_> {
         Ok(drafts)
     }
 
+    /// Renders the drafts and adds them to the output. A draft that breaks its format becomes an exception instead.
     fn write(&mut self, drafts: Vec<Draft<'_>>) -> Result<()> {
         let purpose = self.purpose;
         let packs = self.packs;
@@ -337,6 +348,7 @@ impl Run<'_> {
                 is_stopped = true;
             }
         }
+        // One declaration states one total, one platform and one IOSS number.
         let is_mixed = !packed.has_total() || !packed.has_one_seller();
         if is_mixed {
             self.exceptions.add_box(packed, Cause::MixedBox);
@@ -344,6 +356,7 @@ impl Run<'_> {
         is_stopped || is_mixed
     }
 
+    /// Notes the declaration on every order of the box, and warns of an order that has one of its own already.
     fn add_written(&mut self, packed: &ParcelBox, border: Border, stated: &ParcelStated) -> Result<()> {
         for other in &packed.others {
             let known = ParcelDeclared::read(&self.form.pending, &other.order)?
@@ -390,6 +403,7 @@ impl Run<'_> {
             let detail = format!("{} ({})", receipt.info, receipt.status);
             match receipt.outcome {
                 CustomsOutcome::Held => self.exceptions.add(order, Cause::Held, Some(Border::Export), &detail),
+                // A run for new parcels passes over a declared export, so it only lists that export's rejection.
                 _ if self.mode != Mode::New || declared.export.is_none() => rejected.push(receipt.answers),
                 _ => self
                     .exceptions
@@ -413,6 +427,7 @@ impl Run<'_> {
             let order = &packed.lead;
             let route = &self.routes[&order.order];
             let has_h7 = self.borders.contains(&Border::Import) && route.crosses(Border::Import);
+            // The other boxes are asked for these details with their H7.
             if !has_h7 || order.numbers.tracking.is_none() || !packed.has_one_seller() {
                 let postal = if route.needs_postal_form() {
                     &mut abroad
@@ -486,6 +501,7 @@ impl Run<'_> {
             } else if route.crosses(border) && self.has_latecomer(packed, border, known.flatten())? {
                 self.exceptions.add_box(packed, Cause::PartOfBox);
             } else if has_changed && order.consumer.is_some() {
+                // Only a parcel whose consumer is not erased could be declared again.
                 self.exceptions.add(order, Cause::Changed, None, "");
             }
         }

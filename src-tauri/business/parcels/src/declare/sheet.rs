@@ -7,6 +7,7 @@ use formats::decimal::Decimal;
 use formats::list_file::{Cell, Sheet, xlsx};
 use trade::consumers::types::ConsumerOrder;
 
+/// The message keys of the headers, in the order of the cells of [`rows`]. The quantity comes last.
 const COLUMNS: &str = "order transport_document number consignee.name consignee.address consignee_postcode consignee_city \
     consignee_country ioss description tariff origin merchant manufacturer standard currency total freight net gross";
 

@@ -41,6 +41,7 @@ pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec
             open: Vec::new(),
         });
     }
+    // Each target is one kind of open matter, such as `h7` or `rejected`. One query finds the orders that have it.
     for (target, _) in PARCEL_UNDECLARED.targets(workspace, "")? {
         let mut query = RowQuery {
             type_filter: vec![SubjectType::Order],

@@ -42,7 +42,7 @@ pub fn order_with_code(workspace: &Workspace, code: &str) -> Result<Option<Subje
     if let Some(token) = page_token(code) {
         return consumers::by_token(workspace, token);
     }
-    // Two shops may have declared the same order number, and the code then names neither order.
+    // China's customs quote the declared order number. If two shops have declared the same, it names neither order.
     let mut quoted = QUOTED_AS.subjects(workspace, &code.to_uppercase())?;
     if quoted.is_empty() {
         return order_in_barcode(workspace, code);

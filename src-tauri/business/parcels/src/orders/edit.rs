@@ -1,4 +1,6 @@
 //! Corrects an order's address and lines, and marks orders by hand.
+//! The *sale* is the sealed copy of what the shop sold. Each change is made there, and `sign_aligned` makes the
+//! ledger's order follow. *Shipped elsewhere* means shipped outside this application.
 
 use super::types::{ParcelEdit, ParcelLineEdit, ParcelMark, ParcelSheet, ParcelsMarked};
 use base::convert::any_language;
@@ -24,6 +26,7 @@ pub(super) fn version_of(order: &ConsumerOrder) -> String {
     Hash::of(editable.as_bytes()).to_string()
 }
 
+/// All that the order's page shows.
 pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelSheet> {
     let pending = workspace.pending();
     let order = consumers::require(&pending, order)?;
@@ -140,7 +143,9 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
         edit_line(workspace, &mut sale, line)?;
     }
     sale.lines
+        // A line added by hand disappears with its product. The shop's own lines stay, since they carry its amounts.
         .retain(|line| line.is_added.is_none() || line.product.is_some());
+    // Lines and country are fixed once goods are booked out of stock. The address can still be corrected.
     if sale != known.sale && (known.shipment.is_some() || is_booked_elsewhere(&pending, &known)?) {
         return Err(shipped_error(&known));
     }
@@ -151,6 +156,7 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
         let is_same = new.address_in(&sale.country) == old.address_in(&known.sale.country);
         new.new_address = old.new_address.clone().filter(|_| is_same);
     }
+    // Saving an edit also settles the order's conflicts with what the shop has reported.
     let mut changes = Vec::from_iter(consumers::settle(&known));
     changes.extend(consumers::update(&pending, &known, &sale, person.as_ref())?);
     if let Some(recipient) = person.as_ref().or(known.consumer.as_ref()) {
@@ -161,6 +167,8 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
     sheet(workspace, order)
 }
 
+/// Marks each order. Payment can always be marked. A shipped order cannot be cancelled or called shipped elsewhere, and
+/// one that was shipped elsewhere cannot be reopened once its goods were taken from a lot.
 pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: ParcelMark) -> Result<ParcelsMarked> {
     orders.sort();
     orders.dedup();

@@ -1,4 +1,5 @@
 //! Filters, pages, counts and exports consumers' orders.
+//! Each filter is a *role* of the read model, an index of orders by a *target*: `PARCEL_STAGE` by stage, for example.
 
 use super::types::{ParcelFilter, ParcelRow, ParcelRows};
 use crate::declare::PARCEL_UNDECLARED;
@@ -52,6 +53,7 @@ pub(crate) fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<V
     }
 }
 
+/// The one order with this number in these shops or, failing that, with this tracking number.
 fn order_numbered(workspace: &Workspace, shops: &[(Subject, Shop)], number: &str) -> Result<Subject> {
     let mut found = consumers::by_number_in(&workspace.pending(), shops, number)?;
     if found.is_empty() {
@@ -112,6 +114,7 @@ fn rows(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -
         ..RowQuery::default()
     };
     let day = filter.day.as_ref().map(|day| days::parse_day(day, "day")).transpose()?;
+    // "Recalled" is no carrier's status: such parcels are found through the lots that they carry.
     let is_recalled = filter.status.as_deref() == Some(recalled::STATUS);
     let targets = [
         (PARCEL_STAGE, filter.stage.map(|stage| stage.name().to_owned())),

@@ -1,4 +1,6 @@
 //! Asks which pieces a refund before shipping was for, and takes them out of the parcel.
+//! A shop may report only an amount. Since a discount may equal a price, matching pieces are proposed and a person
+//! decides. A refund is *explained* as far as removed or returned pieces, or an earlier answer, account for it.
 
 use super::edit::version_of;
 use super::types::{RefundLine, RefundQuestion};
@@ -69,10 +71,13 @@ pub(crate) fn question(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resu
     let is_waiting = matches!(order.stage, ParcelStage::ToShip | ParcelStage::OnHold);
     let follows = order.sale.follows.as_ref();
     let is_replacement = follows.is_some_and(|follows| follows.is_replacement);
+    // `assigned` is the refunded total at the last answer. A replacement was not paid for, so no refund is for its
+    // goods.
     if paid.refunded() <= assigned || !is_waiting || is_replacement {
         return Ok(None);
     }
     let mut explained = explained_by(order);
+    // Refunds belong to the whole sale, so the pieces of its other parcels explain them too.
     for other in order.related() {
         explained = explained.saturating_add(consumers::read(pending, other)?.as_ref().map_or(0, explained_by));
     }

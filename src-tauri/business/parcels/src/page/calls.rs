@@ -111,6 +111,7 @@ calls!(
         if let Some(is_served) = is_served {
             set_served(workspace, is_served.then_some(url.as_str()))?;
         }
+        // A server makes each page on request, so the record of static pages would only cause false reminders.
         if is_served == Some(true) {
             site::forget(workspace)?;
         }
@@ -136,6 +137,7 @@ calls!(
         if let Some(typed) = base_url {
             set_base_url(workspace, &typed)?;
         }
+        // Writing static pages means that no server answers at this address.
         set_served(workspace, None)?;
         site::write(workspace, out.as_deref(), all == Some(true))
     }

@@ -25,6 +25,7 @@ use workspace::query::pending::PendingView;
 const LANGUAGES: [&str; 8] = ["en", "zh", "de", "fr", "it", "es", "pl", "nl"];
 /// Countries outside the EU whose consumers have the same right of withdrawal.
 const SAME_WITHDRAWAL: [&str; 4] = ["GB", "IS", "LI", "NO"];
+/// The content security policy: a page loads scripts only from its own site or folder, and contacts no other host.
 const POLICY: &str = "default-src 'none'; script-src 'self' file:; style-src 'unsafe-inline'; img-src data:; \
     connect-src 'self'; base-uri 'none'; form-action 'none'";
 
@@ -108,6 +109,7 @@ pub(super) fn lot_part(workspace: &Workspace, lot: &Subject, passport: Option<&P
 pub(super) fn notices(workspace: &Workspace, lot: &Subject) -> Result<Map<String, Value>> {
     let mut notices = Map::new();
     for language in LANGUAGES {
+        // A lot without a recall has no notice in any language.
         let Some(notice) = after_sale::recall_notice(workspace, std::slice::from_ref(lot), language)? else {
             break;
         };

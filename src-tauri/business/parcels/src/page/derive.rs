@@ -1,4 +1,5 @@
 //! Puts return requests on Home, and lists the static pages that are out of date.
+//! Static pages are the consumers' pages as files that a person uploads. Each lot has a file that its parcels share.
 
 use super::{online, site};
 use crate::after_sale::erasure;
@@ -71,6 +72,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         && let Some(change) = written.change(workspace, subject)?
     {
         derivation.relate(OUTDATED_LOT, "any");
+        // A file is *kept* if it shows a recall that a restore has lost here. Writing it again is then not urged.
         if change == PassportChange::Recall && !goods::passport::lost_recalls::is_kept(workspace, subject)? {
             derivation.relate(OUTDATED_LOT, "recall");
         }

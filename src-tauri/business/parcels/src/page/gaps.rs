@@ -1,4 +1,5 @@
 //! Finds what pages should show and cannot, and enters a missing responsible person.
+//! A page should name the shop's contact and return address and, in the EU, who answers there for a product's safety.
 
 use super::types::ParcelPageGaps;
 use base::error::{ErrorCode, Result};
@@ -50,6 +51,7 @@ impl GapFinder {
         for product in &self.products {
             match content::read(workspace, product)? {
                 Some(saved) if missing_member(&saved.content.responsible).is_none() => {}
+                // Only its owner can complete a product's passport.
                 _ if product.owner() != Some(workspace.party()) => gaps.foreign_products.push(number_of(product)),
                 _ => gaps.products.push((product.clone(), number_of(product))),
             }

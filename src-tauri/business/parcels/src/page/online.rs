@@ -1,5 +1,8 @@
 //! Decides which parcel pages belong on the website and what state they have, and collects their files. What the pages
 //! of one lot's parcels share, its passport and recall notices, is a separate file: the lot's *part*.
+//! With a connected `Website`, pages are uploaded automatically. Without one, they are *written* as files for a person
+//! to upload, and their state is known from reading the public site. Erasing a consumer deletes the page, unless it is
+//! *kept*.
 
 use super::site::LotVersion;
 use super::{DIRECTORY, SCRIPT, content, is_token, path, site};
@@ -77,6 +80,7 @@ pub fn choose_written_lots(workspace: &Workspace, website: &Website) -> Result<(
     choose_lots(workspace, website, written_of_type(workspace, SubjectType::Lot)?)
 }
 
+/// The state of the order's own file, whatever that of its lots' parts.
 fn state_without_lots(
     pending: &PendingView<'_>,
     website: Option<&Website>,
@@ -93,8 +97,10 @@ fn state_without_lots(
     // An order that is ready to ship gets a page too, since its slip may be printed just before shipping.
     let gets_page = uploaded.is_some() || order.shipment.is_some() || order.stage == ParcelStage::ToShip;
     match website {
+        // The page is still online and must be deleted.
         Some(_) if wanted.is_none() && uploaded.is_some() => Ok(PageState::Outdated),
         Some(_) if wanted.is_none() || !gets_page => Ok(PageState::NotPublished),
+        // It was never uploaded, or under another address.
         Some(_) if wanted != uploaded => Ok(PageState::Waiting),
         Some(website) => PageKind::Parcel.uploaded_state(workspace, website, subject, &change),
         None => PageKind::Parcel.checked_state(workspace, subject, is_written(workspace, subject)?, &change),
@@ -114,6 +120,7 @@ pub fn lot_state(workspace: &Workspace, website: Option<&Website>, lot: &Subject
 pub fn state(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<PageState> {
     let website = website::on_labels(pending.workspace)?;
     let mut state = state_without_lots(pending, website.as_ref(), order)?;
+    // States are ordered from best to worst. A page that is online, current or not, is only as good as its worst part.
     if state <= PageState::Outdated {
         for lot in content::lots(pending, order)? {
             state = state.max(lot_state(pending.workspace, website.as_ref(), &lot)?);
@@ -133,6 +140,7 @@ pub(super) fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
     }
     let order = derived_order(derivation)?;
     let wanted = wanted_path(derivation.workspace, order.as_ref())?;
+    // A page that is erased or has changed its address is deleted. Otherwise uploads begin with shipping.
     if uploaded.is_some() && uploaded != wanted {
         PageKind::Parcel.enqueue(derivation, Some(Queue::Deletions))?;
     } else if let Some(order) = order
@@ -145,6 +153,7 @@ pub(super) fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
+/// Queues a lot's changed part, if the website has one. A lot with no part, uploaded or written, is not watched.
 pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     if PageKind::ParcelLot.upload(workspace, subject)?.is_some()
@@ -166,6 +175,7 @@ pub fn page(pending: &PendingView<'_>, website: &Website, subject: &Subject) -> 
     let uploaded = uploaded_path(workspace, subject)?;
     let order = consumers::read(pending, subject)?;
     let wanted = wanted_path(workspace, order.as_ref())?;
+    // A page at a former address is deleted before the new one is uploaded.
     let is_kept = wanted.is_some() && (uploaded.is_none() || uploaded == wanted);
     let Some(order) = order.filter(|_| is_kept) else {
         return Ok(Page {

@@ -43,6 +43,8 @@ pub(super) fn printed_codes(workspace: &Workspace, most: usize) -> Result<Printe
     })
 }
 
+/// A waiting recall comes first on Home. One more entry gives the gravest state of the uploads: failed, held up because
+/// this computer uploads and is locked, or merely waiting.
 fn add_uploads(workspace: &Workspace, website: &WebsiteStatus, home: &mut Home) {
     let entry = |code: &str, count: u32| home_entry(code, None, None, &[("count", count.to_string())]);
     if website.recalls_waiting > 0 {
@@ -67,6 +69,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let website = online::status(workspace)?;
     if let Some(connected) = &website.base_url {
         add_uploads(workspace, &website, home);
+        // Codes are printed with another address than the one to which pages are uploaded.
         if let Some(printed) = base_url(workspace)?.filter(|printed| printed != connected) {
             let values = [("printed", printed), ("connected", connected.clone())];
             home.now.push(home_entry("website-address", None, None, &values));

@@ -1,4 +1,6 @@
 //! Answers the requests of `sealroad passport serve` for parcels, and passes on those for labels.
+//! The unguessable *token* in `t/<token>.html` is all that admits a visitor, and `?passport=<part>` shows only a lot of
+//! that parcel.
 
 pub use crate::after_sale::requests::ReturnForm;
 

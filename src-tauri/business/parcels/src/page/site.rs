@@ -1,4 +1,6 @@
 //! Writes the pages as files for any web host, and remembers them, so that a day's run writes only what has changed.
+//! A *part* is the file of a shop or lot, which many pages share. A *version* sums up what a file shows, and a file is
+//! out of date when its remembered version differs from the present one.
 
 use super::derive::{OUTDATED_LOT, OUTDATED_PAGE};
 use super::gaps::GapFinder;
@@ -66,12 +68,13 @@ pub(super) fn status(workspace: &Workspace) -> Result<ParcelSiteStatus> {
     })
 }
 
+/// Forgets the target and all that was written there, so that the next run writes every page.
 pub(super) fn forget(workspace: &Workspace) -> Result<()> {
     workspace.local_store.clear(SITE)?;
     Ok(workspace.local_store.clear(WRITTEN)?)
 }
 
-/// The version of a page with this data.
+/// The version of a page with this data. It omits the time of writing, which would make every page differ.
 pub(super) fn version(order: &ConsumerOrder, data: &Value) -> Value {
     let text =
         json!([order.shipment, data["parcel"], data["lots"], data["shop"]]).to_string() + &order.page_aliases.concat();
@@ -121,6 +124,7 @@ impl LotVersion {
 pub(super) fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
     match pending.workspace.local_store.get(WRITTEN, order.order.as_str())? {
         Some(written) => Ok(written != current_version(pending, order)?),
+        // An order gets its first page once it is shipped.
         None => Ok(order.shipment.is_some() && is_token(&order.sale.page_token)),
     }
 }

@@ -56,6 +56,7 @@ impl Parcel {
         let is_replacement = related::is_replacement(&order);
         let apart = related::goods_text(&related::other_parts(pending, &order)?);
         let single = ParcelBox::new(order.clone(), Vec::new());
+        // Papers show only this parcel. With the lines reduced, the other parcels must not be deducted from them again.
         order.sale.lines = order.parcel_lines();
         order.further.clear();
         order.histories.clear();
@@ -158,6 +159,7 @@ fn print(
     if is_parcel_post || papers.contains(&ParcelPaper::Customs) {
         postal::print(&mut printer, &parcels, is_parcel_post)?;
     }
+    // A pick list stays in the warehouse, so it alone does not count as a parcel's papers.
     if papers.iter().any(|paper| *paper != ParcelPaper::PickList) {
         printer.reply.printed = parcels.into_iter().map(|parcel| parcel.order.order).collect();
     }

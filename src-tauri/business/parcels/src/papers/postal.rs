@@ -57,6 +57,8 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     let mut leads = BTreeSet::new();
     for (&parcel, packed) in abroad.iter().zip(boxes) {
         let packed = packed?;
+        // A box may hold several orders. It gets one form, under its lead order, and none if their values have no
+        // total.
         if !packed.has_total() {
             let reason = printer.text("mixed-box", &[]);
             printer.reply.problems.push(problem(&parcel.order, reason));
@@ -91,6 +93,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     Ok(())
 }
 
+/// Whether value, weight and lines are within the limits of the short form. A currency without a known limit gets CN23.
 fn fits_cn22(document: &DeclarationDocument) -> bool {
     let limit = CN22_VALUES
         .iter()
@@ -168,6 +171,7 @@ impl Layout<'_> {
             self.field(&format!("Total value ({})", sale.currency), &value),
         ];
         sheet.add_boxes(&[1.0; 2], totals);
+        // Only CN23, which is printed on a full page, has these boxes.
         if self.paper != Paper::Label {
             let contact = order.consumer.as_ref().map_or("", |person| &person.phone);
             let postage = self.f.money(packed.freight(), &sale.currency);

@@ -60,6 +60,7 @@ fn take_room(page: &mut Page, style: Style) -> Option<[f32; 2]> {
 
 fn draw_barcode(page: &mut Page, barcode: &Barcode, [left, top]: [f32; 2], page_width: f32) {
     let widest = page_width / (barcode.modules + 2 * QUIET_ZONE) as f32;
+    // A module is the narrowest bar: three dots or else two, if the code and its blank margins then fit the page.
     let module = [3.0 * DOT, 2.0 * DOT]
         .into_iter()
         .find(|module| *module <= widest)

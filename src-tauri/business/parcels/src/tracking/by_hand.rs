@@ -1,4 +1,6 @@
 //! Shows a parcel's events, and enters or removes one by hand.
+//! Signed events are never deleted. A higher *revision* of the same time and status supersedes one: odd removes it, and
+//! even restores it.
 
 use super::history::{Entry, History};
 use super::intake::{resolve, to_minute};

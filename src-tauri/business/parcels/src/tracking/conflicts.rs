@@ -1,4 +1,5 @@
 //! Finds reported statuses that contradict the rest of their parcel's history, in the file or stored.
+//! An example is "delivered" on Monday and "in transit" on Friday. The import asks a person which side is wrong.
 
 use super::history::{Entry, History};
 use super::intake::{ParcelReport, resolve};
@@ -111,6 +112,7 @@ fn first_conflict(order: &Subject, history: &History, rows: &[(u32, Time)], acce
         if first.status != Returned && way_back.is_some_and(|start| start < first.at) {
             continue;
         }
+        // If both sides are signed already, the file brings nothing new to ask about.
         if let Some((kind, later)) = contradicting(first, rest)
             && !(is_signed(earlier) && is_signed(&later))
             && !accepted.contains(&(first.at, first.status))

@@ -68,6 +68,7 @@ impl DerivationHooks for ParcelTracking {
             if let Some(concern) = concern(derivation, &order, &history, &events) {
                 derivation.relate(PARCEL_STATUS, concern);
             }
+            // A replacement that has not left can still be held back when the original turns up.
             if has_original_arrived(derivation.pending, &order)? && is_still_here(derivation, &order, &events) {
                 derivation.add_task(HomeColumn::Now, home_entry("parcel-original-arrived", None, None, &[]));
             }
@@ -119,6 +120,7 @@ fn concern(
         let shipped = order.shipped_at?;
         return (is_older(shipped, SILENT_DAYS) && !is_older(shipped, REMINDER_DAYS)).then_some(UNREPORTED);
     };
+    // Nothing here closes a parcel that was shipped elsewhere, so it is followed only while its news is recent.
     let is_followed = match order.stage {
         ParcelStage::Shipped => true,
         ParcelStage::ShippedElsewhere => !is_older(last.at, REMINDER_DAYS),
@@ -127,6 +129,7 @@ fn concern(
     // Daily reminders from a pickup point are no progress.
     let with_last_status = events.iter().rev().take_while(|event| event.status == last.status);
     let since = with_last_status.last()?.at;
+    // Any entry is a sign of life, even a notice that changes no status.
     let heard = history.standing().last().map_or(last.at, |entry| entry.at);
     // Later statuses do not mend the goods.
     let is_damaged = is_open
@@ -140,9 +143,11 @@ fn concern(
         Delivered if is_damaged => Some(EXCEPTION),
         _ if !is_followed => None,
         Delivered => None,
+        // Goods that come back must be booked, so even a settled sale is shown for a while.
         Returning | Returned => (is_open || !is_older(last.at, REMINDER_DAYS)).then_some(COMING_BACK),
         _ if !is_open => None,
         Lost => (!is_older(last.at, REMINDER_DAYS)).then_some(TO_SETTLE),
+        // In these statuses a parcel waits for somebody, so it is stuck sooner than one that is merely silent.
         InCustoms | HeldByCustoms | AtPickupPoint | AttemptFailed if is_older(since, WAITING_DAYS) => Some(STUCK),
         HeldByCustoms | AttemptFailed => Some(EXCEPTION),
         _ if is_damaged => Some(EXCEPTION),

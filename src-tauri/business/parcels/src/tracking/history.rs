@@ -1,5 +1,7 @@
 //! A parcel's reported events, and what they mean together. They form a set, so neither the order of files nor a
 //! colleague's import of the same file changes the result.
+//! An *entry* is one report, known by its time and status; it is *standing* unless removed. An *event* is a standing
+//! entry as interpreted: "delivered" after "returning" means "returned".
 
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -251,14 +253,18 @@ impl History {
                 current = None;
             }
             let meaning = match (current, entry.status) {
+                // A notice is no status, and damage does not undo a delivery.
                 (_, Notice) | (Some(Delivered), Damaged) => None,
+                // A person's word overrides the rules below.
                 (_, status) if entry.by_hand => Some(status),
+                // Reports change nothing once their number is superseded, or the parcel is back.
                 _ if entry.label < label => None,
                 (Some(Returned), _) => None,
                 (_, status @ (Returning | Returned | Lost)) => Some(status),
                 // Carriers report the way back in the words of the way there.
                 (Some(Returning), Delivered) => Some(Returned),
                 (Some(Returning), _) => Some(Returning),
+                // A late scan does not undo a delivery, nor a late announcement any progress.
                 (Some(Delivered), _) | (Some(_), Announced) => None,
                 (_, status) => Some(status),
             };
@@ -305,6 +311,7 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]
         return Ok(None);
     }
     let order = if_on_this_device(consumers::read(pending, subject))?.flatten();
+    // The statuses are those of the order's own parcel, and say nothing of its other shipments.
     if order.is_none_or(|order| order.shipment.as_ref() != Some(shipment)) {
         return Ok(None);
     }
@@ -327,5 +334,6 @@ pub(crate) fn has_original_arrived(pending: &PendingView<'_>, order: &ConsumerOr
     let events = events(pending, &source)?;
     let was_lost = events.iter().any(|event| event.status == ParcelStatus::Lost);
     let delivery = events.last().filter(|event| event.status == ParcelStatus::Delivered);
+    // A delivery before the replacement, with no loss, is no surprise: the goods were replaced for another reason.
     Ok(delivery.is_some_and(|event| was_lost || event.at > order.entered_at))
 }

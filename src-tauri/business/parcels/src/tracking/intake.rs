@@ -1,4 +1,6 @@
 //! Takes in what a carrier reports of many parcels.
+//! Files repeat a parcel's whole history, so only new entries are signed, and few of those that repeat a status. A
+//! *mere notice* is a report with neither a status nor trouble.
 
 use super::conflicts::EventKey;
 use super::history::{Entry, History};
@@ -81,7 +83,8 @@ pub(super) fn to_minute(time: Time) -> Time {
     time.plus_millis(-time.millis().rem_euclid(MINUTE_MILLIS))
 }
 
-/// The time of an event, local to its country or else to the destination.
+/// The time of an event, local to its country or else to the destination. A time in the future or before the order was
+/// placed is refused.
 pub(super) fn resolve(workspace: &Workspace, order: &ConsumerOrder, text: &str, country: Option<&str>) -> Result<Time> {
     let place = country_place(country.unwrap_or(&order.sale.country));
     let at = times::resolve(text, &[&place])

@@ -1,4 +1,6 @@
 //! Replaces the statuses of parcels that were signed under an earlier meaning of their words.
+//! A *reading* says which status a carrier's phrase means. When a person changes one, each entry that rests on it is
+//! removed (by the next revision) and entered again with the new status.
 
 use super::by_hand;
 use super::history::{Entry, History};

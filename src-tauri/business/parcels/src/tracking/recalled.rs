@@ -27,6 +27,8 @@ pub(crate) const GOODS_UNDER_WAY: Role = Role::new("parcel-goods-under-way", &[S
 /// After this long without news, a parcel has arrived or is lost.
 const UNDER_WAY_DAYS: i64 = 30;
 
+/// Lists a parcel under its goods while it is on its way to the consumer. One that was shipped elsewhere counts only if
+/// a carrier has reported it lately.
 pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, last: Option<&ParcelEvent>) -> Result<()> {
     use ParcelStatus::{Delivered, Lost, Returned, Returning};
     let has_ended = last.is_some_and(|event| matches!(event.status, Delivered | Returning | Returned | Lost));

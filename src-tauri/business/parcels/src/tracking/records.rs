@@ -25,6 +25,7 @@ fn fields(order: &ConsumerOrder, entries: &[&Entry]) -> PrivateValues {
     let mut private = PrivateValues::new();
     private.insert(EVENTS_FIELD.to_owned(), json!(entries));
     let mut wordings = Vec::from_iter(entries.iter().map(|entry| [entry.wording.0.as_str(), &entry.wording.1]));
+    // The file names follow the wordings in the same field, so that one erasure destroys both.
     wordings.extend(entries.iter().map(|entry| ["", entry.source.as_str()]));
     if order.consumer.is_some() && wordings.iter().flatten().any(|text| !text.is_empty()) {
         private.insert(PLACES_FIELD.to_owned(), json!(wordings));
@@ -49,6 +50,7 @@ fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelE
     let (Some(shipment), Some(event), ParcelStage::Shipped) = (order.shipment.clone(), event, order.stage) else {
         return Ok(Vec::new());
     };
+    // With its lot unknown a shipment is not packed, and so cannot move. Naming the lot signs these records.
     let Some(found) = pending.find(&shipment)?.filter(|_| !order.is_lot_unknown()) else {
         return Ok(Vec::new());
     };

@@ -1,4 +1,5 @@
-//! Lists the goods whose lot is unknown.
+//! Lists the goods that have left without being deducted from a lot, and the lots that a person can name for them.
+//! Their packing was rejected or never entered, or they were shipped outside this application.
 
 use super::shelf::{Held, stocks_of};
 use super::types::{UnknownLotProduct, UnknownLotRow, UnknownLots};
@@ -75,7 +76,9 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
         let Some(&(unit, since)) = known.get(&goods.product) else {
             continue;
         };
+        // The booked stock still includes only what left from `since` on. A count has absorbed what left earlier.
         let is_in_stock = goods.is_from_stock() && since.is_some_and(|since| position(goods.at) >= since);
+        // A shipment that merely lacks a packing is listed only while it makes the stock too high.
         if goods.cause == UnknownLotCause::Unpacked && !is_in_stock {
             continue;
         }

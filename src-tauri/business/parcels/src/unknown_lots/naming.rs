@@ -1,4 +1,7 @@
 //! Builds the records that book goods, which were shipped with their lot unknown, on the lots that a person has named.
+//! There are three cases: an order shipped outside this application gets a shipment; a *dispatch* (the note that goods
+//! left although their packing was rejected) is packed again; any other shipment gets its first packing. The `Shelf` is
+//! a working copy of our stock, and `Taken` sums up what one packing took from it.
 
 use super::shelf::{Shelf, Taken};
 use crate::batch::packing::{packages, plan};
@@ -126,6 +129,7 @@ fn repack(
     for range in &dispatch.packages {
         packages.extend(shelf.refill(range, &dispatch.products, taken)?);
     }
+    // The packing must precede the dispatch's movements, so with any of them it cannot move to a later time.
     let leeway = if dispatch.movements.is_empty() {
         LEEWAY_MILLIS
     } else {
@@ -230,6 +234,8 @@ pub(super) fn name(pending: &PendingView<'_>, shelf: &mut Shelf, goods: &[Unknow
     let mut taken = Taken::at(first.at);
     let mut left = shelf.part(goods.iter().map(|one| &one.product));
     let changes = if subject.is_a(SubjectType::Order) {
+        // An order can be booked product by product. If no lot is named at all, taking the goods reports what is
+        // missing.
         let named = Vec::from_iter(goods.iter().filter(|one| left.is_named(&one.product)).cloned());
         let chosen = if named.is_empty() { goods } else { &named };
         taken.has_returns = chosen.iter().any(|one| one.returned > 0);

@@ -1,4 +1,5 @@
 //! Corrects a packing that has overdrawn a stock: its excess moves to the lots that a person names.
+//! If it took 10 from a lot that had only 7, it is voided and signed again with 7 of that lot and 3 of the named one.
 
 use super::naming;
 use super::shelf::{Shelf, Taken, add_carton, add_content};

@@ -1,4 +1,5 @@
 //! Signs a person's answer about goods shipped with their lot unknown. Each shipment or order succeeds or fails alone.
+//! The answer names the lots, says that the goods never left, or says whether the stock was entered without them.
 
 use super::naming::{self, Naming};
 use super::overdrawn;
@@ -76,6 +77,7 @@ fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) ->
     if signed.is_err() && namings.len() > 1 {
         return namings.chunks(1).map(|one| sign_before_counts(run, one)).sum();
     }
+    // The batch is one correction, submitted under its first subject: all succeed or none.
     let first = namings.first().map(|(subject, _)| (*subject, signed));
     Ok(submit(run, Vec::from_iter(first))? * namings.len())
 }
@@ -100,6 +102,8 @@ fn sign_with_returns(workspace: &Workspace, order: &Subject, naming: &Naming) ->
     attempt(Restocking::Replaced).or_else(|_| attempt(Restocking::Stands))
 }
 
+/// Books the goods on the named lots. Those that a later count or return has touched need a correction, which is
+/// checked against the ledger as it stands, so they follow the plain ones.
 fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<usize> {
     let workspace = run.workspace;
     let pending = workspace.pending();
@@ -158,6 +162,7 @@ fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Cha
     let is_meant = |product: &Subject| goods.iter().any(|one| one.product == *product);
     let mut sale = order.sale.clone();
     let mut products = sale.lines.iter().filter_map(|line| line.product.as_ref());
+    // An order cannot be reopened once a part of it is booked on a lot.
     if sale.is_shipped_elsewhere && products.any(is_meant) {
         if !elsewhere::read(pending, subject)?.shipments.is_empty() {
             return Err(ErrorCode::ConsumerShipped.with("number", &sale.number));
@@ -165,6 +170,7 @@ fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Cha
         sale.is_shipped_elsewhere = false;
     }
     let is_open = order.shipment.is_none() && !sale.is_shipped_elsewhere;
+    // Lines whose goods the shop had reported as sent ahead get their product back, so that they are shipped.
     if is_open {
         for line in &mut sale.lines {
             if let Some(product) = order.sale.product_ahead(line).filter(|product| is_meant(product)) {
@@ -208,6 +214,7 @@ fn take_all_back(run: &mut Run<'_>, entries: &[Entry]) -> Result<usize> {
     Ok(settled)
 }
 
+/// Notes whether the stock was entered without these goods. This applies only to orders that were shipped elsewhere.
 fn mark_deducted(run: &mut Run<'_>, entries: &[Entry], is_deducted: bool) -> Result<usize> {
     let mut composer = Composer::new(run.workspace);
     let mut signed = Vec::new();
@@ -243,6 +250,7 @@ pub(super) fn settle(
     let pending = workspace.pending();
     let mut entries = Vec::<Entry>::new();
     let mut unread = Vec::new();
+    // A shipment that took more than its lot held has a packing already. Naming lots replaces that packing.
     let mut overdrafts = dispatches::overdrawn::all(workspace)?;
     overdrafts.retain(|one| answer == UnknownLotAnswer::Named && subjects.contains(&one.packed.shipment));
     let overdrawing = BTreeSet::from_iter(overdrafts.iter().map(|one| &one.packed.shipment));
@@ -253,6 +261,7 @@ pub(super) fn settle(
         }
     }
     submit(&mut run, unread)?;
+    // What left first takes from the named lots first.
     entries.order_by_key(|(_, goods)| goods.first().map(|one| one.at));
     let mut shelf = Shelf::default();
     if answer == UnknownLotAnswer::Named {

@@ -1,4 +1,6 @@
 //! Takes goods that have left from the lots that a person names. Recalled and expired lots can be named too.
+//! A *stock* is what we hold of one lot from one receipt. If a count has found goods missing since they left, naming
+//! their lot explains that shortfall instead of deducting them twice.
 
 use super::types::NamedLot;
 use base::error::{ErrorCode, Result};
@@ -104,6 +106,7 @@ impl Taken {
 }
 
 impl Shelf {
+    /// Puts a product on the shelf: the stocks of its named lots in the order given or, if none is named, all of them.
     pub(super) fn add_product(
         &mut self,
         pending: &PendingView<'_>,
@@ -216,6 +219,8 @@ impl Shelf {
             let mut contents = Vec::new();
             for picked in &range.contents {
                 let product = products.get(&picked.subject).unwrap_or(&picked.subject);
+                // Contents that are no lot, such as serial items, stay as picked unless lots are named for their
+                // product.
                 if picked.subject.is_a(SubjectType::Lot) || self.is_named(product) {
                     let found = self.take(product, &picked.quantity, Some(&picked.subject), taken)?;
                     for content in found {

@@ -1,4 +1,6 @@
 //! Warns before a packing or processing is signed if it needs stock that was already shipped with its lot unknown.
+//! Such goods still count in their lots. With 10 booked and 4 gone, packing 8 passes the ledger's rules but gets this
+//! warning.
 
 use super::shelf::stocks_of;
 use base::error::Result;
@@ -105,6 +107,7 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
         articles.extend(balances.into_iter().map(|balance| balance.product));
     }
     let mut found = Vec::new();
+    // Here the lot is known: events report that some of it has left, though no packing has deducted that.
     for shipped in departures.by_events.iter().filter(|shipped| shipped.at_least.value > 0) {
         let of_lot = taken.iter().filter(|(stock, _)| stock.lot == shipped.lot);
         if of_lot.map(|(_, amount)| amount).sum::<i64>() > shipped.left {
