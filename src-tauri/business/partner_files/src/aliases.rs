@@ -1,4 +1,6 @@
 //! Keeps files matching our records after either firm has moved to another ledger under a new party (decision 0094).
+//! A subject contains its owner's party, so a move renames every subject. A *pinned* sender is one that we have
+//! confirmed.
 
 use super::file::{PartnerFile, unreadable};
 use super::links::Link;
@@ -33,7 +35,8 @@ pub(super) fn thread(workspace: &Workspace, shipment: &Subject) -> Result<Hash> 
     Ok(Hash::of(as_before(workspace, shipment.as_str())?.as_bytes()))
 }
 
-/// [`Link::restate`] for values that name our products.
+/// Keeps the values that differ from what the partner last stated. They are compared under our first party, so that our
+/// move does not look like a change.
 pub(super) fn restate(
     workspace: &Workspace,
     link: &mut Link,

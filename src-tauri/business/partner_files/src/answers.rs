@@ -12,6 +12,7 @@ use serde_json::Value;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
+/// Stores a customer's answer to our recall. Its newest answer counts, and the same file again signs nothing.
 pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
     let id = body["recall"].as_str().unwrap_or_default();
     let case = recall_cases::find(intake.plan.after(), id)?.filter(|case| case.details.id == id);

@@ -1,5 +1,5 @@
-//! Builds an advice from *plain* evidence: the exported evidence of an order, shipment or lot, which contains no
-//! advice.
+//! Builds an *advice* (what a partner's file tells us, see `advice.rs`) from plain evidence: the exported signed
+//! records of an order, shipment or lot, which contain none. The import can then treat both kinds of file alike.
 
 use super::advice::{self, Advice, Firm, Ids, Lot, Order, Product, Shipment, Side};
 use super::file::unreadable;
@@ -62,6 +62,7 @@ pub(super) fn advice(file: &Disclosure, sender: Party) -> Result<Advice> {
             for shipment in &reader.facts.shipments {
                 let sides = shipment.consignor.as_ref().zip(shipment.consignee.as_ref());
                 let sides = sides.map(|(from, to)| [reader.side(from), reader.side(to)]);
+                // The sides are consignor and consignee. Only goods that are consigned to us become our lots.
                 if matches!(sides, Some([_, Side::Recipient])) {
                     reader
                         .add_lots(shipment, &mut advice.lots)
@@ -181,6 +182,8 @@ impl Reader<'_> {
 
     /// The order after all agreed changes, and its `terms`. `None` unless it is between the sender and the recipient.
     fn order(&self, terms: &mut Option<OrderTerms>) -> Option<Order> {
+        // The order, and the record whose private fields hold its prices: the entry, or the last agreed change of
+        // lines.
         let mut found = None;
         for (id, payload) in self.records() {
             match payload {
@@ -251,6 +254,7 @@ impl Reader<'_> {
         })
     }
 
+    /// The shipment with its latest plan. `None` if the file shows no plan, unless it is cancelled.
     fn shipment(&self, shown: &AttestedShipment, products: &[Product]) -> Option<Shipment> {
         let records = self.records();
         let cancelled = shown.stage == Stage::Cancelled;
@@ -306,6 +310,7 @@ impl Reader<'_> {
         self.goods(self.goods(goods)?.lot.as_ref().unwrap_or(goods))
     }
 
+    /// Adds the lots of a shipment. `None` if the evidence withholds a lot, its quantity or its date.
     fn add_lots(&self, shipment: &AttestedShipment, lots: &mut Vec<Lot>) -> Option<()> {
         for content in &shipment.contents {
             let lot = self.lot_of(&content.goods)?;
@@ -332,6 +337,7 @@ impl Reader<'_> {
         Some(())
     }
 
+    /// The recalls that affect a delivered lot or name its product. Withheld texts are replaced by standard ones.
     fn recalls(&self, delivered: &[Lot]) -> Vec<StatedRecall> {
         let mut recalls = Vec::new();
         for notice in self

@@ -1,4 +1,7 @@
 //! Finds customer returns that a file has entered as a purchase, and moves the goods back into our own lots.
+//! A customer sends back our lot L7, and its file makes that a new lot bought from the customer. Home asks a person,
+//! who confirms the purchase or has it corrected. A `Link` ties our shipment to the partner's, and a `Claim` says which
+//! of our sold lots the goods may be.
 
 use super::links::{Link, Links};
 use super::returns::{Claim, held_of, is_claimed, sold_under, typed_returns};
@@ -55,6 +58,7 @@ fn doubtful_lots(pending: &PendingView<'_>, partner: &Subject, link: &Link) -> R
     Ok(found)
 }
 
+/// Asks on Home about each partner's doubtful lots in this shipment.
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     for (partner, link) in links.by.iter().filter(|(_, link)| !link.lots.is_empty()) {
         let bought = doubtful_lots(derivation.pending, partner, link)?;
@@ -165,6 +169,7 @@ fn put_right(
     let typed = typed
         .find(|one| is_claimed(&one.goods, &claims))
         .map(|one| one.shipment);
+    // A lot that is in use cannot be voided, so its packings and scraps are voided first and entered again at the end.
     let taking = remove(steps, bought)?;
     if let Some(typed) = &typed {
         let mut links = Links::read(steps.after(), typed)?;
@@ -188,6 +193,7 @@ fn put_right(
         );
         let (key, standing) = Deliveries::read(steps.after(), partner, &one.theirs)?;
         steps.add(vec![details::change(steps.after(), &key, &standing)?])?;
+        // The link counts the goods as returned, so that the partner's next file does not enter them again.
         link.lots.retain(|lot| *lot != one.theirs);
         let unit = claim.quantity.unit;
         let before = link
@@ -204,6 +210,7 @@ fn put_right(
     Ok(())
 }
 
+/// Prepares a person's answer for signing: the correction if `is_returned`, else a note that ends the question.
 pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: bool) -> Result<Review> {
     workspace.node.wait_for_views();
     let mut links = Links::read(workspace, shipment)?;

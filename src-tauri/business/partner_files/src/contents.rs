@@ -1,4 +1,5 @@
-//! Tells the pages of a shipment and its order about the lots that a supplier's file has advised.
+//! Tells the pages of a shipment and its order about the lots that a supplier's file has advised. To *advise* goods is
+//! to announce them in such a file; each becomes a *bought-in* lot on our ledger.
 
 use super::links::{Link, Links};
 use super::types::BoughtInLot;

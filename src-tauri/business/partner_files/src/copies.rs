@@ -1,4 +1,5 @@
-//! Tells whether a colleague has entered the file from which a rejected record came.
+//! Tells whether a colleague has entered the file from which a rejected record came. Two computers may import the same
+//! file while offline. The ledger rejects the second import, and nothing is lost if the first covers it.
 
 use super::links::Links;
 use base::error::Result;

@@ -30,6 +30,7 @@ impl CustomsData {
         }
         if let Some((stated, own)) = self.net_grams.zip(ours.net_grams)
             && stated != own
+            // The net mass is per unit, so it is comparable only for the same unit.
             && self.unit == ours.unit
         {
             let warning = ErrorCode::PartnerFileProductMass.with("number", number_of(product));

@@ -1,4 +1,6 @@
-//! Sends the data sheets of a shipment's lots to its consignee, and takes those of a supplier.
+//! Sends the data sheets of a shipment's lots to its consignee, and takes those of a supplier. A data sheet holds
+//! values of a lot and of its *units*, the single items with serial numbers. It travels in the *advice*, the content of
+//! a partner file.
 
 use super::advice::Advice;
 use super::intake::Intake;

@@ -1,4 +1,6 @@
-//! Writes the advice about one of our orders or shipments for one partner.
+//! Writes the advice about one of our orders or shipments for one partner. An *advice* is the content of a partner
+//! file. A [`Link`] is what we remember of the partner's copy. `sides` are always the consignor and the consignee, in
+//! this order. A *thread* is a hash by which all ledgers know the same document.
 
 use super::advice::{
     self, Advice, ChannelKeys, Counted, Firm, Ids, Introduction, Lot, Order, Product, Receipt, Shipment, Side,
@@ -107,6 +109,7 @@ pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<
     )
 }
 
+/// The worst hazard among the open recalls of a shipment and of its advised lots.
 pub(super) fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
     let mut goods = super::contents::advised_goods(workspace, shipment)?;
     goods.push(shipment.clone());
@@ -170,6 +173,7 @@ impl<'a> Outgoing<'a> {
         Ok(Links::read(self.workspace, ours)?.of(&self.key).cloned())
     }
 
+    /// What a firm is to this advice. A partner is noted in `named`, so that its name can be erased later.
     fn side(&mut self, who: &PartyRef) -> Result<Side> {
         let who = names::survivor(self.workspace, who)?;
         if let PartyRef::Partner(partner) = &who {
@@ -314,6 +318,7 @@ impl<'a> Outgoing<'a> {
         let mut counts = ReportedCounts::read(self.workspace, ours)?;
         counts
             .0
+            // The consignee is not told its own count.
             .retain(|_, count| !count.by_consignee || sides[1] != Side::Recipient);
         let standing = counts.into_final().filter(|(partner, _)| partner != self.key.as_str());
         Ok(standing.map(|(_, count)| Receipt {
@@ -340,11 +345,14 @@ impl<'a> Outgoing<'a> {
             combined: Vec::new(),
             further: link.further.into_iter().filter_map(|one| one.theirs).collect(),
         };
+        // The recipient has shipped to us, so it is the supplier.
         if *sides == [Side::Recipient, Side::Sender] {
             receipt.orders = self.counted_orders(&shipments)?;
             let lines = receipt.orders.iter().flat_map(|one| &one.lines);
             self.advice.products = self.products(lines.map(|line| &line.product).collect())?;
         }
+        // We have received several of the partner's shipments as one. Release 0.2.0 would book `orders` on this
+        // shipment alone, so the counts go into `combined`.
         if !receipt.further.is_empty() {
             receipt.combined = std::mem::take(&mut receipt.orders);
         }
@@ -412,6 +420,7 @@ impl<'a> Outgoing<'a> {
         shipment.plan = advice::plan_fields(&plan);
         shipment.events = as_events(&pending, subject)?;
         shipment.receipt = self.receipt(subject, sides)?;
+        // We ship or receive the goods and the recipient does neither, as with a forwarder.
         if sides.contains(&Side::Sender) && !sides.contains(&Side::Recipient) {
             shipment.recalled = gravest_recall(self.workspace, subject)?;
         }
@@ -426,6 +435,7 @@ impl<'a> Outgoing<'a> {
         if adopted.forget_changed(&shipment.plan) {
             self.changes.push(details::change(self.workspace, &key, &adopted)?);
         }
+        // Values that came from the recipient are marked, because it may have changed them since.
         shipment.repeated = adopted.0.into_keys().collect();
         Ok(())
     }
@@ -441,6 +451,7 @@ impl<'a> Outgoing<'a> {
             .forwarder
             .as_ref()
             .map(|firm| names::survivor(self.workspace, firm));
+        // A booking goes to the plan's forwarder, unless that firm is also consignor or consignee.
         let is_booking = forwarder.transpose()?.as_ref() == Some(&self.to) && !sides.contains(&Side::Recipient);
         let mut shipment = Shipment {
             ids: self.ids(subject)?,
@@ -463,6 +474,7 @@ impl<'a> Outgoing<'a> {
         if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
             self.add_contents(&mut shipment, version.details, &sides)?;
         }
+        // Notes the role in which the recipient got a booking, or was shown a third firm by a person's choice.
         let names_third_firm = sides.iter().any(|side| matches!(side, Side::Other(_)));
         let sent_as = if is_booking {
             Some(Standing::Forwarder)

@@ -1,10 +1,7 @@
-//! Is a partner's file a revision of a known document, or another document under the same number?
-//!
-//! A sender that restores a backup may use a number twice, so a file gives each document an id as well.
-//!
-//! - The same number with another id is another document, and a conflict ([`reused_number`]).
-//! - If either id is unknown, the number alone decides ([`differ`]).
-//! - A file lists the periods that its sender has lost, which shows what it has forgotten ([`forgotten_by_sender`]).
+//! Decides whether a partner's file revises a known document, or holds another document under the same number. A firm
+//! that restores a backup forgets its latest documents: it may send order SO-7, restore, and number another order SO-7.
+//! So a file gives each document an id as well, and lists the periods that its sender has lost. A [`Link`] is what we
+//! remember of the sender's earlier files about a document.
 
 use super::advice::{Advice, Ids};
 use super::intake::Intake;
@@ -46,7 +43,8 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()>
     Ok(())
 }
 
-/// Our subject that the sender names as `yours`, unless a restore has since given its number to another document.
+/// Our subject that the file names as our copy (`ids.yours`). `None` if it names none, or if we have restored a backup
+/// and given that number to another document.
 pub(super) fn named_copy(workspace: &Workspace, ids: &Ids) -> Result<Option<Subject>> {
     let Some(ours) = &ids.yours else { return Ok(None) };
     if differ(&id_of(workspace, ours)?, &ids.your_document) {
@@ -55,11 +53,13 @@ pub(super) fn named_copy(workspace: &Workspace, ids: &Ids) -> Result<Option<Subj
     Ok(Some(ours.clone()))
 }
 
-/// Whether two ids are known to be those of different documents.
+/// Whether two ids are known to be those of different documents. An unconfirmed document and a file of an earlier
+/// release have no id, and the number alone then decides.
 pub(super) fn differ(one: &Option<String>, other: &Option<String>) -> bool {
     one.is_some() && other.is_some() && one != other
 }
 
+/// The file's order and shipment. Its invoices have their ids in the order's `invoice_ids`.
 fn main_documents(advice: &Advice) -> impl Iterator<Item = &Ids> {
     let order = advice.order.iter().map(|order| &order.ids);
     order.chain(advice.shipment.iter().map(|shipment| &shipment.ids))
@@ -119,8 +119,10 @@ pub(super) fn forgotten_by_sender(intake: &Intake<'_>) -> Result<Option<String>>
     Ok(None)
 }
 
-/// Whether the planned file changes or takes back anything that an earlier one has said.
+/// Whether the import changes or takes back anything that an earlier file has said. If the sender has forgotten that
+/// file, the change may be unintended, so a person must confirm it.
 pub(super) fn revises(intake: &Intake<'_>) -> bool {
+    // The second list has all of the file's statuses, and merely adding one revises nothing.
     let [corrected_statuses, _] = &intake.events;
     let mut outcomes = intake.report.entries.iter().map(|entry| entry.outcome);
     outcomes.any(|outcome| matches!(outcome, Outcome::Changed | Outcome::Cancelled)) || !corrected_statuses.is_empty()

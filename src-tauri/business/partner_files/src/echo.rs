@@ -1,4 +1,6 @@
-//! Keeps an automatic advice from repeating to a partner what that partner has told us.
+//! Keeps an automatic advice from repeating to a partner what that partner has told us. An *advice* is our statement of
+//! a shipment to that partner. `link` holds the statuses that came from the partner, and `is_source` says that our
+//! shipment was created from its file.
 
 use crate::advice::{Advice, Side};
 use crate::links::{Link, is_among};

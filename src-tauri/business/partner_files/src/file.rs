@@ -1,4 +1,5 @@
-//! Verifies a partner's file and reads its advice.
+//! Verifies a partner's file and reads its advice. The file is ledger evidence; the *advice* is what it states about an
+//! order, a shipment or a recall. An *opening* is the value of a private field, whose record holds only a hash.
 
 use super::advice::{Advice, HEAD_FIELD};
 use super::attested;
@@ -33,6 +34,7 @@ pub(super) fn unreadable(error: serde_json::Error) -> UserError {
 pub fn is_partner_file(bytes: &[u8]) -> bool {
     match EvidenceFile::read(bytes.to_vec()) {
         Ok(file) => Disclosure::is_form(file.evidence()),
+        // Only a PDF without evidence is ruled out. A damaged one counts, so that the import reports the damage.
         Err(reason) => reason != "check.pdf.none",
     }
 }
@@ -72,6 +74,7 @@ impl PartnerFile {
             .owner()
             .filter(|_| audience != Audience::Public)
             .ok_or(ErrorCode::PartnerFileNone)?;
+        // An advice is signed as a note, so evidence of any other subject is plain.
         let is_plain = !about.is_a(SubjectType::Notes);
         let advice = if is_plain {
             attested::advice(file, party)?

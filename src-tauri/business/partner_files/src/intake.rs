@@ -1,4 +1,5 @@
-//! Plans all records of a partner's file as one sequence, which the preview and the import share.
+//! Plans all records of a partner's file as one sequence, which the preview and the import share. Nothing is signed
+//! here. A [`Link`] is what we remember of the sender's copy of one of our subjects.
 
 use super::advice::{Ids, Lot, Order, Side};
 use super::file::{PartnerFile, sender_code};
@@ -58,11 +59,14 @@ pub(super) fn entry(kind: EntryKind, ours: &Subject, outcome: PartnerFileOutcome
 }
 
 impl<'a> Intake<'a> {
+    /// Plans the sender first, then products, order, shipment, lots and recalls, because each refers to those before
+    /// it. Stops at a conflict about the sender or a number, unless the user has chosen to override it.
     pub fn plan(plan: &'a mut Plan, file: &'a PartnerFile, choices: &PartnerFileChoices) -> Result<Self> {
         let advice = &file.advice;
         let workspace = plan.after();
         // The tables and the read model must not see planned records, so they are read first.
         let namesake = senders::known_partner(workspace, &advice.head.sender)?;
+        // Our partners for the consignor and the consignee, where these are third firms that we know.
         let mut others = [None, None];
         for (known, side) in others.iter_mut().zip(advice.head.sides.iter().flatten()) {
             if let Side::Other(firm) = side {
@@ -120,11 +124,12 @@ impl<'a> Intake<'a> {
         if let Some(report) = &advice.report {
             answers::take_report(&mut intake, report)?;
         }
+        // A sender that has lost its last file in a restore may undo it unawares, so a person must confirm.
         if let Some(number) = forgotten.filter(|_| documents::revises(&intake)) {
             let conflict = ErrorCode::PartnerFileSenderRestored.with("number", number);
             intake.report.conflict.get_or_insert(conflict);
         }
-        // A file has one order.
+        // An invoice's entry has the id of its order, and a file has one order, so the first entry serves for all.
         if let Some(invoice) = intake
             .report
             .entries
@@ -172,6 +177,7 @@ impl<'a> Intake<'a> {
         }
     }
 
+    /// The subject under which we store our counterpart of `theirs`.
     pub fn key(&self, theirs: &Subject) -> Result<Subject> {
         foreign_key(self.plan.after(), &format!("{} {theirs}", self.partner))
     }
@@ -185,6 +191,7 @@ impl<'a> Intake<'a> {
         let mut with_reused_number = None;
         for ours in target.iter().chain(&named) {
             let links = Links::read(workspace, ours)?;
+            // Only a subject that is linked to this sender, and of the same type, can be the copy.
             let Some(link) = links
                 .of(&self.partner)
                 .filter(|_| ours.type_name() == ids.id.type_name())
@@ -196,6 +203,7 @@ impl<'a> Intake<'a> {
                     with_reused_number.get_or_insert_with(|| ours.clone());
                 }
                 Some(_) => return Ok(Some(ours.clone())),
+                // We have sent this subject, and this is the sender's first answer about it.
                 None if named.as_ref() == Some(ours) => return Ok(Some(ours.clone())),
                 None => {}
             }

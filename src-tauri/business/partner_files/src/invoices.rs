@@ -1,4 +1,6 @@
-//! States the invoices of a sale, and keeps a supplier's with our purchase. Only a seller can sign an invoice.
+//! States the invoices of a sale, and keeps a supplier's with our purchase. Only a seller can sign an invoice. So a
+//! supplier's invoices are stored in our purchase's [`Link`], not as records. A *booking* is an entry on an invoice or
+//! the deposit, such as a payment.
 
 use super::advice::Order;
 use super::intake::{Intake, entry};
@@ -51,6 +53,7 @@ fn bookings_after(link: &Link, invoices: &[StatedInvoice], stated: &[Booking]) -
     let dropped = Vec::from_iter(link.invoices.iter().filter(|known| !has(invoices, &known.number)));
     let added = Vec::from_iter(invoices.iter().filter(|one| !has(&link.invoices, &one.number)));
     let mut all = link.bookings.clone();
+    // A withdrawal holds until its invoice returns. Other bookings are restated by every file.
     all.retain(|known| match known.kind {
         BookingKind::Withdrawn => !has(invoices, &known.invoice),
         BookingKind::Replaces => !stated.contains(known),
@@ -136,6 +139,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link:
     }
     for number in BTreeSet::from_iter(link.invoices.iter().chain(invoices).map(|invoice| &invoice.number)) {
         let newest = newest_statement(intake.plan.after(), &intake.partner, number)?;
+        // The invoice points to this purchase, unless the file of another purchase is at least as new.
         if newest.is_none_or(|(order, known)| order != *ours && known.as_of < Some(intake.file.as_of)) {
             let key = statement_key(intake.plan.after(), &intake.partner, number)?;
             intake.store(&key, &Target(ours.clone()))?;

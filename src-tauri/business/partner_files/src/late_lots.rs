@@ -1,7 +1,7 @@
 //! Matches the lots of a *late* file, which arrives after our goods receipt, to the lots that the receipt has created.
-//!
 //! The receipt stands: a late file creates no stock and changes no quantity. It only says which of the supplier's lots
-//! each of our lots contains.
+//! each of ours contains, so that a recall finds them. If we booked 100 without a number and the file has 60 of A and
+//! 40 of B, our lot may contain both. A *carton number* is the lot number printed on the goods.
 
 use super::advice::Lot;
 use super::intake::{Intake, entry};
@@ -35,6 +35,7 @@ pub(super) struct Statement(Vec<Lot>);
 impl Details for Statement {
     const NAME: &'static str = "exchange_late_lots";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// A file states all of its lots, so the version that is recorded last counts whole.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -216,10 +217,12 @@ fn adopt(
     if !inside.iter().any(|theirs| ours.bears_number_of(theirs)) {
         numbers.extend(ours.number.clone());
     }
+    // Part of the lot is in no file, so no list of numbers would be complete.
     if ours.may_hold_others {
         numbers.clear();
     }
     let holds = Vec::from_iter(numbers.iter().map(String::as_str)).join(", ");
+    // A match that is unchanged is neither signed nor reported again.
     let is_new = !before.holds.contains(&(ours.lot.clone(), holds.clone()));
     if is_new {
         identify(intake, ours, inside, &numbers)?;
@@ -246,6 +249,7 @@ fn adopt(
         advised: advised_otherwise(ours, inside),
         ..entry(EntryKind::Lot, &ours.lot, outcome)
     });
+    // Only a lot that is exactly one of the sender's takes over its link and serial numbers.
     if let ([theirs], 1) = (inside, numbers.len()) {
         let mut link = intake.stored_link(&ours.lot)?;
         link.number.clone_from(&theirs.number);
@@ -352,6 +356,7 @@ pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut
         let lacks_lots = goods
             .iter()
             .any(|one| one.lot.is_none() && one.our_product == theirs.product);
+        // The lot has arrived if one of ours holds it, or if the receipt made no lot and a person entered it by hand.
         if !ours.is_empty()
             || (lacks_lots && same_numbered(intake.plan.after(), &intake.partner, &theirs.id)?.is_some())
         {

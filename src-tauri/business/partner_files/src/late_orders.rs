@@ -55,11 +55,13 @@ pub(super) fn plan(intake: &mut Intake<'_>, theirs: &Ids) -> Result<()> {
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };
+        // `tells` has the orders that the shipment already names.
         if state.stage == Stage::Cancelled || state.tells.contains(&order) {
             continue;
         }
         let number = number_of(&shipment);
-        // Receipts and declarations name the shipment, and would not follow it.
+        // Receipts and declarations name the shipment, and would not follow it. `held` has an entry for each
+        // declaration.
         let code = if state.is_with_consignee() || !state.held.is_empty() {
             ErrorCode::PartnerFileNotLinked
         } else {

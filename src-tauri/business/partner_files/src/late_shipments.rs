@@ -1,4 +1,7 @@
-//! Matches the sender's shipment to those that a person entered before its file came.
+//! Matches the sender's shipment to those that a person entered before its file came. Otherwise the goods would be
+//! booked twice. Each of our shipments from that supplier is rated by transport document, orders, quantities and dates.
+//! A likely one is proposed, and a person may choose otherwise. One file may cover several of ours, its *parts*; what
+//! we received beyond all files is *surplus*.
 
 use super::advice::{Shipment, Side};
 use super::intake::Intake;
@@ -42,8 +45,10 @@ const NEAR_TOLERANCE: i128 = 50;
 /// The deviation by which an awaited shipment is ranked, so that only a nearly equal receipt comes before it.
 const AWAITED_DEVIATION: i128 = 10;
 
+/// Lists a partner's shipment to us as [`UNADVISED`] if no file covers its goods, or if it has a surplus.
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     let workspace = derivation.workspace;
+    // `amounts` is empty if no lots are packed. A part is covered by the file of its whole.
     if let Some(State::Shipment(state)) = derivation.pending.state(derivation.subject)?.as_deref()
         && state.stage != Stage::Cancelled
         && state.consignee == PartyRef::Party(workspace.party())
@@ -216,6 +221,7 @@ fn compare(
     }
     let deviation = deviation(&goods, &stated.goods);
     let is_ordered = has_order || may_be_ordered(intake, stated, &orders)?;
+    // Goods that we had before the file's shipment departed are hardly the same.
     let came_before =
         stated.departed.is_some() && delivered.is_some_and(|time| time.millis() + TOLERANCE_MILLIS < sent);
     let document = stated
@@ -225,9 +231,12 @@ fn compare(
     let holds_all = beyond(&stated.goods, &goods).is_empty();
     let is_near = deviation.is_none_or(|percent| percent <= NEAR_TOLERANCE);
     let has_lots = has_file || !stated.lacks_lots_of(ours, &received);
+    // The lot numbers must not contradict, and the quantities be near. A larger receipt fits too if the file far
+    // exceeds what the order still awaits, since its goods must then be booked already.
     let has_goods = has_lots && (is_near || (has_order && holds_all && stated.exceeds_orders(&pending)?));
     // A forwarder's file has no goods, and a supplier's first file has articles that are not tied to ours yet.
     let is_unclear = stated.goods.is_empty() || intake.report.products.iter().any(|one| one.known_as.is_none());
+    // Transport documents weigh most, then the container, and then orders, goods and dates.
     let likeness = if document == Some(true) && container != Some(false) {
         Likeness::Certain
     } else if document == Some(false) || container == Some(false) || (has_file && !is_near && !holds_all) {
@@ -272,6 +281,7 @@ fn candidates(intake: &Intake<'_>, stated: &Stated<'_>, known_consignor: Option<
     let mut found = Vec::new();
     for ours in UNADVISED.subjects(intake.plan.before(), &names::id_of(&consignor))? {
         let link = intake.stored_link(&ours)?;
+        // A shipment that has a file can take another only for its surplus.
         if (link.theirs.is_none() || (!link.late.surplus.is_empty() && !stated.goods.is_empty()))
             && let Some(State::Shipment(state)) = intake.plan.after().pending().state(&ours)?.as_deref()
         {
@@ -320,6 +330,7 @@ fn propose<'a>(intake: &mut Intake<'_>, stated: &Stated<'_>, candidates: &'a [Ca
     let is_alone = candidates.get(1).is_none_or(|next| next.likeness != best.likeness);
     let warning = match best.likeness {
         Likeness::Certain if is_alone => None,
+        // The only shipment that is still awaited for the same order: no receipt can be mismatched.
         Likeness::Likely if is_alone && best.has_order && best.deviation.is_none() => None,
         Likeness::Certain | Likeness::Likely => Some(ErrorCode::PartnerFileMatched),
         Likeness::Possible => Some(ErrorCode::PartnerFileMayBeEntered),

@@ -1,4 +1,6 @@
-//! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices.
+//! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices. A file is
+//! verified (`file`), planned as records (`intake`) and signed here. A sender is *pinned* once a person has confirmed
+//! its code, after which its files may be imported unattended.
 
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
@@ -84,6 +86,7 @@ fn share_a_name(one: &LocalText, other: &LocalText) -> bool {
         .any(|name| other.texts().any(|text| spelling_key(text) == spelling_key(name)))
 }
 
+/// Verifies a file. Refuses our own, and one from a member of our alliance with which we have not traded by file.
 fn read(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFile> {
     let file = aliases::resolve(workspace, PartnerFile::read(bytes)?)?;
     // A partner that has joined under a new party is linked only after one more file.
@@ -137,6 +140,7 @@ fn take_file(
     if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
         return Err(conflict);
     }
+    // Anybody can sign a file under any name, so a new sender needs its compared code or its network's anchor.
     if !report.pinned && choices.anchor.is_none() && choices.code.as_ref() != Some(&report.code) {
         return Err(ErrorCode::PartnerFileUnconfirmed.with("code", &report.code));
     }

@@ -1,4 +1,6 @@
-//! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
+//! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers. A [`Link`]
+//! remembers what one partner's files have said, so that the next file can be told apart from our own changes. `theirs`
+//! is always a subject on the partner's ledger.
 
 use super::advice::{Lot, Side};
 use super::types::PartnerCopy;
@@ -209,13 +211,15 @@ pub(super) struct ImportedReceipt {
 impl Details for Links {
     const NAME: &'static str = "exchange_links";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// Each partner's link is merged by itself, with [`newer_link`], and no conflict is shown to a person.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Group(&[(
         "by",
         Shape::Map(&Shape::Computed(newer_link)),
     )])));
 }
 
-/// A file states all that its sender knows, so the newer one counts, whichever computer took it in.
+/// Merges two of our computers' versions of a link. A file states all that its sender knows, so the newer one counts
+/// whole, and the common ancestor (the first value) is not needed.
 fn newer_link([_, ours, theirs]: Sides<'_>) -> Value {
     let is_outdated = !ours.is_null() && ours["as_of"].as_str() < theirs["as_of"].as_str();
     if is_outdated { theirs.clone() } else { ours.clone() }
@@ -250,6 +254,7 @@ pub(super) struct Target(pub Subject);
 impl Details for Target {
     const NAME: &'static str = "exchange_target";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// The version that is recorded last counts.
     const MERGE: Merge = Merge::Latest;
 }
 

@@ -1,4 +1,6 @@
-//! Enters each delivery of the sender's lots as a bought-in lot, and follows its corrections.
+//! Enters each delivery of the sender's lots as a bought-in lot, and follows its corrections. One lot of the sender
+//! that comes in two shipments becomes two of ours; [`Deliveries`] maps each shipment to our lot. A *carton number* is
+//! the lot number printed on the goods. A *plain* file is bare evidence, which lacks expiry dates and serial numbers.
 
 use super::advice::{Ids, Lot};
 use super::intake::{Intake, entry};
@@ -37,6 +39,7 @@ pub(super) struct OwnLotNumbers(bool);
 impl Details for OwnLotNumbers {
     const NAME: &'static str = "exchange_own_lots";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// A single choice, so the one that is recorded last counts.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -149,7 +152,6 @@ fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     let Some(ours) = suppliers::same_numbered(workspace, &intake.partner, &lot.id)? else {
         return Ok(None);
     };
-    // The receipt of another delivery has made it.
     let delivery = receipts::delivery_of(&workspace.pending(), &Stock::new(&ours, None))?;
     // A lot that the goods receipt of another delivery has created is not this delivery.
     if delivery.is_some() && shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
@@ -225,6 +227,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
             changed
                 .contains_key("quantity")
                 .then_some(at_least_received(intake.plan.after(), &ours, &quantity)?);
+        // If our own records forbid the correction, the old link stays, so that the next file tries again.
         let corrected = restate_lot(intake.plan, &ours, made, origin);
         let corrected = corrected.and(follow_labels(intake, &ours, lot, &mut link));
         if !intake.or_warn(&ours, corrected)? {
@@ -235,6 +238,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
             (ours, link, Outcome::Same)
         }
     } else {
+        // A lot that was entered by hand can stand only for the first delivery.
         let entered = if deliveries.0.is_empty() {
             entered_by_hand(intake, lot, shipment)?
         } else {
@@ -347,6 +351,7 @@ fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<
     };
     match intake.plan.after().pending().state(&ours)?.as_deref() {
         Some(State::Lot(state))
+            // Untouched: nothing was taken from it, and it has neither serial numbers nor a recall.
             if state.left == state.made && state.series.is_none() && state.standing.recalls.is_empty() =>
         {
             intake.plan.take_back(&state.founded)?;

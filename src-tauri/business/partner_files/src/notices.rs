@@ -1,4 +1,6 @@
-//! Stores the sender's recalls as notices, which our firm then passes on as a recall of its own.
+//! Stores the sender's recalls as notices, which our firm then passes on as a recall of its own. A recall comes either
+//! in a file of its own, which has no lots, or along with a shipment's lots. *Plain evidence* is a ledger export that
+//! was not written for us, and gives a recall no number.
 
 use super::intake::Intake;
 use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
@@ -52,6 +54,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         if file.advice.lots.is_empty() {
             intake.require_newer(Some(known.as_of), &number)?;
         }
+        // An older file may add goods, but the newer one decides the status.
         let status = if known.as_of > file.as_of {
             known.recall.status
         } else {
@@ -85,6 +88,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
             .warnings
             .push(ErrorCode::PartnerFileLotsUnknown.with("value", unknown.join(", ")));
     }
+    // A recall is reported only if we may have some of its lots.
     if unknown.len() < notice.recall.lots.len() {
         let entry = PartnerFileEntry {
             kind: EntryKind::Recall,

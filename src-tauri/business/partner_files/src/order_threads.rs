@@ -65,8 +65,8 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, thread: Option<Hash>
     intake.plan.add(register(intake.plan.after(), ours, &thread)?).map(drop)
 }
 
-/// Our agreed orders that have one of these threads and match `sides`, the consignor and consignee. A side that is
-/// `None`, because we did not recognise the forwarder's name for it, is filled in from the order.
+/// Our agreed orders that have one of these threads and match `sides`, the consignor and consignee, of which we must be
+/// one. A side that is `None`, because we did not recognise the forwarder's name for it, is filled in from the order.
 pub(super) fn find(
     workspace: &Workspace,
     threads: &BTreeSet<Hash>,

@@ -1,4 +1,6 @@
-//! Enters the sender's sale as our purchase or its purchase as our sale, and follows its changes.
+//! Enters the sender's sale as our purchase or its purchase as our sale, and follows its changes. Both firms may edit
+//! their copies, so an order is compared in parts (goods, pricing, delivery and so on). A part is applied only if the
+//! sender has changed it since its last file; the [`Link`] remembers what that file said.
 
 use super::advice::{Order, shared_terms};
 use super::describe::pricing_of;
@@ -113,6 +115,7 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
         .of(&intake.partner)
         .is_none_or(|link| link.theirs.is_none());
     let is_binding = matches!(state.stage, OrderStage::Agreed | OrderStage::Cancelled);
+    // A reference is only typed text, so it finds only a binding order that is tied to no other of the sender's.
     Ok((other == intake.sender && (linked.is_some() || (is_free && is_binding))).then_some(ours))
 }
 
@@ -247,6 +250,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     let before = order_sheet(intake.plan.after(), &ours)?;
     let own = values_of(&before)?;
     let number = names::number_of(&ours);
+    // A new order was just made from the file, but as an open one, so only its cancellation can be outstanding.
     let differs =
         |name: &String, value: &Value| own.get(name) != Some(value) && (outcome != Outcome::New || name == "cancelled");
     let different = stated.iter().filter(|(name, value)| differs(name, value)).count();
@@ -274,6 +278,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
                 .push(ErrorCode::PartnerFileChangesOurs.with("number", &number));
         }
     } else if different == 0 && !link.is_source && link.theirs.is_none() {
+        // The partner's first file about an order of ours agrees in every part.
         outcome = Outcome::Accepted;
     }
     let after = version_of(order_sheet(intake.plan.after(), &ours)?);

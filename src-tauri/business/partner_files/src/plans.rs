@@ -1,4 +1,5 @@
-//! Reads the freight details of a shipment (seals, marks, volume and the like), and tracks which came from a partner.
+//! Reads the freight details of a shipment (seals, marks, volume and the like), and tracks which came from a partner. A
+//! value that we merely repeat is marked as such in our next file, so that the partner does not take it for our change.
 
 use base::convert::any_language;
 use base::error::Result;
@@ -31,6 +32,7 @@ pub(super) fn of_packing(pending: &PendingView<'_>, list: &PackingList) -> Resul
         values.iter().any(|value| *value != NO_VALUE).then(|| values.join(", "))
     };
     let volume = list.with_pallets.volume_mm3;
+    // Rounded to whole litres, and stated in cubic metres.
     let litres = volume.map(|volume| volume.saturating_add(500_000) / 1_000_000);
     let litres = litres.filter(|litres| *litres > 0);
     let dangerous = dangerous_goods::packed(pending, list)?.join(dangerous_goods::SEPARATOR);
@@ -100,6 +102,7 @@ pub(super) struct Adopted(pub BTreeMap<String, Hash>);
 impl Details for Adopted {
     const NAME: &'static str = "exchange_adopted";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// Two computers' versions are merged value by value, and no conflict is shown to a person.
     const MERGE: Merge = Merge::Fields(&Shape::WithoutConflictReport(&Shape::Map(&Shape::Atomic)));
 }
 

@@ -1,4 +1,5 @@
-//! Finds or defines our product for each of the sender's.
+//! Finds or defines our product for each of the sender's. The match is remembered for each partner ([`Articles`]), so a
+//! person is asked about a doubtful one only once.
 
 use super::advice::Product;
 use super::intake::Intake;
@@ -79,6 +80,7 @@ pub(super) fn take(
     let mut defined = BTreeMap::new();
     let before = BTreeMap::from_iter(Articles::read(intake.plan.after(), &intake.partner)?.0);
     let mut articles = before.clone();
+    // Only a supplier's customs data are worth comparing with ours.
     let is_supplier =
         !file.advice.lots.is_empty() || file.advice.order.as_ref().is_some_and(|order| order.sender_sells);
     for product in &file.advice.products {

@@ -1,4 +1,6 @@
-//! When a goods receipt is corrected or voided, applies again any supplier's file that arrived after the receipt.
+//! When a goods receipt is corrected or voided, applies again any supplier's file that arrived after the receipt. The
+//! lots of such a *late* file are kept. If a receipt remains, they are matched to its lots again; if none does, they
+//! are entered as lots of their own.
 
 use super::advice::Advice;
 use super::file::PartnerFile;

@@ -1,5 +1,6 @@
 //! Sums up our goods receipts for a partner, and enters a customer's receipt as the receipt of our order and as
-//! exceptions on our shipment.
+//! exceptions on our shipment. A [`Link`] remembers what the customer's last file stated. Its count replaces one that
+//! we have typed, which returns if the customer withdraws its own. A *finding* is a shortage, damage or surplus.
 
 use super::advice::{Counted, Receipt, Shipment};
 use super::intake::Intake;
@@ -360,6 +361,7 @@ fn void_withdrawn(
         let (order, shipment) = &pair;
         let has_own_file = shipment != ours && intake.stored_link(shipment)?.counted.contains(&pair);
         let receipts = signed(intake.plan.after(), order, shipment)?;
+        // A count that the other shipment's own file states is not this file's to withdraw.
         if has_own_file || receipts.is_empty() {
             continue;
         }
@@ -382,6 +384,7 @@ fn note_count(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt) -> Res
     let mut counts = ReportedCounts::read(intake.plan.after(), ours)?;
     let partner = intake.partner.to_string();
     let before = counts.0.remove(&partner);
+    // A count of several shipments together says nothing about this one's packages.
     let mut stated = receipt.packages.clone().filter(|_| receipt.further.is_empty());
     let state = intake.plan.after().pending().state(ours)?;
     if let (Some(count), Some(facts)) = (&mut stated, state.as_deref().and_then(State::shipment)) {
@@ -425,6 +428,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
                 &received.order,
                 std::slice::from_ref(&received.shipment),
             )?;
+            // An existing receipt is replaced only by a changed statement, so a repeated file undoes no correction.
             if known.is_none_or(|(_, lines)| is_new && lines != received.lines) {
                 intake.receipts.push(received);
             }

@@ -1,4 +1,6 @@
-//! Moves the links of a lot or shipment to the one that replaces it under a new number.
+//! Moves the links of a lot or shipment to the one that replaces it under a new number. The number is part of a
+//! subject, so a corrected number makes a new subject, which partners' files would not find. A *thread* is the hash by
+//! which all ledgers know a shipment.
 
 use super::links::{Links, Target};
 use base::error::Result;

@@ -1,4 +1,7 @@
-//! Recognises our own goods among a file's lots, and books them as the customer's return.
+//! Recognises our own goods among a file's lots, and books them as the customer's return. Otherwise they would enter
+//! our stock as a purchase. A lot that may be ours is a [`Claim`]: the file names our lot, or has a lot number that we
+//! have shipped to the sender. A person decides the doubtful ones. A *typed* return was entered by hand before the file
+//! came, and its quantities stand.
 
 use super::advice::{Lot, Shipment, Side};
 use super::intake::{Intake, entry};
@@ -293,6 +296,7 @@ pub(super) fn divide(
     let mut held = held_of(intake.plan.after(), &intake.sender, &claims)?;
     if let Some((ours, link)) = known {
         returned.is_counted = is_counted(intake.plan.after(), ours, link)?;
+        // What an earlier version has booked as returned is available to this version again.
         if !link.returned.is_empty() {
             for booked in returned_in(intake.plan.after(), ours)? {
                 add_goods(&mut held, booked);
@@ -313,6 +317,8 @@ pub(super) fn divide(
             excess.value = 0;
         }
         let was_returned = link.returned.contains_key(&claim.theirs);
+        // A lot number alone may be a coincidence. More than we have shipped is doubtful too, unless an earlier version
+        // has already entered the excess as bought.
         let is_likely = claim.is_named || was_returned || returned.is_counted;
         let is_certain = is_likely && (excess.value == 0 || link.lots.contains(&claim.theirs));
         if !is_certain {

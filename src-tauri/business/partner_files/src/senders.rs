@@ -1,4 +1,6 @@
-//! Finds our partner for the sender of a file, and pins the sender's network and party to it.
+//! Finds our partner for the sender of a file, and pins the sender's network and party to it. Anybody can sign a file
+//! under any name, so a person confirms a sender once, and the [`Pin`] recognises its later files. A file's *audience*
+//! is the sender's partner entry for our firm.
 
 use super::advice::{Firm, Side};
 use super::file::PartnerFile;
@@ -39,6 +41,7 @@ pub(super) struct Pin {
 impl Details for Pin {
     const NAME: &'static str = "exchange_sender";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// A pin is a person's single choice, so the one that is recorded last counts.
     const MERGE: Merge = Merge::Latest;
 }
 
@@ -78,6 +81,7 @@ impl Pin {
         self.audiences.last()?.parse().ok()
     }
 
+    /// The pin under a party or a partner. `None` if a later pin has taken either, or the partner is not ours.
     pub fn read(workspace: &Workspace, id: &str) -> Result<Option<Self>> {
         let Some(pin) = details::read::<Self>(workspace, &foreign_key(workspace, id)?)? else {
             return Ok(None);
@@ -195,6 +199,8 @@ pub(super) fn identify(
         return Ok(pin.partner);
     }
     if let Some(earlier) = of_partner.or(of_party) {
+        // The file contradicts a pin. Either the known sender addresses another of its partners, or it is pinned to
+        // another of ours, or our partner is pinned to another sender.
         let code = match (is_known, is_same(&earlier)) {
             (true, _) => ErrorCode::PartnerFileOtherRecipient,
             (_, true) => ErrorCode::PartnerFileOtherPartner,

@@ -1,4 +1,6 @@
-//! Completes an advice for a partner on another ledger, signs it, and makes its evidence: the partner file.
+//! Completes an advice for a partner on another ledger, signs it, and makes its evidence: the partner file. An *advice*
+//! states an order, a shipment or a recall. It is signed as the private fields of one record, and the file proves that
+//! record and discloses their values.
 
 use crate::advice::{Advice, HEAD_FIELD};
 use crate::describe::Outgoing;
@@ -35,6 +37,7 @@ pub(super) struct SentAdvice(Hash);
 impl Details for SentAdvice {
     const NAME: &'static str = "advice_sent";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    /// Every version is kept, because erasing a name must find each advice that holds it.
     const MERGE: Merge = Merge::EveryVersion;
 }
 
@@ -133,6 +136,7 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
         .order
         .as_ref()
         .is_some_and(|order| order.invoices.is_some());
+    // The invoices are left out if this computer cannot read their amounts, and the file would miss its purpose.
     if subject.is_a(SubjectType::Invoice) && !has_invoices {
         return Err(ErrorCode::DetailsNotHere.into());
     }

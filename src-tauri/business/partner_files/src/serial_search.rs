@@ -1,4 +1,5 @@
-//! Finds our lots by the serial numbers that suppliers' files state for them.
+//! Finds our lots by the serial numbers that suppliers' files state for them. Ranges are listed under their *stem*, the
+//! number without its last digits ("AB-" for "ab-0042"), so a search reads only the ranges of one stem.
 
 use base::error::{Result, UserError};
 use formats::serial_ranges::run_contains;

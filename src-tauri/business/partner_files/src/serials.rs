@@ -1,4 +1,5 @@
 //! States the serial numbers in a shipment, and makes items of those that a supplier recalls.
+//! An *advice* is the file that we send a partner. An *item* is one unit of a lot with a serial number of its own.
 
 use super::advice::Lot;
 use super::intake::Intake;
@@ -24,7 +25,8 @@ const MAX_RUNS: usize = 1_000;
 /// Items made for one recall; each is a record.
 const MAX_ITEMS: usize = 200;
 
-/// Gives the lots the serial numbers of their packed items, and those that were entered for the shipment.
+/// Gives the lots the serial numbers of their packed items, and those that were entered for the shipment. A lot whose
+/// ranges do not all fit states only how many numbers it omits.
 pub(super) fn add_shipped(
     workspace: &Workspace,
     shipment: &Subject,
@@ -60,6 +62,7 @@ fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result
     let Some((records, product)) = records.zip(product_of(workspace, lot)?) else {
         return Ok(changes);
     };
+    // All that was made is either still in the lot (`left`) or has become an item (`singled`).
     if let Some(State::Lot(state)) = workspace.pending().state(lot)?.as_deref()
         && state.left + state.singled == state.made
         && let Some(State::Product(defined)) = workspace.pending().state(&product)?.as_deref()

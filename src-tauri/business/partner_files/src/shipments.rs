@@ -1,4 +1,7 @@
-//! Enters the sender's shipment as our own, and follows its plan and its statuses.
+//! Enters the shipment in a partner's file as our own, and follows its plan and its statuses in later files. `ours` is
+//! our subject for it and `theirs` the sender's. A `Link` remembers what this sender stated last, so that only its
+//! changes are applied; `is_source` means that its file created our shipment. The *thread* identifies a shipment across
+//! ledgers. Pairs (`sides`, `others`) hold the consignor and then the consignee.
 
 use super::advice::{Lot, PLAN_FIELDS, Shipment, Side};
 use super::describe::next_version;
@@ -29,6 +32,7 @@ use trade::purchases::advised_packing::{AdvisedMass, AdvisedPacking};
 use workspace::query::{names, shipments};
 use workspace::records::details;
 
+/// The statuses that become corrections when a later file omits them.
 const MOVEMENTS: [StatusKind; 3] = [StatusKind::Departed, StatusKind::Arrived, StatusKind::Delivered];
 
 /// A plan with these members set, or removed where they are null.
@@ -97,6 +101,7 @@ fn sides_and_orders(
     Ok((sides, orders))
 }
 
+/// Plans a new shipment of ours from the file. Goods that come back have our customer as their consignor.
 fn create(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
@@ -110,6 +115,7 @@ fn create(
     for order in &shipment.orders {
         match intake.find(order)? {
             Some(ours) => orders.extend([ours]),
+            // Only as consignor or consignee should we have the order; a forwarder does not miss it.
             None if sides.contains(&Some(PartyRef::Party(intake.plan.after().party()))) => {
                 intake
                     .report
@@ -156,6 +162,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     let own = json!(next.details);
     let freight = plans::freight(workspace, ours)?;
     let current = |name: &String| freight.get(name).unwrap_or(&own[name]).clone();
+    // A value that only echoes what we told the sender may be out of date, so it changes nothing.
     changed.retain(|name, value| !shipment.repeated.contains(name) && current(name) != *value);
     if before.is_empty() {
         // The first file of a second partner may be behind the other's, so it only fills gaps.
@@ -189,6 +196,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     if is_amended {
         return adopt(intake, shipment, &changed).map(|()| Outcome::Changed);
     }
+    // The amendment was refused. Forgetting the new values makes the next file try again.
     link.stated = before;
     Ok(Outcome::Same)
 }
@@ -279,6 +287,7 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
     let withdraws_delivery = corrections
         .iter()
         .any(|event| event.withdrawn && event.kind == StatusKind::Delivered);
+    // The corrections, and then the statuses as stated.
     intake.events = [corrections, stated.map(|event| own(event, false)).collect()];
     if withdraws_delivery {
         take_back_delivery(intake, ours)?;
@@ -294,11 +303,13 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
     Ok(())
 }
 
+/// Also true if our shipment has no state.
 fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
     let state = intake.plan.after().pending().state(ours)?;
     Ok(!matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled))
 }
 
+/// Whether the sender is still the forwarder that our shipment names.
 fn is_forwarder(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
     let state = intake.plan.after().pending().state(ours)?;
     let forwarder = state
@@ -363,6 +374,8 @@ pub(super) fn take(
     if shipment.cancelled {
         return Ok(());
     }
+    // No shipment in force is linked. Look for one that a person has entered, as a return or as a delivery. If it was
+    // received in parts, the first carries the link.
     let returned = returns::divide(intake, shipment, None, choices)?;
     let entered = match &returned.typed {
         Some(typed) => typed.clone(),
@@ -376,6 +389,7 @@ pub(super) fn take(
         intake.set_part_of(part, Some(ours))?;
         link.parts.push(part.clone());
     }
+    // Ours already stands for another of the sender's shipments, so both were received as one.
     if link.theirs.is_some() && returned.typed.is_none() {
         return take_further(intake, ours, theirs, link);
     }
@@ -433,6 +447,7 @@ fn follow(
     if !shipment.cancelled {
         has_news |= third_firms::follow(intake, &ours, &others, &mut link)?;
     }
+    // Plain evidence lacks sealed values, so it must not erase what an advice has stated.
     if !intake.file.is_plain {
         link.order_threads.clone_from(&shipment.order_threads);
         link.packing = packing_of(shipment, &intake.bought);

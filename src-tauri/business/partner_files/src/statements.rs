@@ -1,4 +1,6 @@
-//! Sends and receives witness statements between firms on different ledgers. They travel in the advice of a shipment.
+//! Sends and receives witness statements between firms on different ledgers. In such a statement a firm signs what it
+//! did with goods ("we received this lot on 3 May"), for the product passport of another firm, the *brand*. Statements
+//! travel in the *advice*, the file that describes a shipment to a partner.
 
 use crate::describe::Outgoing;
 use crate::intake::Intake;
@@ -60,6 +62,8 @@ fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -
 pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Result<()> {
     let firm = PartyRef::Partner(outgoing.recipient());
     let consent = Permissions::read(workspace)?.of(workspace, &firm)?.witnesses;
+    // `None` means that no consent was ever stated, so the advice is silent. An empty list withdraws earlier
+    // statements.
     let (Some(is_agreed), Some(shipment)) = (consent, &outgoing.advice.shipment) else {
         return Ok(());
     };
@@ -98,6 +102,7 @@ pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
     let mut received = Vec::new();
     for one in statements.iter().take(MAX_STATEMENTS) {
         let signed = one.signed.clone();
+        // A lot of the sender's is translated to ours, and skipped if we have none. Our own ids need no translation.
         match &one.lot {
             Some(lot) if lot.owner() != Some(intake.plan.after().party()) => {
                 let ours = delivered_lot(intake.plan.after(), &intake.partner, lot, &theirs.ids.id)?;

@@ -13,6 +13,7 @@ use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
 use workspace::query::names::number_of;
 
+/// What the link remembers of a third firm, to notice a change. `None` if the side is the sender or us.
 fn name_hash(side: &Side) -> Option<Hash> {
     let Side::Other(firm) = side else { return None };
     Some(Hash::of(json!(firm.name).to_string().as_bytes()))
@@ -27,6 +28,7 @@ pub(super) fn follow(
     link: &mut Link,
 ) -> Result<bool> {
     let file = intake.file;
+    // Only a shipment that the sender's file created follows it, and only an advice counts.
     if !link.is_source || file.is_plain {
         return Ok(false);
     }
@@ -46,6 +48,7 @@ pub(super) fn follow(
         (&mut next.details.consignee, Role::Buyer),
     ];
     for (index, (firm, role)) in firms.into_iter().enumerate() {
+        // Only one third firm replaces another; a side that was or becomes the sender or us stays.
         if let Side::Other(named) = &sides[index]
             && before[index].is_some()
             && before[index] != stated[index]

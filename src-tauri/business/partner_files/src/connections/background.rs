@@ -1,4 +1,6 @@
-//! The thread that carries letters while the program runs.
+//! The thread that exchanges *letters*, the encrypted files about one document each, with connected partners. A *round*
+//! collects and sends one partner's letters. It runs when that partner's poll is due, or sooner if new blocks have
+//! produced a letter. A *thorough* round checks every open document, not only those known to have changed.
 
 use super::channel::{self, Channel};
 use super::documents;
@@ -115,6 +117,7 @@ fn visit(round: &Round<'_>, partner: &Subject, has_news: bool) -> Result<()> {
     let Some(mut channel) = Channel::load(workspace, partner)? else {
         return Ok(());
     };
+    // Before the poll is due, the storage is contacted only if writing letters has changed something or failed.
     if !is_time {
         let last_active = channel.active;
         let is_idle = round.write_letters(&mut channel).is_ok() && channel.outgoing.due.is_empty();

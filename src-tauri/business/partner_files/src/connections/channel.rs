@@ -1,4 +1,6 @@
 //! What the main computer keeps of each connection. It is in the local store, and so in every backup.
+//! A *channel* is that state. Each firm keeps one *mailbag* in the inviter's storage: a file with its letters and its
+//! receipts for the other's. A *topic* is the order, shipment or recall that a letter is about.
 
 use super::envelope::KeyPair;
 use super::link::InvitationLink;
@@ -46,6 +48,7 @@ pub(super) struct Channel {
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Stage {
+    /// We have made a link, which nobody has accepted yet.
     Invited {
         /// Our introduction.
         card: String,
@@ -53,6 +56,7 @@ pub(super) enum Stage {
         restores: usize,
     },
     Expired,
+    /// A firm has accepted our link, and a person here must confirm that it is the partner.
     ToConfirm {
         /// The partner's introduction.
         card: String,
@@ -60,6 +64,7 @@ pub(super) enum Stage {
         conflict: Option<UserError>,
         restores: usize,
     },
+    /// We have accepted the partner's link, and wait for its confirmation.
     Accepted {
         /// Our sealed acceptance, until it is uploaded.
         unsent: Option<(Upload, String)>,

@@ -145,6 +145,7 @@ pub(super) fn find_due(
     // After the clock was set back, newer derivations have earlier times.
     let clock_was_set_back = outgoing.checked_until > workspace.clock.now().millis();
     let checked_until = outgoing.checked_until;
+    // A thorough or first round reads the whole list. Others read one page, and the rest only if all of it is new.
     let page_size = if is_thorough || (!clock_was_set_back && checked_until == 0) {
         u32::MAX
     } else {
@@ -195,10 +196,12 @@ fn address_shipment(advice: &mut Advice, link: Option<&Link>) -> bool {
     if link.is_some_and(|link| link.sent_as == Some(standing)) {
         return true;
     }
+    // With no third firm to hide, it goes to a partner that is its consignor or consignee.
     if !sides.iter().any(|side| matches!(side, Side::Other(_))) {
         return standing == Standing::Side;
     }
-    // Without its sides, an advice can only update a copy.
+    // Without its sides, an advice can only update the partner's own shipment or a copy that it has as one of the
+    // sides.
     advice.head.sides = None;
     link.is_some_and(|link| link.is_source || standing == Standing::Side)
 }

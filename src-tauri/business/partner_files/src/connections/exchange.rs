@@ -1,4 +1,7 @@
-//! One round with one partner: reads its mailbag, takes its letters, writes ours, and posts our mailbag if need be.
+//! One round with one partner: reads its mailbag, takes its letters, writes ours, and posts our mailbag if need be. A
+//! *letter* is the present state of one document or recall. Each side keeps one file in the inviter's storage, its
+//! *mailbag*, with its unacknowledged letters and its receipts. `own` is that storage if we are the inviter; an invited
+//! firm uploads to addresses that the inviter's mailbag lists.
 
 use super::channel::{self, Channel, Stage};
 use super::mailbag::{Mailbag, Upload};
@@ -80,6 +83,7 @@ fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     Ok(())
 }
 
+/// Acts on a valid mailbag. The first one after we have accepted a link is the inviter's confirmation.
 fn take_in(workspace: &Workspace, channel: &mut Channel, bag: Mailbag) -> Result<()> {
     if matches!(channel.stage, Stage::Accepted { .. }) {
         channel.enter(workspace, Stage::Connected);
@@ -153,6 +157,7 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     };
     channel.save(workspace)?;
     upload(post, own, channel, &bag)?;
+    // If the partner misses our mailbag, our bucket may have stopped being public, which only we can mend.
     if let Some(own) = own.filter(|_| channel.incoming.misses_ours)
         && post.read(&storage::public(&channel.link, &name)?)?.is_none()
     {
@@ -168,6 +173,7 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
 pub(super) fn post_last(post: &Post<'_>, channel: &mut Channel) -> Result<()> {
     let own = Own::of(post.workspace, channel)?;
     let last = Mailbag {
+        // With the highest serial, the partner never takes this mailbag for an outdated one.
         is_last: true,
         serial: u64::MAX,
         ..next_mailbag(post.workspace, channel)
@@ -225,6 +231,7 @@ impl Round<'_> {
         }
         let long_ago = workspace.clock.now().plus_millis(-DAY_MILLIS);
         let is_unreadable = channel.incoming.missing_since.is_some_and(|since| since < long_ago);
+        // A running inviter posts at least daily, so a day without its mailbag is a problem to report.
         if is_unreadable && own.is_none() && matches!(channel.stage, Stage::Connected) {
             return Err(ErrorCode::ConnectionsNothingThere.into());
         }
@@ -235,6 +242,7 @@ impl Round<'_> {
     fn go_on_leaving(&self, channel: &mut Channel) -> bool {
         let post = &self.post;
         let is_writable = |channel: &Channel| channel.own_storage.is_some() || !channel.incoming.uploads.is_empty();
+        // An invited firm without upload addresses must first read them from the inviter's mailbag.
         let is_told = (is_writable(channel) || collect(post, None, channel).is_ok() && is_writable(channel))
             && post_last(post, channel).is_ok();
         let is_over = post.workspace.clock.now() > channel.since.plus_millis(LEAVING_MILLIS);

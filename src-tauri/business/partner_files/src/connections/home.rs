@@ -1,4 +1,5 @@
-//! The entries of Home about connections, and about letters that wait for a person.
+//! The entries of Home about connections, and about letters that wait for a person. `home.now` lists our own tasks, and
+//! `home.waiting` what we await from others.
 
 use super::channel::{self, Channel};
 use super::inbox::{self, QuestionKind};
@@ -44,6 +45,7 @@ fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerCon
     };
     let has_problem = connection.problem.is_some();
     if let Some(error) = connection.problem
+        // A temporary failure may pass by itself, so it becomes a task only once it has lasted.
         && (!error.retry || has_lasted(&connection.problem_since, PATIENCE_MILLIS))
     {
         let values = [("error", json!(error).to_string())];
@@ -61,9 +63,11 @@ fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerCon
         ConnectionStage::Expired => home.now.push(entry("connection-expired", None, &[])?),
         ConnectionStage::Ended => home.now.push(entry("connection-ended", connection.heard, &[])?),
         ConnectionStage::Connected => {
+            // A recall on a broken connection shows at once, so that a person can warn the partner in another way.
             if has_lasted(&connection.recall_since, if has_problem { 0 } else { PATIENCE_MILLIS }) {
                 home.now.push(entry("connection-recall", connection.recall_since, &[])?);
             }
+            // A known problem already explains the silence.
             if !has_problem && has_lasted(&connection.waiting_since, SILENCE_MILLIS) {
                 let values = [("count", connection.waiting.to_string())];
                 home.now
@@ -74,6 +78,7 @@ fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerCon
     Ok(())
 }
 
+/// Adds a task for each letter that could not be written.
 fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
     for (topic, error) in &channel.outgoing.failed {
         let document = notes::named_by(topic).map_or(topic.as_str(), |(_, document)| document);
@@ -118,6 +123,7 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     }
     for (question, since) in inbox::questions(workspace)? {
         let code = match (question.kind, &question.ours) {
+            // An early note is entered by itself after its document, and a difference ends with the business.
             (QuestionKind::EarlyNote, _) => continue,
             (_, Some(ours)) if question.is_ignored && !is_open(workspace, ours)? => continue,
             _ if question.is_ignored => "partner-mail-ignored",

@@ -1,4 +1,6 @@
-//! Imports a connected partner's letters. A letter that needs a decision becomes a [`Question`] and waits on Home.
+//! Imports a connected partner's letters. A letter that needs a decision becomes a [`Question`] and waits on Home. A
+//! letter holds the present state of one *topic*: a document, a recall or a note. Our [`Receipt`] tells the partner
+//! whether it is waiting, entered or ignored.
 
 use super::channel::{self, Channel};
 use super::mailbag::{self, Letter};
@@ -225,6 +227,7 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
         .entries
         .iter()
         .filter(|entry| entry.outcome == PartnerFileOutcome::New);
+    // An order that is new by its ids may still be one that a person has typed.
     if new.any(|entry| matches!(entry.kind, EntryKind::Sale | EntryKind::Purchase)) {
         question.orders = documents::orders_like(workspace, &question.partner, &file.advice)?;
     }
@@ -266,6 +269,7 @@ fn try_letter(
             question.kind = QuestionKind::EarlyNote;
             Ok(false)
         }
+        // An empty letter withdraws its document, which concerns a person only if we have a copy.
         (None, None, ours) => {
             question.kind = QuestionKind::Withdrawn;
             Ok(ours.is_none())
@@ -330,6 +334,7 @@ fn clear_questions(workspace: &Workspace, partner: &Subject, is_stopped: &dyn Fn
 /// Enters the letters that were not tried yet.
 pub(super) fn take_waiting(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
     let entered = try_letters(workspace, &channel.partner, false, is_stopped);
+    // Even a failed pass may have entered some letters.
     if entered != Ok(false) {
         expect_receipt(workspace, channel)?;
     }
@@ -376,6 +381,7 @@ fn decide(workspace: &Workspace, mut question: Question, letter: &Letter, decisi
     }
     match &letter.file {
         Some(file) if decision.is_accepted => enter_as_decided(workspace, &question, file, decision)?,
+        // An ignored change to our copy is kept, because the two firms' books then differ.
         Some(_) if question.kind == QuestionKind::Change && question.ours.is_some() => {
             question.is_ignored = true;
             let receipt = Receipt::open(letter, DeliveryState::Ignored);

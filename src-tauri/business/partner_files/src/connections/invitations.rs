@@ -1,5 +1,6 @@
-//! Begins and ends a connection. Each firm introduces itself by a partner file, its *card*, which names the keys of the
-//! channel. So a sender is pinned by the same rules as with a file by mail.
+//! Begins and ends a connection: the inviter sends a link, the other firm accepts it, and the inviter confirms after
+//! both have compared a code. Each firm introduces itself by a partner file, its *card*, which names the keys of the
+//! channel. So its identity is *pinned* (tied to our partner) by the same rules as with a file by mail.
 
 use super::channel::{self, Channel, Stage};
 use super::envelope::{self, KeyPair};
@@ -98,6 +99,7 @@ pub(super) fn invite(workspace: &Workspace, partner: &Subject) -> Result<Partner
     }
     let post = Post::for_call(workspace);
     let own = Own::open(workspace)?;
+    // `Expired` is a placeholder: the real stage holds the card, which needs the channel's keys.
     let mut channel = Channel::new(workspace, &partner, own.test(&post)?, Stage::Expired)?;
     channel.own_storage = Some(own.location());
     channel.stage = Stage::Invited {
@@ -181,6 +183,7 @@ fn read_invitation(post: &Post<'_>, link: &InvitationLink) -> Result<Invitation>
     let author = |invitation: &Invitation| Some(keys_on(&invitation.card)?.signing);
     let invitation = envelope::open(&sealed, &KeyPair::from_seed(&link.secret)?.reading, author).ok_or_else(gone)?;
     let is_expired = post.workspace.clock.now() > invitation.upload.from.plus_millis(VALIDITY_MILLIS);
+    // A link serves once, so an existing answer means that it is used up.
     if is_expired || post.read(&storage::foreign(link, &invitation.answer)?)?.is_some() {
         return Err(gone());
     }
@@ -341,6 +344,7 @@ pub(super) fn disconnect(workspace: &Workspace, partner: &Subject) -> Result<()>
     let post = Post::for_call(workspace);
     // A firm that has accepted has no address to write to until it is confirmed.
     let is_told = !matches!(channel.stage, Stage::Accepted { .. }) && leave(&post, &mut channel).is_ok();
+    // Without a peer nobody needs telling. Otherwise the channel stays, so that later rounds can try again.
     if is_told || channel.peer.is_none() {
         return Channel::remove(workspace, &partner);
     }

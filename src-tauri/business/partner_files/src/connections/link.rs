@@ -1,4 +1,5 @@
-//! The text that an inviter sends: where its storage is read, and the secret that finds and opens the invitation.
+//! The text that an inviter sends: where its storage is read, and the secret that finds and opens the invitation. Its
+//! form is `sealroad-partner:<address in base64>.<secret in hex>`.
 
 use base::error::{ErrorCode, Result};
 use base64::Engine as _;

@@ -1,4 +1,5 @@
-//! Writes our letters, and keeps each until the partner's receipt for it has come.
+//! Writes our letters, and keeps each until the partner's receipt for it has come. A letter holds the present state of
+//! one *topic* (a document, a recall or a note), and replaces the earlier letter of that topic.
 
 use super::channel::{self, Channel, Stage};
 use super::documents::{self, News};
@@ -64,6 +65,7 @@ fn file_letter(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Res
     let last = sent(workspace, &channel.partner, &topic)?;
     let (version, outgoing) = match documents::news_of(workspace, channel, &topic, last.is_some())? {
         News::Advice(outgoing) => (documents::version(&outgoing.advice), Some(outgoing)),
+        // The partner has a document that is not for it any more. A letter without a file withdraws it.
         News::NotAddressed if last.is_some() => (Hash::of(b"withdrawn"), None),
         News::NotAddressed | News::Nothing => return Ok(None),
     };
@@ -96,6 +98,7 @@ fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()
         return Ok(());
     };
     if letter.size() > MAX_LETTER_BYTES {
+        // The limit is shown in megabytes of the files, which base64 enlarges by a third.
         return Err(ErrorCode::ConnectionsTooLarge.with("expected", MAX_LETTER_BYTES / 4 * 3 / (1 << 20)));
     }
     let now = workspace.clock.now();
@@ -127,6 +130,7 @@ pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped
             break;
         }
         match write(workspace, channel, &topic) {
+            // These failures are not the topic's fault, so it stays due.
             Err(error) if error.is_storage_failure() || error.retry || error.code == ErrorCode::ExportUnreachable => {
                 outcome = Err(error);
                 break;
@@ -146,6 +150,7 @@ pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped
     outcome
 }
 
+/// Updates the channel's summary of unacknowledged and ignored letters, which Home shows.
 fn count_waiting(channel: &mut Channel, all: &[(String, Sent)]) {
     let waiting = all
         .iter()
@@ -169,6 +174,7 @@ pub(super) fn note_receipts(
     let mut changed = Vec::new();
     for (topic, sent) in &mut all {
         let state = receipts.get(&sent.id).copied().unwrap_or(DeliveryState::UnderWay);
+        // No receipt, although the letter had one or is marked as lost: it must be written again.
         if state == DeliveryState::UnderWay && (sent.state != state || sent.version.is_none()) {
             sent.version = None;
             channel.outgoing.due.insert(topic.clone());

@@ -1,4 +1,5 @@
-//! Tells the user, before signing, which connected partners will receive the records.
+//! Tells the user, before signing, which connected partners will receive the records. Letters go out automatically, so
+//! this is the last chance to hold something back.
 
 use super::{Connections, documents, outbox, status};
 use crate::links::Links;

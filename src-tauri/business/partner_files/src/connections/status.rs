@@ -1,4 +1,6 @@
-//! Publishes the state of each connection in the local store, so that all of the firm's computers can show it.
+//! Publishes the state of each connection in the local store, so that all of the firm's computers can show it. Only the
+//! main computer has the [`Channel`] with its keys. A *survivor* is the partner that remains after duplicates are
+//! merged.
 
 use super::channel::{Channel, Stage};
 use super::mailbag::RECALL_PREFIX;
@@ -176,6 +178,7 @@ pub(super) fn deliveries(workspace: &Workspace, about: &str) -> Result<Vec<Lette
             continue;
         };
         let firm = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+        // After a merge a channel may be listed under its former partner too, and must show only once.
         if names::id_of(&firm) == survivor {
             let is_outdated = match Channel::load(workspace, &partner)? {
                 Some(channel) => documents::may_have_changed(workspace, &channel, &topic)?,

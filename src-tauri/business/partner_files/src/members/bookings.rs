@@ -1,4 +1,5 @@
 //! Keeps forwarders in the alliance up to date on the packing data and recalls of the shipments that we book with them.
+//! The forwarder reads them in a sealed [`Booking`], which is signed again in the background whenever they change.
 
 use crate::advice::cargo_description;
 use crate::describe::{add_cargo, gravest_recall, next_version};

@@ -1,4 +1,6 @@
-//! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
+//! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots. Two firms that
+//! traded by file each have a copy of an order or shipment. Once both are in one alliance, each sees the other's copy
+//! too, which must not count as more business.
 
 use crate::contents::advised_goods;
 use crate::links::{Links, Target};
@@ -61,6 +63,7 @@ fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> 
 fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
     let us = workspace.party();
     let firms = sides(workspace.confirmed_state(theirs)?.as_deref());
+    // A light node holds only what concerns it, and business among members involves no outside partner.
     if workspace.node.is_light()? || firms.iter().all(|firm| matches!(firm, PartyRef::Party(_))) {
         return Ok(false);
     }
@@ -93,6 +96,8 @@ fn holds_recalled(workspace: &Workspace, shipment: &Subject, links: &Links) -> R
     Ok(is_stated || !recalls::collect_recalls(workspace, &ours)?.is_empty())
 }
 
+/// Relates our order, shipment or invoice to recalls, to connected partners, and to the members that get mail about it.
+/// A web shop exchanges no files, so its many parcels skip the work on links and letters.
 fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation {
         workspace,

@@ -1,4 +1,6 @@
-//! Imports the advices that alliance members mail to us. An advice that needs a decision waits on Home.
+//! Imports the advices that alliance members mail to us. An advice that needs a decision waits on Home. An *advice* is
+//! the member's statement of an order or shipment, as in a partner file. Only the newest mail about each subject is
+//! read, since it states everything.
 
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC, is_done, mark_done};
 use crate::file::{PartnerFile, unreadable};
@@ -37,6 +39,7 @@ fn is_new(workspace: &Workspace, mail: &Mail) -> Result<bool> {
     Ok(twins::partner_of(workspace, &mail.from)?.is_some() && !is_done(workspace, mail)?)
 }
 
+/// Stores the private values that linked members mail for records from before the link.
 pub(super) fn keep_amounts(workspace: &Workspace) -> Result<()> {
     for mail in node::read_mail(&workspace.local_store, AMOUNTS_TOPIC)? {
         if is_new(workspace, &mail)? {
@@ -127,6 +130,7 @@ pub(super) fn receive(workspace: &Workspace) -> Result<()> {
             continue;
         }
         taken += 1;
+        // A temporary failure is tried again, an overtaken advice is dropped, and any other error goes to a person.
         let open = match take_if_clear(workspace, &about, &mail) {
             Ok(open) => open,
             Err(error) if error.is_storage_failure() => return Err(error),

@@ -1,5 +1,6 @@
 //! Links a partner to an alliance member once we know that they are the same firm: the member has sent us its files, or
-//! a person confirms its claim to have imported ours.
+//! a person confirms its claim to have imported ours. A [`Pin`] is our confirmed tie between a sender's party and one
+//! of our partners.
 
 use super::{is_done, mark_done, outbox};
 use crate::file::sender_code;

@@ -1,4 +1,5 @@
 //! Continues business that began by file once both firms are in one alliance, whose mailbox then carries the advices.
+//! An *advice* is one firm's statement of an order or shipment, from which the other updates its copy.
 
 mod bookings;
 pub mod calls;
@@ -88,6 +89,7 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
         return Ok(());
     };
     let result = round(workspace, network, &mut progress);
+    // Resting four times as long as the round took leaves most of the thread's time to other work.
     progress.next_round = Some(Instant::now() + (started.elapsed() * 4).clamp(MIN_PAUSE, MAX_PAUSE));
     result
 }

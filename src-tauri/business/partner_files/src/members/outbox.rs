@@ -1,4 +1,6 @@
-//! Mails the advices that have changed, and the amounts that were signed before the link.
+//! Mails the advices that have changed, and the amounts that were signed before the link. The recipients are *linked*
+//! members: partners with which we traded by file and which are in our alliance. An *advice* states an order or
+//! shipment, from which the member updates its copy.
 
 use super::derive::MAILED_TO;
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC};
@@ -104,6 +106,7 @@ fn send_advice(
 ) -> Result<()> {
     let link = match Links::read(workspace, about)?.of(partner) {
         Some(link) => link.clone(),
+        // A member without a copy hears of a shipment only if it has a copy of the order.
         None if follows_order(workspace, about, partner)? => Link::default(),
         None => return Ok(()),
     };

@@ -1,4 +1,7 @@
-//! Sends and receives witness statements between members of an alliance, through its mailbox.
+//! Sends and receives witness statements between members of an alliance, through its mailbox. In a *witness statement*
+//! a firm signs what it did with another firm's goods, such as carrying, inspecting or clearing them. The owner of the
+//! goods, the *brand*, publishes it in its product passport. The *ground* is the shipment, lot or declaration whose
+//! records show the act.
 
 use super::{is_done, mark_done};
 use crate::advice::Vouched;
@@ -30,7 +33,7 @@ const TYPES: &[SubjectType] = &[SubjectType::Shipment, SubjectType::Lot, Subject
 const UNSENT: Role = Role::new("witness-unsent", TYPES);
 const MAILS_PER_ROUND: u32 = 50;
 
-/// All that the sender states on the ground of one subject.
+/// All of the sender's statements that rest on one ground. It replaces the earlier mail, so an empty one retracts.
 #[derive(Serialize, Deserialize)]
 pub struct WitnessMail {
     /// The shipment, lot or declaration on whose records the statements rest.
@@ -68,7 +71,9 @@ impl Draft {
             permissions.of(workspace, &PartyRef::Party(brand))?.witnesses,
             ground.subject_type(),
         ) {
+            // We have never decided to vouch for this member, so there is nothing to send or retract.
             (None, _) => return Ok(None),
+            // The permission is withdrawn: an empty list retracts what we have stated.
             (Some(false), _) => Vec::new(),
             (_, SubjectType::Lot) => Vec::from_iter(acts::inspected(pending, ground)?),
             (_, SubjectType::Filing) => Vec::from_iter(acts::released(pending, ground)?),

@@ -1,7 +1,8 @@
 //! What can we vouch for in another firm's product passport?
 //!
 //! Only what we have done and recorded ourselves: making, inspecting, carrying or receiving goods, or releasing them
-//! through customs. What we have copied from a partner's file or entered for another firm does not count.
+//! through customs. What we have copied from a partner's file or entered for another firm does not count. Each such act
+//! becomes a signed *witness statement*. Its *stops* give only the day and the UN/LOCODE of the place.
 
 use crate::links::{Links, is_among};
 use base::error::Result;
@@ -58,6 +59,7 @@ fn own_movements<'a>(
     let workspace = pending.workspace;
     let links = Links::read(workspace, shipment)?;
     let us = workspace.party().to_string();
+    // Statuses from a file are recorded under our name too, so a copy is recognised by its kind and time.
     let is_copied = |movement: &MovementView| {
         let kinds: &[StatusKind] = match movement.event {
             MovementKind::Departed => &[StatusKind::Departed, StatusKind::Loaded],
@@ -153,6 +155,7 @@ pub(crate) fn made(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Wi
         return Ok(None);
     };
     let making = &records.making;
+    // A lot names a maker only if a supplier made it.
     if records.maker.is_some() || !making.is_dated {
         return Ok(None);
     }

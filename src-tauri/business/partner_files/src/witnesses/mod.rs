@@ -1,4 +1,5 @@
-//! Our witness statements for other firms' passports. They follow from our own records, once we have agreed to it.
+//! Our witness statements for other firms' passports. They follow from our own records, once we have agreed to it. A
+//! statement says, for example, that we carried a shipment. The *brand* is the firm whose passport shows it.
 
 pub(crate) mod acts;
 
