@@ -55,6 +55,7 @@ pub(super) fn event(workspace: &Arc<Workspace>, request: &Request) -> Result<Res
     let sent = document.events.first().map(|(_, event)| event);
     let stored = sent.and_then(|sent| {
         let stored = all.iter().rev().find(|stored| stored.event.hash == sent.hash)?;
+        // An error declaration has the hash of the event that it retracts, and is stored with that event.
         match &stored.declaration {
             Some(declaration) if sent.summary.declares_error => Some(declaration),
             _ => Some(stored),

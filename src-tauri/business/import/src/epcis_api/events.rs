@@ -122,6 +122,7 @@ impl Query {
                 _ => parsed.conditions.extend(Condition::parse(&name, &value, &context)?),
             }
         }
+        // The standard allows `eventCountLimit` only with `orderBy`, and never with `maxEventCount`.
         if parsed.limit.is_some() && (parsed.order_by.is_none() || parsed.max.is_some()) {
             return Err(Problem::new(&problem::LIMIT, ""));
         }
@@ -173,6 +174,7 @@ pub(super) fn query(
     let schema = accepted_schema(request)?;
     let mut events = stored(workspace)?;
     let page = Page::of(request, events.len())?;
+    // Events recorded since the first page are left out, so that later pages do not shift.
     events.truncate(page.known);
     let mut query = Query::parse(&page.query, request.header("gs1-extensions"))?;
     if let Some((name, value)) = member {
@@ -210,6 +212,7 @@ pub(super) fn query(
 /// The XML schema that the client asks for; `None` for JSON.
 fn accepted_schema(request: &Request) -> Result<Option<Schema>, Problem> {
     let refuse = |name: &str| Problem::new(&problem::NOT_ACCEPTABLE, &format!("{name}: {}", request.header(name)));
+    // Identifiers are returned as they were captured, so a demand to translate them cannot be met.
     if request.header("gs1-epc-format").starts_with("Always") {
         return Err(refuse("gs1-epc-format"));
     }
@@ -219,6 +222,7 @@ fn accepted_schema(request: &Request) -> Result<Option<Schema>, Problem> {
         "" => "gs1-epcis-max",
         _ => "gs1-epcis-version",
     };
+    // EPCIS 1.x exists only as XML.
     let wants_old = request.header(version).starts_with("1.");
     match (accept.contains("json"), accept.contains("xml")) {
         (_, is_xml) if wants_old && (is_xml || takes_any) => Ok(Some(Schema::V1)),

@@ -1,6 +1,9 @@
 //! The parameters of a `SimpleEventQuery` (EPCIS 2.0, section 8.2.7.1), each an operator and a field.
 //!
 //! Values are compared in canonical form, so an EPC URN finds a Digital Link and a CBV URN a bare term.
+//!
+//! Example: `EQ_bizStep=shipping|receiving` has the operator `EQ`, the field `bizStep` and two alternative values. An
+//! *extension* is a field outside the standard, whose name has a namespace prefix, as in `example:colour`.
 
 use super::problem::{self, Problem};
 use formats::epcis::members::{to_text, values};
@@ -129,6 +132,8 @@ impl Field {
             } => {
                 let is_wanted = |member: &str| member == name || qualified(member, &context) == *qualified_name;
                 let members = at_path(event, scope).into_iter().flat_map(Json::members);
+                // The flag says whether a member is nested. `INNER_` matches only those, and any other name only the
+                // rest.
                 let mut members: Vec<(bool, &(String, Json))> = members.map(|member| (false, member)).collect();
                 members.retain(|(_, (name, _))| name.contains(':'));
                 while let Some((is_nested, (name, value))) = members.pop() {
@@ -144,6 +149,7 @@ impl Field {
         }
         let text = |value: &Json| match value.get("@value").unwrap_or(value) {
             Json::String(text) => canonical(text, &context),
+            // A structure has no value to compare, but must pass `EXISTS`.
             Json::Array(_) | Json::Object(_) => "{}".to_owned(),
             other => canonical(&to_text(other), &context),
         };
@@ -285,6 +291,7 @@ impl Condition {
         });
         let given: Vec<String> = given.collect();
         let wanted: BTreeSet<String> = given.iter().map(|one| canonical(one, context)).collect();
+        // A bound is one time or number. A standard field takes a time exactly if its name ends in "time".
         let bound = |allowed: [Ordering; 2]| {
             let bound = wanted
                 .first()
@@ -297,6 +304,7 @@ impl Condition {
         let test = match (operator, value) {
             ("EQ" | "MATCH", "") | ("EXISTS", "false") => return Ok(None),
             ("EXISTS", "" | "true") => Some(Test::Exists),
+            // The standard demands an error for an unknown action.
             ("EQ", _) if name == "EQ_action" && !given.iter().all(|one| is_action(one)) => None,
             ("EQ", _) => Some(Test::Equals(wanted.clone())),
             ("MATCH", _) => {
@@ -313,6 +321,7 @@ impl Condition {
         Ok(Some(Self { field, test }))
     }
 
+    /// Whether testing it means parsing the event's JSON, since the summary lacks the field.
     pub(super) fn is_costly(&self) -> bool {
         matches!(self.field, Field::Members(_) | Field::Extension { .. })
     }

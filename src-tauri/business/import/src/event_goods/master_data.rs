@@ -49,10 +49,12 @@ impl MasterData {
     /// A place by the name that the header gives it, or else by its identifier.
     pub(super) fn place(&self, id: &str) -> Place {
         let own = |kind: &str| id.strip_prefix(OWN_NAMESPACE)?.strip_prefix(kind);
+        // Identifiers in our own namespace hold a UN/LOCODE or the place's name.
         if let Some(code) = own("locode:") {
             return places::parse(code, true).0;
         }
         let gln = gln_of(id).filter(|gln| Gln::parse(gln).is_ok());
+        // The header may describe the site under the GS1 Digital Link of its GLN, in which 414 means a location.
         let site = gln
             .map(|gln| format!("https://id.gs1.org/414/{gln}"))
             .unwrap_or_default();

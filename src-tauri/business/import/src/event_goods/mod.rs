@@ -1,6 +1,8 @@
 //! Turns the events of an import into products, lots, processing and series.
 //!
 //! The lots that a file names are brought to what all stored events say of them, so a repeat changes nothing.
+//!
+//! The events are EPCIS events. `choices` are the user's answers to what they leave open: a lot number or an origin.
 
 mod master_data;
 mod plan;
@@ -37,6 +39,7 @@ pub(crate) fn plan(
     let mut events = BTreeMap::<Subject, Event>::from_iter(stored);
     let mut in_file = BTreeSet::new();
     for (subject, summary) in file {
+        // An echo was exported from a record of this ledger, so its goods would count twice.
         if let Some(mut event) = Event::read(subject, summary, events.len())
             && !is_echo(workspace, &event)?
         {
@@ -70,7 +73,8 @@ fn choice<'a>(choices: &'a BTreeMap<String, String>, field: &str, product: &str)
     value.map(|value| value.trim()).filter(|value| !value.is_empty())
 }
 
-/// Puts new goods without a lot into the one that the user has named, and returns its identifier.
+/// Puts new goods without a lot into the one that the user has named, and returns its identifier. `None` if the user
+/// has named none, or the goods have a lot already.
 fn assign_lot(
     goods: &mut Goods,
     choices: &BTreeMap<String, String>,
@@ -84,6 +88,7 @@ fn assign_lot(
         return Ok(None);
     }
     let id = lot.id.clone();
+    // A serialised item keeps its own identifier; a mere quantity is identified by its lot.
     if !goods.is_instance {
         goods.id.clone_from(&id);
     }

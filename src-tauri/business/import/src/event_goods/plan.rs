@@ -1,4 +1,8 @@
 //! Compares the totals of events with the ledger, and decides for each product and lot what to sign.
+//!
+//! A lot is *bought in* if events receive or use it but none makes it. It is *managed* while its quantity is one that
+//! an import gave it; only then may events correct it. A *series* is a set of serial numbers issued for a lot. Each
+//! product, lot and series gets a line in the report, and `line` is its position there.
 
 use super::master_data::MasterData;
 use super::steps::{self, GoodsPlan, NewLot, Step};
@@ -89,6 +93,7 @@ impl<'a> Planner<'a> {
         })
     }
 
+    /// Plans the goods that the events in `file` name. Processing comes last, since its inputs may be new lots.
     pub(super) fn plan(mut self, log: &EventLog, file: &BTreeSet<Subject>) -> Result<GoodsPlan> {
         let named = totals::named_by(log, file);
         let mut new_lots = Vec::new();
@@ -120,6 +125,7 @@ impl<'a> Planner<'a> {
         }
     }
 
+    /// The stored name, or else that in the events or their header, or else the GTIN or article number.
     fn product_name(&self, name: &LotName) -> String {
         let stored = self.resolver.products(name).first();
         let stored = stored.map(|(_, row)| in_language(&row.name, self.plan.language));
@@ -150,6 +156,7 @@ impl<'a> Planner<'a> {
             return Ok(known.clone());
         }
         let label = self.product_name(name);
+        // A product whose import was undone counts as new, and is revived below.
         if let Some(article) = &name.article
             && let Some((product, _)) = self.resolver.with_article(article)
             && marks::is_removed(self.workspace, product)?
@@ -162,6 +169,7 @@ impl<'a> Planner<'a> {
                 (subject.clone(), row.quantity.as_ref().map_or(unit, |one| one.unit))
             }
             None => {
+                // The article number becomes the product's number, unless another product has it.
                 let article = name.article.as_ref();
                 let number = article.filter(|one| self.resolver.with_article(one).is_none());
                 let number = number.unwrap_or(&key).clone();
@@ -224,7 +232,8 @@ impl<'a> Planner<'a> {
         })
     }
 
-    /// A free subject for a new lot, with its number.
+    /// The number and subject for a new lot: the events' number, or else that number qualified by the product, since
+    /// lots of two products may share one. `None` if neither can be used.
     fn free_number(&self, lookups: &Lookups, name: &LotName) -> Option<(String, Subject)> {
         let numbers = [name.number.clone(), qualified_number(&name.number, name.product_key()?)];
         numbers.into_iter().find_map(|number| {
@@ -234,6 +243,7 @@ impl<'a> Planner<'a> {
         })
     }
 
+    /// Plans a lot that the ledger lacks. `None` if it is skipped; its line then says why.
     fn create_lot(&mut self, lot: &LotTotals<'_>) -> Result<Option<NewLot>> {
         let name = lot.name;
         let label = self.product_name(lot.name);
@@ -259,6 +269,7 @@ impl<'a> Planner<'a> {
             self.other_origin(lot)?
         };
         let (origin, remark) = found.unzip();
+        // A lot that we make may still come from a processing, which needs no origin. A bought-in one cannot.
         if origin.is_none() && lot.is_bought_in {
             return Ok(self.plan.skip(line, "mapping.no-origin"));
         }
@@ -337,6 +348,7 @@ impl<'a> Planner<'a> {
             );
         }
         let is_managed = steps::is_managed(self.workspace, &subject, &state)?;
+        // A lot holds at least as many pieces as it has serial numbers, old and new.
         let units = pieces(
             serials
                 .len()
@@ -348,16 +360,20 @@ impl<'a> Planner<'a> {
         // Earlier events do not name a lot that the user numbered, so a smaller total is only a part of the lot.
         let is_partial = self.chosen_lots.contains(&lot.name.id) && amount < Some(state.made);
         match (lot.first, amount.filter(|_| !is_partial), lot.retraction) {
+            // The events give another quantity or an earlier time.
             (Some(first), Some(amount), _) if is_managed && (amount != state.made || first.at.time < state.at) => {
                 let quantity = Quantity::from_millionths(amount, state.unit);
                 self.correct(line, &subject, &state, Some((quantity, first)));
             }
+            // A quantity entered by hand stays. Receipts need not cover a whole bought-in lot, so it gets no remark.
             (Some(_), Some(amount), _) if amount != state.made && !lot.is_bought_in => {
                 let stated = Quantity::from_millionths(amount, state.unit).to_string();
                 let number = stated.split(' ').next().unwrap_or_default();
                 self.plan.remark(line, "mapping.differs", number);
             }
+            // All its events are retracted as never having happened, so it is voided.
             (None, _, Some(Retraction::DidNotOccur)) if is_managed => self.correct(line, &subject, &state, None),
+            // A corrective event may still follow, or the lot is not managed.
             (None, _, Some(_)) => self.plan.remark(line, "mapping.kept", ""),
             _ => {}
         }
@@ -383,6 +399,7 @@ impl<'a> Planner<'a> {
             maker: None,
             reason,
             quantity,
+            // An earlier event replaces only what the lot states; a lot from stocktaking has a time of counting.
             place: earlier.filter(|_| state.place.is_some()).map(|first| self.place(first)),
             at: earlier.filter(|_| !state.counted).map(|first| first.at.clone()),
             counted: earlier.filter(|_| state.counted).map(|first| first.at.clone()),
@@ -406,6 +423,7 @@ impl<'a> Planner<'a> {
         Ok(new)
     }
 
+    /// Plans the series of a lot's new serial numbers. `lot_line` is the line of the lot, if that is new too.
     fn add_series(
         &mut self,
         lot: &LotTotals<'_>,
@@ -457,6 +475,7 @@ impl<'a> Planner<'a> {
                 .into_iter()
                 .reduce(|sum, more| combine(sum.as_ref(), more.as_ref(), 1));
             match (problem, total) {
+                // Events made some: the product is created, and the user is asked for a lot number.
                 (None, Some(total)) => {
                     self.product(&name, total.as_ref().map_or(Unit::H87, |total| total.unit))?;
                     let line = self.plan.add_line("lot", Skipped, "", &label);
@@ -465,6 +484,7 @@ impl<'a> Planner<'a> {
                     shown.option = Some(format!("lot.{key}"));
                     self.plan.skip(line, "mapping.no-lot");
                 }
+                // Events only mention a product of ours, which is reported as matched.
                 (None, None) if is_known => drop(self.product(&name, Unit::H87)?),
                 (problem, _) => {
                     let line = self.plan.add_line("product", Skipped, key, &label);

@@ -1,4 +1,6 @@
 //! Builds processing records from the transformations that made new lots.
+//!
+//! A transformation is an EPCIS event that turns inputs into outputs. A processing also deducts the inputs from stock.
 
 use super::plan::Planner;
 use super::steps::{NewLot, Run};
@@ -78,6 +80,7 @@ fn inputs(planner: &mut Planner<'_>, events: &[&Event], outputs: &[&NewLot]) -> 
     let mut used = BTreeMap::<Subject, (Unit, i64, i64)>::new();
     let mut is_complete = true;
     for goods in events.iter().flat_map(|event| &event.inputs) {
+        // A lot cannot be an input of the processing that makes it.
         let lot = own_lot(planner, goods)?.filter(|(lot, _)| outputs.iter().all(|output| output.subject != *lot));
         let amount = (lot.as_ref()).and_then(|(_, unit)| amount_in(goods.quantity.as_ref()?, *unit));
         let Some(((lot, unit), amount)) = lot.zip(amount.filter(|amount| *amount > 0)) else {
@@ -96,6 +99,7 @@ fn inputs(planner: &mut Planner<'_>, events: &[&Event], outputs: &[&NewLot]) -> 
     Ok((inputs.collect(), is_complete))
 }
 
+/// The subject and unit of the new or stored lot of these goods; `None` if that is no lot of ours.
 fn own_lot(planner: &mut Planner<'_>, goods: &Goods) -> Result<Option<(Subject, Unit)>> {
     if let Some(new) = goods.lot.as_ref().and_then(|lot| planner.created.get(&lot.id)) {
         return Ok(Some(new.clone()));

@@ -1,4 +1,7 @@
 //! Checks the records planned from events against the rules, signs them, and reports each line's outcome.
+//!
+//! A new lot is recorded either as made, which needs a country of origin, or as the output of a processing (a `Run`),
+//! which deducts its inputs. A refused record skips only its own lines of the report.
 
 use base::error::{Result, UserError};
 use base::i18n::{self, Language};
@@ -50,6 +53,7 @@ pub(super) struct NewLot {
     pub(super) transformations: BTreeSet<String>,
     /// The record to sign if no processing makes the lot. An unknown origin is empty; a processing needs none.
     pub(super) made: LotMade,
+    /// Whether the events leave the day or the place of its making unknown.
     pub(super) unstated: Stocktaking,
 }
 
@@ -77,7 +81,7 @@ pub(crate) struct GoodsPlan {
     pub(super) containers: u32,
 }
 
-/// Whether a lot has a quantity that events gave it.
+/// Whether a lot has a quantity that events gave it. Any other was entered by hand, and events must not change it.
 pub(super) fn is_managed(workspace: &Workspace, lot: &Subject, state: &LotState) -> Result<bool> {
     Ok(given_quantities(workspace, lot)?.contains(&state.made))
 }
@@ -157,10 +161,11 @@ impl GoodsPlan {
         let lines: BTreeMap<&Subject, usize> = lots.iter().map(|lot| (&lot.subject, lot.line)).collect();
         let lines_of =
             |run: &Run| -> Vec<usize> { run.lots.iter().filter_map(|lot| lines.get(lot).copied()).collect() };
+        // Each round drops at least one refused processing, until all that remain pass.
         for round in 1.. {
             let processed: BTreeSet<&Subject> = runs.iter().flat_map(|run| &run.lots).collect();
             let made = lots.iter().filter(|lot| !processed.contains(&lot.subject));
-            let (waiting, made): (Vec<&NewLot>, Vec<&NewLot>) = made.partition(|lot| lot.made.origin.is_empty());
+            let (without_origin, made): (Vec<&NewLot>, Vec<&NewLot>) = made.partition(|lot| lot.made.origin.is_empty());
             let mut steps = self.steps.clone();
             for lot in made {
                 let records = lot.unstated.lot_records(workspace, lot.made.clone())?;
@@ -173,7 +178,7 @@ impl GoodsPlan {
             }));
             let problems = find_problems(workspace, &steps)?;
             if problems.iter().skip(first_run).all(Option::is_none) {
-                for lot in waiting {
+                for lot in without_origin {
                     self.lines[lot.line].reason = None;
                     self.skip(lot.line, "mapping.origin-unknown");
                 }
@@ -204,6 +209,7 @@ impl GoodsPlan {
         Ok(())
     }
 
+    /// Keeps the steps without a problem, and the series whose lots are not skipped.
     fn keep_valid(&mut self, steps: Vec<Step>, problems: Vec<Option<UserError>>) {
         self.steps.clear();
         for (step, problem) in steps.into_iter().zip(problems) {
@@ -247,6 +253,7 @@ impl GoodsPlan {
                 Err(error) if error.is_storage_failure() => return Err(error),
                 Err(_) => {}
             }
+            // One refused record fails its whole batch, so each is tried alone.
             for step in batch {
                 let alone = std::slice::from_ref(step);
                 match find_problems(workspace, alone)?.pop().flatten() {
@@ -316,7 +323,8 @@ fn remember_quantities(workspace: &Workspace, steps: &[Step]) -> Result<()> {
     Ok(workspace.local_store.put_all(EVENT_LOTS, entries.into_iter())?)
 }
 
-/// Why each record would be refused, after the valid ones before it.
+/// Why each step would be refused, after the valid ones before it; `None` for one that passes. A long document takes
+/// several records: its parts, then a closing one. The hooks check it once all of these pass the rules.
 fn find_problems(workspace: &Workspace, steps: &[Step]) -> Result<Vec<Option<UserError>>> {
     let identity = workspace.identity();
     let mut composer = Composer::new(workspace);

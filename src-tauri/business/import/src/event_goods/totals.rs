@@ -1,4 +1,7 @@
 //! Adds up what all events say of each lot that a file names.
+//!
+//! A lot's quantity is what events made of it. If none made it, it is bought in, and receipts and uses count instead.
+//! Retracted events add nothing. A *unit* is a single item with a serial number.
 
 use base::sort::IndirectSort;
 use goods::supply_chain::events::event::{self, Event, Goods, LotName, Retraction, combine};
@@ -65,6 +68,7 @@ fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
         }
     });
     let retractions: Vec<Retraction> = entries.iter().filter_map(|(.., event)| event.retraction).collect();
+    // One event retracted as incorrect is enough to keep the lot, since a corrective event may follow.
     let is_correctable = retractions.contains(&Retraction::Incorrect);
     let ever_made = entries.iter().filter(|_| !is_bought_in);
     let named: BTreeSet<&String> = ever_made.filter_map(|&(goods, ..)| goods.serial.as_ref()).collect();
@@ -92,7 +96,8 @@ fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
     }
 }
 
-/// What was received at the first place that received any, or what was used if that is more.
+/// What was received at the first place that received any, or what was used if that is more. A receipt elsewhere may be
+/// of the same goods moving on.
 fn bought_in(entries: &[Entry<'_>]) -> Option<Quantity> {
     let (used, mut received): (Vec<&Entry<'_>>, Vec<&Entry<'_>>) =
         entries.iter().partition(|(_, mention, _)| mention.role == Role::Used);
@@ -108,6 +113,7 @@ fn bought_in(entries: &[Entry<'_>]) -> Option<Quantity> {
 
 /// The sum of the amounts, or the number of units if that is more: an event may give both for the same goods.
 fn sum<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Option<Quantity> {
+    // `None` until the first amount; `Some(None)` if the sum is unknown.
     let mut amount = None::<Option<Quantity>>;
     let mut units = BTreeSet::new();
     for (goods, mention, _) in entries {

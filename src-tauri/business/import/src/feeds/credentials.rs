@@ -103,6 +103,8 @@ impl<'a> Credentials<'a> {
     pub(super) fn headers(&self, access: Option<&AccessToken>) -> Headers {
         let mut headers = self.gateway_headers(true);
         let mut bearer = access.map(|token| token.text.as_str());
+        // A saved token goes into the header that the user named. Without one it is the bearer token, unless OAuth gave
+        // one.
         match (self.token.as_deref(), self.setting.header.as_str()) {
             (Some(token), "") => bearer = bearer.or(Some(token.trim_start_matches("Bearer "))),
             (Some(token), name) => headers.push(header(name, token)),

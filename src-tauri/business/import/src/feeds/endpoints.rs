@@ -1,4 +1,7 @@
 //! Stores the endpoints that are polled, their tokens, and how their last poll went.
+//!
+//! An endpoint is a carrier's tracking service. Its secrets are kept only while its addresses stay the same, so that
+//! changing an address never sends them to another server.
 
 use super::pace::Pace;
 use super::types::{FeedEndpoint, FeedOAuth, FeedRun, FeedSetting};
@@ -148,6 +151,7 @@ fn checked(setting: &FeedSetting) -> Result<FeedSetting> {
         }
     }
     let url = checked_url(&setting.url, "url")?.ending_with("events");
+    // At most ten requests a second, and a poll between once in a quarter of an hour and once a day.
     if let Some(limit) = setting.per_minute.filter(|limit| !(1..=600).contains(limit)) {
         return Err(ErrorCode::FeedsBadPace.at("per_minute").with("value", limit));
     }

@@ -1,4 +1,7 @@
 //! Imports each new or changed status file or partner's file of the watched folder. It never changes the folder.
+//!
+//! Nobody attends these imports. A file that raises *questions* waits for the user, and is read again once an answer
+//! may exist. With `confirmed_only`, rows wait until the user has confirmed how they are read.
 
 use super::types::{FeedFile, FeedRun};
 use super::{CONFIRMED_ONLY_KEY, NAMESPACE, apply, is_confirmed_only, load, new_run, require_keys, store};
@@ -57,6 +60,7 @@ struct SeenFile {
     questions: u32,
 }
 
+/// `None` if no folder is watched. What was seen in another folder does not count.
 fn seen(workspace: &Workspace) -> Result<Option<Seen>> {
     let Some(folder) = load::<Option<String>>(workspace, NAMESPACE, FOLDER_KEY)? else {
         return Ok(None);
@@ -164,6 +168,7 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
             local.count(RUNS_NAMESPACE)?,
         ];
         seen.confirmed = confirmed_only.then(|| confirmed_count(local)).transpose()?;
+        // Forgetting a file makes it new, so it is read again below.
         if retries || seen.answered != before.answered || seen.confirmed != before.confirmed {
             seen.files.retain(|_, file| file.questions == 0);
         }
@@ -181,6 +186,7 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
             break;
         }
         let path = folder.join(&name);
+        // A file that has changed since it was listed is still being written, and waits for the next scan.
         if stamp(&path) == Some(listed) {
             let file = import(workspace, &path, &name, listed, confirmed_only);
             seen.files.insert(name, file);
@@ -259,11 +265,13 @@ fn import_partner_file(
             }
             run.problems = u32::from(!report.warnings.is_empty());
         }
+        // The user must review it.
         Ok(None) => questions = 1,
         // Our own documents may be kept in the same folder.
         Err(error) if error.code == ErrorCode::PartnerFileSameLedger => {}
         Err(error) => run.failed = Some(error),
     }
+    // A storage failure may pass, and missing details may still reach this device.
     let is_final = run
         .failed
         .as_ref()

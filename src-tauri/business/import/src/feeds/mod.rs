@@ -1,5 +1,8 @@
 //! Imports the status of shipments unattended, from a watched folder and from carriers' endpoints. Nothing is read or
 //! asked until the user sets one up.
+//!
+//! A *reading* is how a source's words or columns are interpreted. With `confirmed-only`, rows wait until the user has
+//! confirmed their reading.
 
 pub mod calls;
 mod credentials;

@@ -1,4 +1,7 @@
 //! Chooses the numbers to ask for, and finds what an answer says anew about each shipment under a number.
+//!
+//! A number is that of a container, a booking or a bill of lading, and the answer is the carrier's list of events for
+//! it. Several shipments may share a number, so each event is attributed to those that it concerns.
 
 use super::sent::{Identified, Sent};
 use super::spellings;
@@ -67,6 +70,7 @@ fn containers_in(events: &[Identified]) -> BTreeSet<&String> {
 }
 
 impl Wanted<'_> {
+    /// Other ways in which the carrier may write a document's number. A container number has only one.
     pub(super) fn alternative_spellings(&self, carrier: &str) -> Vec<String> {
         match self.key {
             FeedKey::Container | FeedKey::Any => Vec::new(),
@@ -88,6 +92,7 @@ impl Wanted<'_> {
         ends.any(|places| answer.iter().any(|(_, event)| voyages::is_at(event, places)))
     }
 
+    /// The query parameter of DCSA Track & Trace for this kind of number.
     pub(super) const fn parameter(&self) -> &'static str {
         match self.key {
             FeedKey::Container | FeedKey::Any => "equipmentReference",
@@ -131,6 +136,8 @@ impl Wanted<'_> {
         (news, listed.iter().filter(is_repeat).count())
     }
 
+    /// For each event, whether it is this shipment's. A container is used again, so its events are sorted by voyage;
+    /// those of a document are sorted by container.
     fn attribute(&self, events: &[&StatusEvent], shipment: &CarriedShipment) -> Vec<Attribution> {
         if self.key == FeedKey::Container {
             return voyages::attribute(events, shipment);

@@ -27,6 +27,7 @@ impl Pace {
     pub(super) fn pause(&self, now: Time, per_minute: Option<u32>, is_by_user: bool) -> Option<Time> {
         // A time too far ahead was noted by a wrong clock.
         let is_within = |until: &Time, longest: i64| (1..=longest).contains(&(until.millis() - now.millis()));
+        // With a limit of n, the next request may follow a minute after the nth latest.
         let oldest = per_minute.and_then(|limit| self.requests.iter().rev().nth(limit.checked_sub(1)? as usize));
         let under_limit_at = oldest.map(|oldest| oldest.plus_millis(MINUTE_MILLIS));
         let back_off = if is_by_user { None } else { self.backs_off_until };

@@ -1,4 +1,7 @@
 //! Polls an endpoint about our shipments, number by number. A poll that has to pause keeps its queue.
+//!
+//! An endpoint is a carrier's tracking service, and a number is that of a container, booking or bill of lading. A
+//! *refusal* is an answer that the endpoint is busy.
 
 use super::endpoints::{self, Endpoint, Progress, events_namespace, progress_key};
 use super::numbers::{self, Wanted};
@@ -43,6 +46,7 @@ pub(super) fn run_if_due(round: Round<'_>, endpoint: &Endpoint, session: &mut Se
     if !has_work {
         return Ok(());
     }
+    // A paused poll is finished first, unless it keeps being refused: new numbers must then get into the queue.
     let begins = is_due && (progress.queue.is_empty() || progress.pace.refusals >= MAX_REFUSALS);
     if begins {
         run = FeedRun {
@@ -50,6 +54,7 @@ pub(super) fn run_if_due(round: Round<'_>, endpoint: &Endpoint, session: &mut Se
             ..FeedRun::default()
         };
     }
+    // Being busy is no lasting failure, and this round tries again.
     run.failed.take_if(|error| error.code == ErrorCode::FeedsBusy);
     // The user may remove or change the endpoint meanwhile.
     let is_changed = || !endpoints::saved(workspace).is_ok_and(|saved| saved.contains(endpoint));
@@ -107,6 +112,7 @@ impl Poll<'_> {
         progress.doubts_address = false;
         let mut numbers: Vec<String> = wanted.keys().map(|number| (*number).to_owned()).collect();
         numbers.retain(|number| !progress.queue.contains(number));
+        // Start after the number that was asked for last, so that all get their turn despite `MAX_NUMBERS`.
         let done = numbers.partition_point(|number| *number <= progress.resume_after);
         numbers.rotate_left(done);
         progress.queue.extend(numbers);
@@ -145,6 +151,7 @@ impl Poll<'_> {
                 progress.doubts_address |= match by {
                     NotFoundBy::TrackingService => false,
                     NotFoundBy::WebServer => true,
+                    // Suspect if the endpoint has never answered, or has known this number before.
                     NotFoundBy::Unknown => !progress.has_answered || !before.events.is_empty(),
                 };
             }
@@ -174,6 +181,7 @@ impl Poll<'_> {
             .next_spelling
             .take()
             .filter(|(paused, _)| paused == number);
+        // A poll that paused among the other spellings has found ours unknown already.
         let answer = match resumed {
             Some(_) => Err(Failure::NotFound(NotFoundBy::TrackingService)),
             None => producer.events(wanted.parameter(), sent.spelling.as_deref().unwrap_or(number), pace),

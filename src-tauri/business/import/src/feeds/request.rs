@@ -1,4 +1,7 @@
 //! Asks a DCSA endpoint for the events of one number: `GET /events`, with its pages and its errors.
+//!
+//! DCSA Track & Trace is the container lines' standard API, in versions 2.2 and 3.0; it calls the carrier's side the
+//! *producer*. The number is that of a container, booking or bill of lading.
 
 use super::Round;
 use super::credentials::{AccessToken, Credentials, header};
@@ -200,6 +203,8 @@ impl<'a> Producer<'a> {
         let refusal = refusal.with("what", feedback.as_deref().unwrap_or("–"));
         match status {
             200 | 204 | 206 => {}
+            // Only on the first page can it mean an unknown number. A DCSA error has these members; a web server sends
+            // HTML.
             404 if pages.urls.len() == 1 => {
                 let by = match body.get("requestUri").or(body.get("feedbackElements")) {
                     Some(_) => NotFoundBy::TrackingService,
@@ -208,7 +213,7 @@ impl<'a> Producer<'a> {
                 };
                 return Err(Failure::NotFound(by));
             }
-            // A carrier also forbids a number of another customer.
+            // The endpoint has answered for another number, so this one is at fault: it may be another customer's.
             403 | 500 if self.has_answered => return Err(Failure::OfNumber(refusal)),
             401 | 403 => return Err(Failure::OfEndpoint(ErrorCode::FeedsDenied.with("status", status))),
             400..=499 => return Err(Failure::OfNumber(refusal)),

@@ -1,4 +1,7 @@
 //! Remembers what an endpoint has sent about a number, and which of it each shipment has used.
+//!
+//! The number is that of a container, booking or bill of lading. A shipment has *used* an event once the status import
+//! has dealt with it. An event that happened is kept when the carrier stops listing it, for shipments entered later.
 
 use super::voyages::{LEAD_MILLIS, SAME_VOYAGE_MILLIS, millis_of};
 use crate::history::marks;
@@ -77,8 +80,9 @@ fn last_removal(pending: &PendingView<'_>, shipment: &CarriedShipment) -> Result
     Ok(found.map(|record| record.stored.record.id()))
 }
 
-/// Whether the newly listed event corrects the `old` one, which is not listed any more. Some endpoints give a
-/// corrected event a new identity.
+/// Whether the newly listed event corrects the `old` one, which is not listed any more. Some endpoints give a corrected
+/// event a new identity, so the two are matched by kind, place, container and voyage. Events of the kind `Other` are
+/// told apart by their text.
 fn corrects(new: &StatusEvent, old: &StatusEvent) -> bool {
     let times = millis_of(new).zip(millis_of(old));
     let containers = new.container.as_ref().zip(old.container.as_ref());
@@ -161,11 +165,14 @@ impl Sent {
     /// Stores an event. If it is new or has changed, every shipment may use it again.
     fn note(&mut self, id: String, event: StatusEvent) -> Option<Identified> {
         let event = match (event.withdrawn, self.events.get(&id)) {
+            // A withdrawal may carry only the identity, so the details come from the stored event.
             (true, Some(earlier)) => StatusEvent {
                 withdrawn: true,
                 ..earlier.clone()
             },
+            // An unreadable withdrawal of an unknown event takes nothing back.
             (true, None) if event.error.is_some() => return None,
+            // Its position in the answer is no part of an event.
             _ => StatusEvent { row: 0, ..event },
         };
         // Only these members are compared, since stored events may lack the others or word them differently.

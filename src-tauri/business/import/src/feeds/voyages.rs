@@ -1,4 +1,8 @@
 //! Tells a shipment's events from those of its container's other voyages.
+//!
+//! A carrier that is asked about a container lists all its events, also from before and after it carried our goods. A
+//! *voyage* is one use of the container, usually from the pick-up of the empty box to its return. A shipment's `start`
+//! is its departure, if known, and `entered` is when it was entered in the ledger.
 
 use base::sort::IndirectSort;
 use chrono::DateTime;
@@ -82,6 +86,7 @@ impl Voyage<'_> {
     /// Whether it was under way on the shipment's route at that time.
     fn includes(&self, time: i64, shipment: &CarriedShipment) -> bool {
         let has_arrived = self.has(&[Arrived, Discharged, EmptyReturned]);
+        // A voyage without an arrival goes on after its last event.
         let until = if has_arrived {
             self.last
         } else {
@@ -95,6 +100,7 @@ impl Voyage<'_> {
         let arrival = self.time_at(&[Arrived, Discharged, Eta], &shipment.destinations);
         let is_on_route = arrival.is_some() || self.leaves_origin(shipment);
         let brings_container = self.time_at(&[Arrived, Discharged, Eta], &shipment.origins).is_some();
+        // Off our route, it is another's if it only brought the container to our origin, or never carried it at all.
         if !is_on_route && (brings_container || !self.has(&[Loaded, Departed, Arrived, Discharged])) {
             return Attribution::Other;
         }
@@ -103,9 +109,14 @@ impl Voyage<'_> {
             .zip(arrival)
             .map(|(eta, arrival)| (eta - arrival).abs() <= SAME_VOYAGE_MILLIS);
         let is_recent = is_latest && entered - self.last <= SILENCE_MILLIS;
+        // It was not over yet when the shipment was entered.
         let is_running = self.last >= entered || (is_recent && !self.has(&[EmptyReturned]));
         let ended_elsewhere = arrival.is_none() && self.has(&[StatusKind::GateOut, StatusKind::Delivered]);
+        // On our route, the ETA decides if there is an arrival to compare it with; otherwise the voyage must be
+        // running.
         let fits = is_on_route && !ended_elsewhere && meets_eta.unwrap_or(is_running);
+        // The container's latest voyage stays a candidate if it ended not long before the ETA, or without one,
+        // recently.
         let may_fit = eta.map_or(is_recent, |eta| is_latest && eta - self.last <= SAME_VOYAGE_MILLIS);
         if fits && !self.is_under_other_document(shipment) {
             Attribution::Own
@@ -117,6 +128,7 @@ impl Voyage<'_> {
     }
 }
 
+/// Splits a container's events into voyages. Withdrawn, unclassified and undated events are ignored.
 fn voyages<'a>(events: &[&'a StatusEvent], shipment: &CarriedShipment) -> Vec<Voyage<'a>> {
     let standing = events
         .iter()
@@ -164,12 +176,15 @@ fn period(events: &[&StatusEvent], start: i64) -> RangeInclusive<i64> {
 pub(super) fn attribute(events: &[&StatusEvent], shipment: &CarriedShipment) -> Vec<Attribution> {
     let named = Vec::from_iter(events.iter().filter(|event| shipment.is_named_by(event) == Some(true)));
     let moves = named.iter().filter(|event| event.place.is_some());
+    // The earliest time that is certainly ours: the departure, or an event with a place that names our document.
     let known_start = moves
         .filter_map(|event| millis_of(event))
         .chain(shipment.start.map(Time::millis))
         .min();
     let entered = shipment.entered.map_or(0, Time::millis);
     let voyages = voyages(events, shipment);
+    // The latest voyage with this verdict. Only those that began before the lead time need one: `period` covers the
+    // rest.
     let judged = |wanted: Attribution| {
         let mut earlier = voyages
             .iter()
@@ -186,6 +201,7 @@ pub(super) fn attribute(events: &[&StatusEvent], shipment: &CarriedShipment) -> 
     let is_undecided = known_start.is_none() && own_voyage.is_none();
     let doubtful = judged(Attribution::Doubtful).filter(|_| is_undecided);
     let mut start = known_start.unwrap_or(entered);
+    // Move the start back so that the period covers the whole of our voyage.
     if let Some(voyage) = own_voyage {
         start = start.min(voyage.last).min(voyage.first + LEAD_MILLIS);
     }
@@ -198,6 +214,7 @@ pub(super) fn attribute(events: &[&StatusEvent], shipment: &CarriedShipment) -> 
                 Attribution::Doubtful
             }
             (None, Some(time)) if !own.contains(&time) => Attribution::Other,
+            // It names another document.
             (Some(false), _) => Attribution::Other,
             _ => Attribution::Own,
         }

@@ -31,6 +31,7 @@ struct FormTag {
 /// The file is not of the chosen type, is a Sealroad file meant for verification, or cannot be read.
 pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Result<DetectedFile> {
     let requested = choices.kind.map(|kind| {
+        // A shop's export is a sheet of orders in that shop's layout.
         if kind == SHOP_ORDERS {
             SheetKind::Orders.name()
         } else {
@@ -79,6 +80,7 @@ fn guess_sheet_kind(table: &Table, choices: &ReadOptions<'_>) -> SheetKind {
         return SheetKind::Orders;
     }
     let guess = SheetKind::guess(headers);
+    // Parcel rows or status words decide only if the sheet lacks what the guessed type requires.
     let holds_statuses = status_layout::is_status_sheet(headers, guess)
         || (!guess.has_required_fields(headers)
             && (parcel_rows::fits(headers) || status_layout::fits_by_values(table)));

@@ -81,6 +81,7 @@ pub(super) fn time_value(time: Time, place: Option<&Place>) -> Option<ImportValu
         return Some(ImportValue::Day(utc.date().to_string()));
     }
     let offset_at = |local: NaiveDateTime| local - zones::to_utc(local, place).0;
+    // The offset depends on the local time, so a first estimate of that is refined once.
     let offset = offset_at(utc + offset_at(utc));
     let local = utc + offset;
     if local.time() == NaiveTime::MIN - TimeDelta::milliseconds(1) {

@@ -1,4 +1,6 @@
-//! Parses the bytes of a file, and chooses its kind of sheet and its mapping.
+//! Parses the bytes of a file, and chooses its kind of sheet and its mapping. The mapping says which column fills which
+//! field: as the user chose, else as saved for these headers, else as guessed. A shop's export has a layout of its own,
+//! and so maps no columns.
 
 use super::detect::{self, DetectedFile};
 use super::readings::answers;

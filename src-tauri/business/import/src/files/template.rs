@@ -1,4 +1,5 @@
-//! Generates empty workbook templates that import without a mapping once filled in.
+//! Generates empty workbook templates that import without a mapping once filled in. Their columns are listed in
+//! `assets/import/templates.tsv`.
 
 use base::convert::{encode_base64, saturating_u32};
 use base::error::{ErrorCode, Result};
@@ -53,6 +54,8 @@ fn build_workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxE
         ))
     });
     for (column, (field, header)) in (0_u16..).zip(columns) {
+        // Required columns are yellow. So are the name, the mode and an invoice's amount, which users should always
+        // fill in.
         let required = field.required
             || field.name == "name"
             || field.name == "mode"

@@ -58,6 +58,7 @@ pub fn read_file(
     let is_held = (confirmed_only && reading.new > 0) || has_hidden_rows;
     let asked = pass.file.answers.asked();
     let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);
+    // A person has imported this very file in full, which settled its questions.
     let open = if was_completed(&workspace.local_store, &file)? {
         0
     } else {
@@ -76,6 +77,7 @@ pub fn read_file(
     }
     let used = used_in(&reading, &[]);
     store::note_unconfirmed(&workspace.local_store, reading.unconfirmed)?;
+    // Unreadable rows go on as events with an error, since there is no report to show them.
     for (mut event, remark) in read.unread {
         let is_time = !remark.value.is_empty() && remark.value == event.time;
         let code = if is_time {

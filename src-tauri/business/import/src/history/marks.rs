@@ -36,7 +36,7 @@ pub(crate) fn undoing(payload: &Payload) -> Option<Lifecycle> {
     reasons.contains(&stated.as_deref()?).then_some(lifecycle)
 }
 
-/// Whether an amendment removes what an import created.
+/// Whether an amendment removes what an import created. One that leaves its subject active only restores old values.
 pub(crate) fn removes(payload: &Payload) -> bool {
     undoing(payload).is_some_and(|lifecycle| lifecycle != Lifecycle::Active)
 }

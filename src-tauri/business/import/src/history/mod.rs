@@ -25,6 +25,7 @@ pub(crate) fn past_import(workspace: &Workspace, id: u32) -> Result<PastImport> 
         .local_store
         .get(UNFINISHED_NAMESPACE, &id.to_string())?
         .is_some();
+    // `kept` is set by undoing, and counts the subjects that had to stay.
     let state = match run.kept {
         _ if is_unfinished => PastImportState::Undoing,
         None => PastImportState::Imported,

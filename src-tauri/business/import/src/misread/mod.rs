@@ -37,6 +37,7 @@ fn is_shipment(subject: &Subject) -> bool {
 fn freight_statuses(workspace: &Workspace, shipment: &Subject, changes: &Changes) -> Result<Vec<MisreadStatus>> {
     let name = |kind: formats::status_words::StatusKind| json!(kind).as_str().unwrap_or_default().to_owned();
     let mut found = freight::list(workspace, shipment, &changes.freight)?;
+    // Statuses that wait unsigned were read with the old meaning too.
     for waiting in changes.waiting.iter().filter(|waiting| waiting.shipment == *shipment) {
         if let Some(event) = freight::reread(&waiting.event, &changes.freight) {
             found.push((waiting.reported.clone(), event));
@@ -99,6 +100,8 @@ fn correct(workspace: &Workspace, chosen: &BTreeSet<Subject>) -> Result<Vec<Unco
     let language = settings::language(&workspace.local_store)?;
     let reason = translate(language, "import.misread.reason", &[]);
     let mut left = Vec::new();
+    // Freight takes two steps: the statuses are taken back for each shipment, and then all are taken in again. A
+    // shipment that refuses is reported, and does not stop the others.
     let mut taken_back = Vec::new();
     for shipment in shipments {
         match freight::take_back(workspace, &shipment, &changes.freight, &reason) {

@@ -26,6 +26,7 @@ pub(super) fn figure_reader(roles: &[LineColumn], headers: &[Header]) -> FigureR
     for (field, role) in FIGURES {
         let column = roles.iter().position(|other| *other == role);
         if let Some(mut header) = column.and_then(|column| headers.get(column)).cloned() {
+            // In `Price (kg)`, the unit is what the price is for.
             if role == LineColumn::Price && header.unit.is_some() {
                 let unit = header.unit.take();
                 header.per = header.per.or(Some(Per { quantity: 1, unit }));
@@ -90,6 +91,8 @@ impl Row<'_> {
         }
         let header = self.header(LineColumn::Discount).map_or("", |header| &header.text);
         let number = Decimal::parse(&cell.text.replace(',', ".").replace('%', "")).ok();
+        // A spreadsheet stores 5% as 0.05. Under a header with `%`, a number below 1 may be either, and stays as
+        // written.
         let percent = match cell.symbol {
             Some(Symbol::Percent) => number.map(|number| number.times(100.into())),
             _ => number.filter(|number| cell.text.contains('%') || (header.contains('%') && *number >= 1.into())),

@@ -35,6 +35,7 @@ pub(super) fn complete(roles: &mut [LineColumn], rows: &[&[Cell]], catalog: &Cat
     let is_named = roles.contains(&Name) || roles.contains(&LineColumn::CustomerArticle);
     for (column, (role, found)) in roles.iter_mut().zip(from_values(rows, catalog, false)).enumerate() {
         let mut cells = rows.iter().filter_map(|row| row.get(column));
+        // If a header already names the goods, only a column with our own article numbers is added.
         let is_wanted = !is_named || (found == Number && cells.any(|cell| catalog.by_code(&cell.text).is_some()));
         if *role == Ignored && matches!(found, Number | Name) && is_wanted {
             *role = found;
@@ -93,6 +94,7 @@ pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list
         let code = texts
             .iter()
             .position(|column| mostly(*column, &|cell| is_like_code(&cell.text)));
+        // Numbers come first, and enough others remain for a quantity and, beside a name, a price.
         let leads = figures.len() > 1 && figures[0] == first && (texts.is_empty() || figures.len() > 2);
         match code {
             Some(place) => roles[texts.remove(place)] = Number,
@@ -104,6 +106,7 @@ pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list
         }
     }
     let known_names = |column: &&usize| count(**column, &|cell| catalog.is_name(&cell.text));
+    // Reversed, so that the leftmost column wins a tie.
     if let Some(column) = texts.iter().rev().max_by_key(known_names) {
         roles[*column] = Name;
     }
@@ -119,6 +122,7 @@ pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list
         figures.swap(0, 1);
     }
     let starts_with_price = figures.first().is_some_and(|column| is_money(*column) || is_price_list);
+    // A lone figure is the price if it has a currency or stands in a price list.
     let skipped = usize::from(starts_with_price && figures.len() == 1);
     for (column, role) in figures
         .into_iter()

@@ -20,7 +20,7 @@ fn text(millionths: i64) -> String {
     plain_text(Decimal { digits: value, scale })
 }
 
-/// What a quantity of the product's unit costs.
+/// What a quantity of the product's unit costs. By `basis`, so many `units` cost so many times the written price.
 fn price_of(figures: &LineFigures, quantity: i64) -> Option<i64> {
     let (units, prices) = figures.basis?;
     fraction(
@@ -33,6 +33,7 @@ fn price_of(figures: &LineFigures, quantity: i64) -> Option<i64> {
 /// The price of a single unit of the product; none if it would have to be rounded.
 fn unit_price(figures: &LineFigures) -> Option<i64> {
     let (units, prices) = figures.basis?;
+    // A price that is derived from a package's must fit the four decimals of a unit price.
     let step = if figures.package.is_some() { PRICE_STEP } else { 1 };
     let rest = prices
         .checked_mul(figures.price?.into())?
@@ -73,6 +74,7 @@ impl Row<'_> {
                 let count = figures.quantity.and_then(|quantity| fraction(quantity, ONE, content));
                 (kind, text(content), count, price_of(figures, content))
             }
+            // What the package holds is unknown, so the user fills it in.
             Package::Open { kind, count, price } => (kind, String::new(), count, price),
         };
         let counted = if self.text(LineColumn::Quantity).is_empty() {
@@ -111,6 +113,8 @@ impl Row<'_> {
         }
         let value = figures.quantity.and_then(|quantity| price_of(figures, quantity));
         let agrees = line.amount.is_empty() || comes_to(Some(ONE), value, figures.amount);
+        // An exact unit price is best. One that would be rounded gives way to the line's amount, unless that
+        // contradicts the stated one. Failing both, the price stays as written, marked if it may be for another unit.
         if let Some(price) = unit_price(figures) {
             line.price = text(price);
         } else if let Some(value) = value.filter(|_| agrees) {

@@ -1,4 +1,5 @@
-//! Finds the header row of pasted lines and reads it as that of an imported order.
+//! Finds the header row of pasted lines and reads it as that of an imported order. A column's *role* is what it holds
+//! for a line, such as the quantity.
 
 use super::figure::Figure;
 use crate::files::products::similar::is_like_code;
@@ -63,8 +64,11 @@ fn wider_role(text: &str) -> LineColumn {
         .any(|concept| header.mentions(concept));
     let class = WORD_CLASSES.into_iter().find(|(class, _)| is_named(SHEET, class, text));
     match class.map_or(Ignored, |(_, role)| role) {
+        // A price per package is still a price.
         Ignored if (counts_packages || header.per.is_some()) && header.mentions("price") => Price,
+        // The header names the quantity's unit of measure.
         Quantity if header.mentions("uom") && !header.mentions("qty") => Unit,
+        // It counts packages or their contents, not the line's goods.
         Quantity if counts_packages || header.per.is_some() => Ignored,
         role => role,
     }
@@ -86,6 +90,8 @@ pub(super) fn roles(row: &[Cell]) -> Vec<LineColumn> {
     let mut roles: Vec<LineColumn> = Vec::new();
     for text in &texts {
         let fields = SHEET.fields_of(text);
+        // An import takes a column of names for the product if it has no other, but here names have a role of their
+        // own.
         let role = match mapping.columns.get(text).map(String::as_str) {
             _ if fields.contains(&"product") => Some(Number),
             Some("product") if fields.contains(&"name") => Some(Name),
@@ -96,6 +102,7 @@ pub(super) fn roles(row: &[Cell]) -> Vec<LineColumn> {
     }
     for (column, text) in texts.iter().enumerate().filter(|(_, text)| is_unlisted(text)) {
         let role = wider_role(text);
+        // A quantity beside cartons is left to `add_quantity_beside_cartons`.
         let is_taken = roles.contains(&role) || (role == Quantity && roles.contains(&Cartons));
         if roles[column] == Ignored && (role == Number || !is_taken) {
             roles[column] = role;

@@ -138,6 +138,7 @@ impl Reader<'_> {
             return Err(self.too_many());
         }
         let count = |mark: char| lines.iter().filter(|line| line.contains(mark)).count();
+        // A space after a comma, or aligned columns, are signs of prose.
         let is_csv = |line: &&str| line.split(',').count() > 2 && !line.contains(", ") && !line.contains("  ");
         let has_commas = lines.iter().all(is_csv);
         let separator = if count('\t') > 0 {
@@ -249,6 +250,7 @@ impl Reader<'_> {
         let figures = (0..rows.len()).flat_map(|index| row_of(index).figures());
         let figures: Vec<Figure> = figures.flatten().collect();
         let marks: BTreeSet<DecimalMark> = figures.iter().filter_map(Figure::mark).collect();
+        // Ambiguous figures follow the decimal mark only if all the clear ones agree on it.
         let mark = marks.first().copied().filter(|_| marks.len() == 1);
         let currencies: BTreeSet<&str> = figures.iter().filter_map(|figure| figure.currency).collect();
         let mut read = PastedLines {
@@ -296,6 +298,7 @@ impl Reader<'_> {
         let is_counted = row.text(needed).contains(|c: char| c.is_ascii_digit())
             || (!has_column && !row.headers.is_empty() && row.cells.iter().any(|cell| Figure::parse(cell).is_some()));
         let is_named = !goods.number.is_empty() || !goods.name.is_empty() || goods.customer_article.is_some();
+        // A known product is a line even without figures, unless it is a row of an order form that was left empty.
         (is_named && (is_counted || is_priced)) || (goods.product.is_some() && !is_left_empty)
     }
 
@@ -323,6 +326,7 @@ impl Reader<'_> {
             .and_then(|header| header.unit)
             .filter(|_| product.is_none());
         let mut units = [Unit::KGM, Unit::TNE, Unit::MTR, Unit::LTR, Unit::SET, Unit::PR].into_iter();
+        // For unknown goods, the header of the quantity may name the unit.
         let stated = stated.or(units.find(|unit| Some(Measure::of(*unit)) == counted_in));
         let unit = stated.or(product.map(|product| product.unit));
         let is_count = matches!(unit, Some(Unit::H87 | Unit::SET | Unit::PR));

@@ -147,7 +147,7 @@ pub(super) fn doubt_bare_quantities(rows: &mut [Vec<Cell>]) {
 /// Bare numbers at the end then fill what is missing, and the remaining words are the name.
 pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool) -> Vec<Cell> {
     let mut words = words_of(line);
-    // A bare number is an article number only at the start.
+    // A bare number is an article number only at the start, or if it is as long as a barcode (8 digits or more).
     let is_known = |(place, word): (usize, &String)| {
         catalog.by_code(word).is_some() && (place == 0 || word.len() >= 8 || figure_of(word).is_none())
     };
@@ -173,6 +173,7 @@ pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool)
         .or_else(|| take(&|word, _| word.ends_with('x')));
     let is_marked = quantity.is_some() || price.is_some();
     let has_quantity = quantity.is_some() || is_price_list;
+    // How many figures are still missing: the quantity, and the price with its amount.
     let open = usize::from(!has_quantity) + if price.is_some() { 0 } else { 2 };
     let at_end = words.iter().rev().take_while(|word| figure_of(word).is_some()).count();
     let mut rest = words.split_off(words.len() - at_end.min(open)).into_iter();
@@ -187,7 +188,8 @@ pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool)
         number = Some(words.remove(0));
     }
     let name = words.join(" ");
-    // Addresses and telephone numbers end in digits too.
+    // Addresses and telephone numbers end in digits too, so bare figures count only beside an article number or a known
+    // name.
     if !is_marked && number.is_none() && !catalog.is_name(&name) {
         quantity = None;
         price = None;

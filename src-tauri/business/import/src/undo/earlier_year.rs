@@ -1,4 +1,4 @@
-//! Finds out whether undoing an import changes the books of an earlier year.
+//! Finds out whether undoing an import changes the books of an earlier year, so that the preview can say so.
 
 use super::plan::Unit;
 use base::error::Result;

@@ -1,4 +1,5 @@
-//! Lists past imports and undoes one as a whole, except where later work rests on it.
+//! Lists past imports and undoes one as a whole, except where later work rests on it. One undo runs at a time, in the
+//! background and never beside an import. It is noted as unfinished until its end, so that it resumes after a restart.
 
 pub mod calls;
 mod earlier_year;
@@ -110,6 +111,8 @@ fn undo(workspace: &Workspace, import: u32, report: &Mutex<UndoReport>, is_stopp
         return Ok(());
     }
     let mut entry = stored(workspace, import)?;
+    // `kept` is set once an undo has finished. Only the first forgets the file, which may have been imported again
+    // since.
     if let Some(file) = &entry.file
         && entry.kept.is_none()
     {

@@ -1,4 +1,6 @@
-//! Groups the standing records of an import by subject, and finds the later work that rests on each subject.
+//! Groups the standing records of an import by subject, and finds the later work that rests on each subject. A record
+//! stands until it is voided or undone. For example, an order that a person entered after the import rests on the
+//! imported product that it names, so that product stays.
 
 use crate::history::marks;
 use base::error::Result;
@@ -105,6 +107,7 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
             && let Some(subject) = of_invoice.or(subject_of(&record, &payload)?)
             && !is_gone(workspace, &subject, id)?
         {
+            // A supplier's invoice is a unit of its own; any other record joins the unit of its subject.
             let place = *places.entry(subject.to_string()).or_insert(units.len());
             let invoice = entry.and_then(|entry| Some((entry.holder, entry.invoice?)));
             match units.get_mut(place) {
@@ -120,6 +123,7 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
             }
         }
     }
+    // Within a level, the subject that was imported last is undone first.
     units.reverse();
     units.order_by_key(Unit::level);
     let mut later = LaterWork {
@@ -148,6 +152,7 @@ fn voided_entries(workspace: &Workspace, ids: &[Hash]) -> Result<BTreeSet<Time>>
 
 /// Whether the subject's creation was voided after this record, even if its number is in use again.
 fn is_gone(workspace: &Workspace, subject: &Subject, record: &Hash) -> Result<bool> {
+    // These are retired by an amendment, not voided.
     if matches!(subject.subject_type(), SubjectType::Product | SubjectType::Partner) {
         return Ok(false);
     }

@@ -31,6 +31,7 @@ const MAX_NAMED: usize = 500;
 struct Batch {
     records: Vec<Record>,
     salted: Vec<SaltedFields>,
+    /// Each record that is undone or undoes, with the last record of its unit's correction.
     marks: Vec<(Hash, Hash)>,
     written: BTreeSet<Subject>,
 }
@@ -152,6 +153,7 @@ impl<'a> Run<'a> {
 
     /// Counts a unit in the report as removed, restored or kept.
     fn count(&mut self, unit: &Unit, outcome: Result<Undoing<'_>>) -> Result<()> {
+        // Why the unit stays, wholly or in one edited value; `None` if it is undone in full.
         let kept = match outcome {
             Ok(_) if !unit.invoices.is_empty() => {
                 let count = saturating_u32(unit.invoices.len() as u64);

@@ -1,4 +1,6 @@
-//! Decides whether an import can be undone on one subject, and builds the records that do it.
+//! Decides whether an import can be undone on one subject, and builds the records that do it. A subject that the import
+//! created is removed; one that it only changed gets its earlier values back. A version is a record that creates or
+//! amends a product, partner or shipment, and an annotation holds sealed details.
 
 use super::plan::{LaterWork, Unit, Uses};
 use crate::history::marks;
@@ -68,12 +70,14 @@ impl<'a> Undoing<'a> {
                 .iter()
                 .take_while(|decoded| decoded.stored.record.id() != *first);
             let previous = earlier.filter(|decoded| is_version(&decoded.payload)).last();
+            // An amendment that revived a removed subject is undone like a creation.
             undoing.is_new = previous.is_some_and(|decoded| marks::removes(&decoded.payload));
             if uses.any.is_some() && versions::restore(workspace, &found, &amendments, None)?.keeps_edits {
                 undoing.edited = Some(ErrorCode::ImportUndoEdited.into());
             }
         }
-        // A parcel rests on the address and the lines that its order had.
+        // Any later use keeps a subject from being removed, and a shipped order from being restored: its parcel rests
+        // on the address and the lines that the order had.
         let has_parcel = shop_order.is_some_and(|order| order.shipment.is_some());
         let mut blocker = uses.any.filter(|_| undoing.is_new || has_parcel);
         for step in undoing.steps.iter().filter(|step| !is_version(&step.payload)) {
@@ -121,6 +125,8 @@ impl<'a> Undoing<'a> {
             let keeps_details = self.unit.subject.is_a(SubjectType::Partner) && !is_shop(&self.unit.subject);
             let is_covered = is_retired && (is_version(&step.payload) || keeps_details);
             let is_alignment = self.is_shop_update && step.payload.annotation().is_none();
+            // Not voided: what the retirement covers, what the alignment below redoes, and amendments, which a further
+            // amendment reverses.
             if !is_covered && !is_alignment && amended_subject(&step.record).is_none() {
                 correction.take_back(&step.record.id())?;
             }

@@ -101,6 +101,7 @@ fn merge_product(new: &ProductDefined, old: &mut ProductDefined, changes: &mut C
         old.description
             .take_if(|description| *description == LocalText::default());
     }
+    // A GTIN is the same with or without leading zeros.
     let padded = |product: &ProductDefined| product.gtin.as_ref().map(|code| format!("{code:0>14}"));
     if padded(new) != padded(old) {
         set_if_present("gtin", new.gtin.as_ref(), &mut old.gtin, changes);
@@ -139,6 +140,7 @@ fn merge_shipment(new: &ShipmentPlanned, old: &mut ShipmentPlanned, changes: &mu
     if !same_time(new.eta, old.eta.or(old.due), destination) {
         set_if_present("eta", new.eta.as_ref(), &mut old.eta, changes);
     }
+    // A row that names a container states the whole list, so it may also remove the further ones.
     if new.container.is_some() {
         update_field("container", &new.more_containers, &mut old.more_containers, changes);
     }

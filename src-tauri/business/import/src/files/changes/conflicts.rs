@@ -1,4 +1,7 @@
 //! Decides which differences between a row and its stored subject are applied, and which are conflicts.
+//!
+//! Example: a user corrects an ETA by hand. Importing the old sheet again keeps the correction. If the sheet's ETA has
+//! been edited too, that is a conflict, and the user chooses.
 
 use super::amend;
 use super::history::{FieldHistory, compared_values};
@@ -67,6 +70,7 @@ impl Comparison<'_> {
         changes
     }
 
+    /// The outcome for one differing field. A protected one that the user chose is both a conflict and applied.
     fn change(&self, row: &ValidRow, field: &str, [old, new]: [&FieldValues; 2], is_protected: bool) -> ImportChange {
         let is_protected = is_protected || self.is_delivered;
         let is_edited = !self.last.agrees(field, self.cells);

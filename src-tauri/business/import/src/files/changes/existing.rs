@@ -1,5 +1,8 @@
 //! Compares imported rows with the ledger, so that a repeated import completes the first one and amends what has
 //! changed.
+//!
+//! A row describes a product or a shipment, which forwarders call a *job*. A field is *set aside* if the file fills it
+//! but it does not apply to the stored shipment; it then counts as neither changed nor emptied.
 
 use super::amend;
 use super::conflicts::Comparison;
@@ -110,6 +113,7 @@ pub(in crate::files) fn reconcile(
     let mut shipments = pending.find_shipments(&Vec::from_iter(distinct))?;
     compare_with_tracking(&pending, &mut rows, &subjects, &shipments)?;
     for (mut row, subject) in rows.into_iter().zip(subjects) {
+        // Only the first row of a number is compared with what is stored.
         let found = match subject.filter(|subject| seen.insert(subject.clone())) {
             Some(subject) if plan_of(&row.payload).is_some() => shipments.remove(&subject),
             Some(subject) => pending.find(&subject)?,
@@ -119,6 +123,7 @@ pub(in crate::files) fn reconcile(
             .as_ref()
             .and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
         let is_new = found.as_ref().is_none_or(is_removed);
+        // A job that is cancelled already is not worth creating.
         if is_new && row.progress.is_cancelled {
             file.answers.leave_out(row.row, "cancelled");
             continue;
@@ -139,6 +144,7 @@ pub(in crate::files) fn reconcile(
         }
         let has_new_container = adds_container(&row, stored);
         let is_signed = match found.zip(current) {
+            // A voided number may be used again, unless a reader of the voided shipment could then read the new one.
             Some((found, _)) if found.entry.state.is_vacant() => {
                 if let Some(error) = former_readers::find_conflict(workspace, &row.payload)? {
                     let problem = violation_problem((row.row, &row.id, &row.payload), &error, language);
@@ -147,6 +153,7 @@ pub(in crate::files) fn reconcile(
                 }
                 true
             }
+            // Its import was undone, so an amendment brings it back.
             Some((_, current)) if is_new => marks::revive(current, &mut row.payload),
             Some((found, current)) => reconciler.convert_to_amendment(&found, current, &mut row)?,
             None => true,
@@ -163,6 +170,7 @@ pub(in crate::files) fn reconcile(
         report_dropped(&row, language, report);
     }
     let has_cargo = |row: &ValidRow| plan_of(&row.payload).is_some_and(|plan| plan.cargo.is_some());
+    // Cargo is no private field, so the user is told that an alliance's validators can read it.
     reconciler.summary.cargo_is_public = workspace.is_alliance() && remaining.iter().any(has_cargo);
     Ok((remaining, reconciler.existing, reconciler.summary))
 }
@@ -199,6 +207,7 @@ fn compare_with_tracking(
             continue;
         };
         let mut plan = in_file.clone();
+        // Its containers' rows name different vessels or dates, so none of these holds for the whole shipment.
         if row.progress.lines_differ {
             plan.conveyance = None;
             plan.eta = None;
@@ -206,6 +215,7 @@ fn compare_with_tracking(
         }
         let listed = plan.clone();
         if row.progress.lacks_line {
+            // The row of one container is refused or hidden, so the list and the sums would be incomplete.
             plan.container = None;
             plan.more_containers = None;
             plan.cargo = None;
@@ -224,7 +234,8 @@ fn compare_with_tracking(
     actual_dates::drop_known(pending.workspace, stored)
 }
 
-/// Replaces a row's plan with a reduced one, and notes which cells that drops or changes.
+/// Replaces a row's plan with a reduced one, and notes which cells that drops or changes. Fields that list or add up
+/// all containers go too, unless the plan still has them all.
 fn reduce_to(row: &mut ValidRow, plan: ShipmentPlanned, has_all_containers: bool) {
     let in_file = cells_of(row);
     row.payload = Payload::ShipmentPlanned(plan);
@@ -289,6 +300,7 @@ fn set_aside_repeated_status(row: &mut ValidRow, history: &FieldHistory) {
     let is_before_departure = |status: &Value| status.as_str().map(formats::freight_words::is_before_departure);
     let stored = history.current_private.get("job_status").and_then(is_before_departure);
     let in_file = row.private.get("job_status").and_then(is_before_departure);
+    // One word for "not yet departed" in place of another is no news either.
     let still_waits = stored == Some(true) && in_file == Some(true);
     if !is_news && (stored.is_none() || still_waits) {
         let repeated = row.private.remove_entry("job_status");
@@ -336,6 +348,7 @@ impl<'a> Reconciler<'a> {
             is_active: (found.entry.state.version()).is_none_or(|version| version.lifecycle == Lifecycle::Active),
             changes: Vec::new(),
         };
+        // An import leaves what is cancelled or archived as it is.
         if !existing.is_active {
             self.summary.inactive.push(row.id.clone());
             self.existing.push(existing);
@@ -363,6 +376,7 @@ impl<'a> Reconciler<'a> {
             self.summary.edited.push(format!("{} ({labels})", row.id));
         }
         self.existing.push(existing);
+        // Nothing is signed, so only the warnings about cells that gave no value still matter.
         let Some(labels) = applied else {
             row.warnings.retain(|warning| {
                 warning.code != COUNTRY_NEEDED && !incoming.contains_key(value_field(&warning.field))
@@ -370,6 +384,7 @@ impl<'a> Reconciler<'a> {
             return Ok(false);
         };
         self.summary.amended.push(format!("{} ({labels})", row.id));
+        // A row without a usable mode keeps the stored one, so nothing is in doubt.
         row.warnings.retain(|warning| warning.field != "mode");
         // A conflict may have left the stored firm in place.
         let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
@@ -396,6 +411,7 @@ impl<'a> Reconciler<'a> {
         let differs = !row.private.iter().all(is_stored)
             || !(repeats_plan(row, amendment) || amend::apply(row, &mut amendment.clone(), &[]).is_empty());
         let mut changes = Vec::new();
+        // The row equals the subject's only record, so no cell has been edited since.
         if !differs && found.records.len() == 1 {
             return Ok(changes);
         }
@@ -421,6 +437,7 @@ impl<'a> Reconciler<'a> {
         for column in self.file.mapping.columns.values() {
             let has_warning = row.warnings.iter().any(|warning| warning.field == *column);
             let is_emptied = match value_field(column) {
+                // A plan always has a mode, so only the warning shows that the row gave none.
                 "mode" => has_warning,
                 field if row.progress.set_aside.iter().any(|aside| aside == field) => false,
                 field => !has_warning && stored.contains_key(field) && !incoming.contains_key(field),
@@ -485,6 +502,7 @@ pub(in crate::files) struct ReconcileSummary {
     pub(in crate::files) unchanged: u32,
     /// Each row's number with its fields that differ.
     amended: ShortList,
+    /// Likewise for the fields that keep their stored value against the file.
     edited: ShortList,
     /// The numbers of cancelled shipments and archived products.
     inactive: ShortList,

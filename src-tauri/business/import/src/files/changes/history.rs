@@ -1,5 +1,7 @@
 //! Collects the past values of the fields of a product, shipment or partner, and whether each came from a file or a
 //! manual edit.
+//!
+//! An import needs both, so that an old sheet neither overwrites a correction nor brings back an earlier value.
 
 use crate::files::field_values::{self, FieldValues};
 use crate::files::source::source_file;
@@ -70,6 +72,7 @@ impl FieldHistory {
             if plan_of(&record.payload).is_some() || record.payload.product().is_some() {
                 let fields = private::readable_fields(workspace, &record.stored.record.id())?;
                 if marks::undoing(&record.payload).is_some() {
+                    // Forget the values of the undone import, so that importing them again is no conflict.
                     let undone = field_values::private_values(&history.current_private);
                     for version in &mut history.private {
                         version.retain(|name, value| !fields.contains_key(name) || undone.get(name) != Some(&*value));
@@ -91,6 +94,7 @@ impl FieldHistory {
     ) -> Result<()> {
         for record in &found.records {
             let payload = &record.payload;
+            // A subject that is imported again after its removal starts without a past.
             if marks::removes(payload) {
                 self.public.clear();
             } else if marks::undoing(payload).is_some() {
@@ -102,6 +106,7 @@ impl FieldHistory {
             }
         }
         self.public.push(Version {
+            // Whatever differs from the last version came from no file, so it is protected like a manual edit.
             values: compared_values(current),
             is_by_hand: true,
         });

@@ -1,4 +1,7 @@
 //! Knows what a row's cells held when it was last imported, so that only cells edited since then can conflict.
+//!
+//! The signed records supply most of that. An edited cell may never be signed, as when it loses a conflict, so its
+//! digest is noted beside them.
 
 use super::history::{compared_values, field_of};
 use crate::files::field_values::{self, FieldValues};
@@ -54,6 +57,7 @@ impl LastCells {
         let mut previous = FieldValues::new();
         for record in found.records.iter().filter(|record| is_version(&record.payload)) {
             let payload = &record.payload;
+            // After a removal, or when a voided shipment's number is used again, the subject starts afresh.
             if marks::removes(payload) || matches!(payload, Payload::ShipmentPlanned(_)) {
                 previous.clear();
             }
@@ -69,6 +73,7 @@ impl LastCells {
                 cells.signed.clear();
             }
             let public = compared_values(payload);
+            // A later version without a source file may be a manual edit, which says nothing of the sheet.
             if is_first || source_file(workspace, Some(record))?.is_some() {
                 let mut changed = field_values::private_values(&private::readable_fields(workspace, &id)?);
                 changed.extend(public.clone());

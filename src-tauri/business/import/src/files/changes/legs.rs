@@ -1,5 +1,8 @@
 //! Merges a row's route into the stored one, treating origin, destination, stops, modes and departure as separate
 //! fields.
+//!
+//! The *main carriage* runs from port to port, perhaps with a transshipment. *Pre-carriage* and *on-carriage* are the
+//! legs before and after it. A row from Ningbo to Hamburg thus keeps a stored truck leg from Hamburg to Berlin.
 
 use super::amend::{Changes, same_time, set_if_present, update_field};
 use crate::files::field_values::{intermediate_stops, same_place};
@@ -59,6 +62,7 @@ pub(super) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, lacks_mode: bool, chan
         update_field("via", &legs, old, changes);
     }
     if !lacks_mode {
+        // If the legs cannot be paired, all take the mode of the row's first.
         let leg_by_leg = new.len() == old.len();
         for (index, leg) in old.iter_mut().enumerate() {
             let source_leg = new.get(index).filter(|_| leg_by_leg).unwrap_or(first);
@@ -70,6 +74,7 @@ pub(super) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, lacks_mode: bool, chan
     {
         set_if_present("departs", first.departs.as_ref(), &mut leg.departs, changes);
     }
+    // A leg's times apply only to a stored leg that starts at the same place.
     for (leg, stored) in new.iter().zip(old) {
         if !same_place(&leg.from, &stored.from) {
             continue;

@@ -1,5 +1,8 @@
 //! Composes the records of imported rows once, including private fields, and checks them against the
 //! rules. Nothing is signed or stored.
+//!
+//! A row is *refused* if it breaks a rule, and *ready* otherwise. *Doubtful* lists warnings, which stop nothing. A
+//! large file is checked in *sections* of rows.
 
 pub(super) mod ready;
 
@@ -77,6 +80,7 @@ impl<'a> Checker<'a> {
                 partners.insert(partner.number.clone(), self.partner_record(&mut composer, partner)?);
             }
         }
+        // New partners go first, since the rows refer to them.
         let mut records: Vec<Record> = partners.values().flatten().cloned().collect();
         let partner_count = records.len();
         let mut checkable = Vec::with_capacity(valid.len());
@@ -102,6 +106,8 @@ impl<'a> Checker<'a> {
         let mut drafted = Vec::new();
         for ((number, _), outcome) in new_partners.zip(outcomes.by_ref().take(partner_count)) {
             match outcome {
+                // A colleague who may not create partners loses only the rows that need one. Any other fault ends the
+                // import.
                 Err(violation) if violation.rule == OUTSIDE_MANDATE => unauthorised.extend([(number, violation)]),
                 other => other?,
             }
@@ -165,6 +171,7 @@ impl<'a> Checker<'a> {
         record.map_err(|error| ErrorCode::BadRecord.with("what", error))
     }
 
+    /// The record that creates a partner; `None` if it exists.
     fn partner_record(&self, composer: &mut Composer<'_>, partner: &PartnerNamed) -> Result<Option<Record>> {
         if let Some(known) = self.partners.lock().get(&partner.number) {
             return Ok(known.clone());

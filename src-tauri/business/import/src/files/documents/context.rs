@@ -146,6 +146,7 @@ impl<'a> Context<'a> {
         choices: &[&'static str],
     ) -> Option<ProductAnswer> {
         let answer = self.find_product(row, choices)?;
+        // A quantity in cartons without their content is converted by the product's usual packing.
         if let ProductAnswer::Product(product) = &answer
             && row.counts_usual_cartons()
             && let Some(UsualPacking { per_carton, .. }) = self.usual_packing(product)

@@ -1,4 +1,7 @@
 //! Finds products by the article numbers that a customer has used on earlier orders.
+//!
+//! A row may have the customer's number in a column of its own, or in the product column in place of ours.
+//! `row.numbered_by` marks a product cell whose meaning holds for this customer only.
 
 use super::context::Context;
 use crate::files::firms::Firm;
@@ -64,6 +67,7 @@ impl CustomerArticles {
         let written = row.text("product");
         if let Some(theirs) = row.given_text(FIELD) {
             let holds_names = SheetKind::Orders.fields_of(row.column("product")).contains(&"name");
+            // Our own number in the product cell wins over the customer's; a mere name does not.
             if let Some(number) = ours(&theirs).filter(|_| written.is_none() || holds_names) {
                 row.replace_cell("product", Some(&number));
             } else if written.is_none() && row.cell("name").is_none() {
@@ -84,6 +88,7 @@ impl CustomerArticles {
             row.replace_cell("product", Some(&number));
             row.replace_cell(FIELD, Some(&theirs));
         } else if let Some(theirs) = row.text("product").filter(|text| is_foreign(context, text)) {
+            // An unknown code is taken to be a number that the customer uses for the first time.
             row.replace_cell(FIELD, Some(&theirs));
             row.numbered_by = Some(any_language(&customer.name).to_owned());
         }

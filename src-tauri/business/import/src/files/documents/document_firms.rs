@@ -1,4 +1,8 @@
 //! Finds or creates the customer of an order and the maker of a lot.
+//!
+//! A row names a firm by name, by our number for it, or by both. Customers and suppliers are numbered in separate
+//! *series*. The *holder* is the firm with the row's number, *namesakes* are those with its name, and the *seat* is a
+//! firm's own country. A result of `None` means that the row names no firm, or has got an error or an open question.
 
 use super::context::Context;
 use crate::files::firms::Firm;
@@ -127,11 +131,13 @@ impl Context<'_> {
             .firms
             .possible_in(self.workspace, known, &cells.country)?
             .is_empty();
+        // Neither name nor country fits the holder, and no other firm has the name: the number must be wrong.
         if !has_name && is_abroad && named.is_empty() {
             let error = Remark::new(cells.number_field(), number, "import.number-of-another");
             row.push_error(error.with_stored(described));
             return Ok(None);
         }
+        // The holder is taken unasked if it has the name or a spelling of it, or the stored document has it already.
         let is_variant = named.is_empty() && self.firms.resembles(holder, name);
         if has_name || is_variant || cells.stored == Some(holder) {
             if !has_name || is_abroad {
@@ -215,6 +221,8 @@ impl Context<'_> {
         let number = cells.number.as_deref();
         let mut named = self.firms.named_like(&record, number);
         named.retain(|who| self.firms.is_free_for(who, number));
+        // The country tells namesakes apart only if it is the firm's own. A number in the name's cell needs no such
+        // help.
         let seat = if cells.is_seat && !self.firms.is_number_of(&named, &name) {
             cells.country.as_str()
         } else {
@@ -255,6 +263,7 @@ impl Context<'_> {
         if (is_abroad || is_open || likeness == Likeness::Doubtful) && matches!(who, PartyRef::Partner(_)) {
             row.warn_of_stored(cells.field, &name, FIRM_ASSUMED, self.firms.describe(&found));
         }
+        // If the firm lacks the country or address that the row states, and cannot be given it, only the name matched.
         let is_compared = (seat.is_empty() || !self.firms.country(who).is_empty())
             && (cells.address.is_none() || likeness != Likeness::Possible);
         if !is_compared && !self.may_complete(who) && self.firms.is_known_by_name(who) {
@@ -283,6 +292,7 @@ impl Context<'_> {
         is_sealed && self.may_amend_partners && self.firms.is_active(who)
     }
 
+    /// Gives the row's number to a firm that was found by name, and notes whether it can be stored.
     fn claim_number(&mut self, who: &PartyRef, name: &str, number: Option<&str>, seat: &str) {
         if self.firms.claim(who, number, seat) {
             let code = if self.may_complete(who) {

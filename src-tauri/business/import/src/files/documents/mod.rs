@@ -1,4 +1,6 @@
 //! The rows of a partner, lot, order, packing list or invoice form a document, which is taken whole or refused whole.
+//!
+//! This file holds what all kinds share: the outcome of reading a document, its errors, and its place in the preview.
 
 pub(super) mod context;
 pub(crate) mod customer_articles;
@@ -54,6 +56,7 @@ pub(super) struct Document {
     pub(super) shop: Option<Arc<ImportShop>>,
     /// The new products that must exist first.
     pub(super) products: Vec<(Subject, ProductDefined)>,
+    /// The number, country or address that it adds to its partner.
     pub(super) completion: Option<Completion>,
     /// None if there is nothing to sign.
     pub(super) build: Option<Build>,
@@ -185,6 +188,7 @@ pub(super) fn summarize(values: &ImportValues, identical: usize, language: Langu
 /// Counts a document's rows and lists them. One that is stored already is listed once.
 pub(super) fn add_to_preview(document: &Document, all: &mut ImportValues) {
     let (state, count) = match (&document.differences, &document.build) {
+        // Only a stored document has `differences`, and it changes only if there is something to sign.
         (None, _) => (RowState::New, &mut all.new),
         (Some(_), Some(_)) => (RowState::Changed, &mut all.changed),
         (Some(_), None) => (RowState::Unchanged, &mut all.unchanged),
@@ -194,6 +198,7 @@ pub(super) fn add_to_preview(document: &Document, all: &mut ImportValues) {
     all.conflicts += u32::from(has_conflict);
     let room = MAX_PREVIEW_ROWS.saturating_sub(*count) as usize;
     *count = count.saturating_add(saturating_u32(document.rows.len() as u64));
+    // Conflicts have an allowance of their own in a full preview, since the user must decide them.
     let shown = match document.differences {
         None => room,
         Some(_) => usize::from(room > 0 || (has_conflict && all.conflicts <= MAX_PREVIEW_ROWS)),

@@ -53,6 +53,7 @@ impl Context<'_> {
         let title = if title.is_empty() { number.as_str() } else { title };
         let text: String = title.chars().take(MAX_NAME).collect();
         let mut name = LocalText::default();
+        // A row does not state its language: Chinese characters count as Chinese, and all else as English.
         let slot = if text.contains(is_han) {
             &mut name.zh
         } else {

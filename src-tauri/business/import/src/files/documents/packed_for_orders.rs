@@ -24,6 +24,7 @@ impl PackedForOrders {
                 .fold(0, i64::saturating_add);
             let packed = self.0.entry((draft.orders.clone(), goods.product.clone())).or_default();
             *packed = packed.saturating_add(own);
+            // Earlier lists of the file have been warned of their own excess.
             let over = (*packed - open.millionths_in(goods.unit)).min(own);
             if over > 0 {
                 excess.push(format!("{} × {}", Decimal::from_minor(over, 6), goods.number));

@@ -1,4 +1,6 @@
-//! Checks documents against the rules and signs them, in batches.
+//! Checks documents against the rules and signs them, in batches. A document is what one or more rows of a sheet
+//! become, such as an order or a lot. A batch is tried as a whole, and only a refused one is taken apart to find the
+//! documents at fault.
 
 use super::Document;
 use crate::files::firms::completion::{self, Completion};
@@ -102,12 +104,13 @@ pub(in crate::files) fn changes_of(workspace: &Workspace, documents: &[Document]
     Ok(changes)
 }
 
-/// The user's answer whether later stock counts included the goods of a batch.
+/// The user's answer whether later stock counts included the goods of a batch. A document with such an answer is a
+/// batch of its own, so the first speaks for all.
 fn in_count(batch: &[Document]) -> Option<bool> {
     batch.first()?.in_count
 }
 
-/// Why these documents could not be signed now.
+/// Why the rules would refuse these documents, found by a trial signing that submits nothing.
 pub(in crate::files) fn first_problem(workspace: &Workspace, documents: &[Document]) -> Result<Option<UserError>> {
     let identity = workspace.identity();
     let sign = || {
@@ -172,6 +175,8 @@ pub(in crate::files) fn sign(
     Ok(refused)
 }
 
+/// Signs what has to wait for the documents' own records: records that refer to them by id, and the cancelling or
+/// changing of consumers' orders to match their sales.
 fn sign_follow_ups(workspace: &Workspace, signed: &[Document]) -> Result<()> {
     let mut changes = Vec::new();
     for build in signed.iter().filter_map(|document| document.follow_up.as_ref()) {

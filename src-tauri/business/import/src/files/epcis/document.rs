@@ -115,7 +115,8 @@ pub(in crate::files) fn mark_retractions(workspace: &Workspace, mut events: Vec<
         let is_active_on_ledger =
             stored.map(|found| !found.records.iter().any(|record| is_declaration(&record.payload)));
         let is_active_in_file = is_active.insert(subject, false);
-        // An event is retracted only once, on the ledger or in this document.
+        // An event is retracted only once. The ledger says whether it is still active, or this document if the ledger
+        // lacks it (`None`); an earlier declaration in this document has retracted it in either case.
         let retracts = is_active_on_ledger.or(is_active_in_file) == Some(true) && is_active_in_file != Some(false);
         if let Payload::EventCaptured(event) = &mut row.payload {
             event.retracts = retracts.then_some(true);

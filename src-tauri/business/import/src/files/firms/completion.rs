@@ -19,7 +19,8 @@ pub(in crate::files) struct Completion {
     pub(in crate::files) address: Option<String>,
 }
 
-/// Only a sealed partner can be completed. Any other has its number in its subject, and its address would be published.
+/// Whether the partner is sealed: unlisted, and with a random id as its subject. Only such a partner can be completed.
+/// Any other has its number in its subject, and its address would be published.
 pub(in crate::files) fn is_sealed(partner: &PartnerNamed) -> bool {
     partner.id.is_some() && partner.profile.is_unlisted()
 }
@@ -44,7 +45,7 @@ pub(in crate::files) fn completed(partner: &PartnerNamed, stated: &[&Completion]
     whole
 }
 
-/// The amendment of a stored partner, if it lacks anything.
+/// The amendment that completes a stored partner; `None` if it lacks nothing or is not active.
 pub(in crate::files) fn amendment(
     workspace: &Workspace,
     partner: &Subject,

@@ -1,4 +1,6 @@
-//! The directory of our own firm and our partners, in which imports look up the firms that a sheet names.
+//! The directory of our own firm and our partners, in which imports look up the firms that a sheet names. A partner's
+//! number is either given by the user or generated from its name. A number is unique only within its series, which
+//! follows from the partner's roles. Namesakes are different firms with one name.
 
 use super::{Firm, NewPartner};
 use crate::files::rows::likeness::{Likeness, Particulars};
@@ -79,6 +81,7 @@ impl PartnerDirectory {
         workspace.node.wait_for_views();
         let mut all = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
+            // The partner of an import that was undone must not be matched again.
             if row.has_status(RowStatus::Archived) && row.number.starts_with(UNDONE_MARK) {
                 continue;
             }
@@ -242,6 +245,7 @@ impl PartnerDirectory {
     pub(in crate::files) fn named_like(&self, named: &PartnerNamed, number: Option<&str>) -> Vec<PartyRef> {
         let keys = name_keys(&named.profile.name);
         let by_name = keys.filter_map(|key| self.by_key.get(&key)).flatten();
+        // The numbers generated for this name and for its first namesake still find a partner that was renamed.
         let created = [0, 1].map(|attempt| self.by_number.get(&derived_number(named, attempt)));
         let mut all: BTreeSet<&PartyRef> = by_name.chain(created.into_iter().flatten().flatten()).collect();
         if all.is_empty() {
@@ -252,7 +256,7 @@ impl PartnerDirectory {
         all.into_iter().cloned().collect()
     }
 
-    /// Whether a cell of names holds the number of the only firm that it fits.
+    /// Whether `text`, from a column of names, is not a name but the number of the only firm that it matched.
     pub(in crate::files) fn is_number_of(&self, named: &[PartyRef], text: &str) -> bool {
         let [only] = named else { return false };
         let is_text = |known: &str| spelling_key(known) == spelling_key(text);
@@ -334,6 +338,7 @@ impl PartnerDirectory {
         claimant.is_some_and(|claimant| known.claimant.replace(claimant.to_owned()).is_none())
     }
 
+    /// Whether no other number or row of the file has claimed the firm; see [`Self::claim`].
     pub(in crate::files) fn is_free_for(&self, who: &PartyRef, claimant: Option<&str>) -> bool {
         let earlier = self.firms.get(who).and_then(|known| known.claimant.as_deref());
         earlier.zip(claimant).is_none_or(|(earlier, later)| earlier == later)

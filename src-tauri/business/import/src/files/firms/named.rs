@@ -135,13 +135,17 @@ impl RowParser<'_> {
             .or(mentioned.stated.first())
             .or(mentioned.suggested.as_ref())
             .cloned();
+        // The row's place suggests a country that is neither the chosen one nor that of the firm's first place.
         let is_elsewhere = suggested.is_some() && suggested != country && suggested != mentioned.suggested;
         let is_namesake = mentioned
             .stated
             .first()
             .is_some_and(|first| Some(first) != country.as_ref());
         let address = self.address_key(side);
+        // A company may have several sites, but a person at another address may be somebody else.
         let has_other_address = address.is_some() && address != mentioned.address && !is_company(&mentioned.name);
+        // A namesake is a firm of its own already, so its address raises no doubt. A row without a country is doubtful
+        // if its place is elsewhere, or if the file has this name in several countries.
         let clues = FirmClues {
             is_stated_in_row: stated.is_some(),
             is_stated_in_file: !mentioned.stated.is_empty(),

@@ -1,4 +1,6 @@
-//! Reads what an invoice comes to and what is paid of it, from one row or several.
+//! Reads what an invoice comes to and what is paid of it, from one row or several. A list may give any of the amount,
+//! what is credited, a deposit, what is paid, the open `balance` and a status. What it leaves out is derived from the
+//! rest, and figures that contradict each other are refused.
 
 use crate::files::documents::context::Context;
 use crate::files::rows::group::RowGroup;
@@ -16,6 +18,7 @@ const FOREIGN_FIELDS: [&str; 2] = ["foreign_amount", "foreign_balance"];
 /// Statuses as spelling keys.
 const UNPAID_WORDS: &str = "open unpaid notpaid overdue due outstanding awaitingpayment offen unbezahlt fallig uberfallig gemahnt \
     未收款 未收 未付款 未付 待收款 待付款 逾期 已逾期";
+/// Statuses that say only that the invoice was issued, and leave it to the other cells whether it is paid.
 const ISSUED_WORDS: &str = "sent posted";
 
 /// What the status and the day of payment of a row say.
@@ -140,6 +143,7 @@ fn with_tax(
     ));
     let gross = amount + tax.unwrap_or(0).abs() * amount.signum();
     let row = group.first();
+    // A net list without a tax column would understate the debt, so the user must confirm that there is no tax.
     if is_net && tax.is_none() && row.column("tax").is_empty() {
         row.ask_of_column("amount", "tax-missing", &["untaxed"]);
     }
@@ -165,6 +169,7 @@ fn is_marked_paid(context: &Context<'_>, row: &mut RowParser<'_>) -> bool {
 /// Whether each row is paid. If the list `has_figures` for what is paid or open, a day of payment may belong to a
 /// partial payment, and so does not mark the row as paid.
 fn settlements(context: &Context<'_>, group: &mut RowGroup<'_>, has_figures: bool) -> Vec<Settlement> {
+    // In a list that has only open amounts, a row without a status is not known to be unpaid.
     let lists_payments = context.header("paid").is_some()
         || context.header("balance").is_none()
         || group.rows[1..].iter().any(|row| row.cell("credited").is_some());
@@ -172,6 +177,7 @@ fn settlements(context: &Context<'_>, group: &mut RowGroup<'_>, has_figures: boo
     let mut all: Vec<Settlement> = Vec::new();
     for row in &mut group.rows {
         let is_marked = !has_figures && is_marked_paid(context, row);
+        // Without a payment or a due date of its own, a further row shares the first row's state.
         let is_line =
             row.cell("paid_on").is_none() && (row.cell("due_date").is_none() || row.text("due_date") == first_due);
         let own = match row.given_text("status") {
@@ -211,6 +217,7 @@ pub(super) fn read(
     is_credit: bool,
 ) -> Option<Amounts> {
     let is_foreign = currency_fields(group) == FOREIGN_FIELDS;
+    // The plain columns are then in the currency of the books, which the list does not name.
     let is_converted =
         is_foreign && (group.first().cell("amount").is_some() || group.first().cell("foreign_balance").is_some());
     let listed_in = if is_converted { "" } else { currency };
@@ -379,6 +386,7 @@ impl Sums {
             let field = if self.balance.is_some() { "balance" } else { "paid" };
             return Err((field, "import.balance-outside"));
         }
+        // A credit note is entered with only what is left of it.
         if is_credit || total < 0 {
             return Ok((narrow(-open.abs())?, 0));
         }

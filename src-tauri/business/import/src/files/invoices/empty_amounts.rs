@@ -1,4 +1,6 @@
-//! Refuses a line that has a quantity and a price but no amount. It may be free, discounted or forgotten.
+//! Refuses a line that has a quantity and a price but no amount. It may be free, discounted or forgotten. An invoice
+//! list has no fields for quantity and price, so they are sought among the columns that the import does not read: two
+//! whose product gives the amount of another line of the same invoice.
 
 use super::grouping::position;
 use crate::files::rows::group::RowGroup;
@@ -26,6 +28,7 @@ impl Factors<'_> {
         product != Decimal::ZERO && (is_net_of(product, amount) || (self.is_named && amount.abs() < product))
     }
 
+    /// Whether several rows have a product, and these products together are the net of `total`.
     fn adds_up_to(&self, rows: &[usize], total: Decimal) -> bool {
         let products = || rows.iter().map(|row| self.product(*row));
         products().filter(|product| *product != Decimal::ZERO).count() > 1 && is_net_of(products().sum(), total)

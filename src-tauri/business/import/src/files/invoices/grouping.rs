@@ -32,6 +32,7 @@ pub(super) fn position(table: &Table, row: &RowParser<'_>) -> usize {
 fn names_item(table: &Table, columns: &[usize], head: &RowParser<'_>, row: &RowParser<'_>) -> bool {
     let above = &table.rows[position(table, head)].1;
     let own = &table.rows[position(table, row)].1;
+    // Words of its own: not those of the head repeated, nor a currency or a figure.
     let is_item = |column: &usize| {
         let text = own.text(*column);
         text.contains(char::is_alphabetic)
@@ -78,6 +79,8 @@ pub(in crate::files) fn group<'a>(context: &Context<'_>, mut rows: Vec<RowParser
         let is_headless = !fills_any(&row, &head_fields);
         let number = row.text("number");
         row.remove_unreadable();
+        // A row without a head continues the invoice above if it repeats its number. Without a number it must look like
+        // a line rather than a total, or be known to be one.
         let continued = previous.filter(|(place, _)| {
             let above = &groups[*place];
             if !is_headless || above.id.is_empty() {
@@ -92,6 +95,7 @@ pub(in crate::files) fn group<'a>(context: &Context<'_>, mut rows: Vec<RowParser
         });
         let place = match (continued, key(&row)) {
             (Some((place, last)), _) => match file.left_out_numbers.range(last..row.line).next_back() {
+                // A row of another invoice was left out in between, so this line is that invoice's and has no head.
                 Some((_, head)) if number.is_none() && *head != groups[place].id => {
                     row.replace_cell("number", Some(head.as_str()));
                     row.add_error("number", head, "import.head-left-out");

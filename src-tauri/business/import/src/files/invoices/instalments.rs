@@ -30,6 +30,7 @@ impl Instalments {
         for (index, stated) in [Some(first)].into_iter().chain(further).enumerate() {
             current = stated.unwrap_or(current);
             found.days.insert(current);
+            // An open row without a date of its own adds only to an instalment that is open itself.
             if !amounts.settled_rows[index] && (stated.is_some() || found.open.contains_key(&current)) {
                 *found.open.entry(current).or_default() += amounts.open_rows[index];
             }
@@ -59,6 +60,7 @@ pub(super) fn entries(
     if open.len() < 2 {
         return vec![whole];
     }
+    // Separate entries must each be a debt, and together be exactly what is open.
     let adds_up =
         open.values().all(|amount| *amount > 0) && open.values().sum::<i128>() == i128::from(whole.total - whole.paid);
     let is_apart =
@@ -67,6 +69,7 @@ pub(super) fn entries(
         context.note("import.first-due-date", whole.number.clone());
         return vec![whole];
     }
+    // The first instalment keeps the invoice's number and what was paid.
     let mut all = Vec::new();
     for (due, amount) in open.into_iter().skip(1) {
         let Ok(total) = i64::try_from(amount) else { continue };

@@ -114,6 +114,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         credited: balance.map_or(0, |balance| balance.credited + balance.written_off),
         open: balance.map_or(0, |balance| balance.open),
     };
+    // An earlier import may have entered later instalments apart; the row is compared with their sum.
     for number in read.instalments.numbers(&read.number) {
         if let Some(part) = stored_invoice(context, &number)?.and_then(|part| part.balance) {
             known.total += part.total;
@@ -143,6 +144,7 @@ pub(in crate::files) fn read_kind(
         return None;
     }
     let kind = document_kind(group.first(), side);
+    // Invoices share the status words of orders: `Order` stands for any document that is in force.
     if status != Status::Order || kind == DocumentKind::Other {
         status.leave_out(group);
         context.note("import.no-invoices", group.id.clone());
@@ -320,7 +322,8 @@ fn read_dates(
     Some((day, due.unwrap_or(day)))
 }
 
-/// The day on which an invoice is due by the partner's terms, unless they count from a departure.
+/// The day on which an invoice is due by the partner's terms: that of their last part, advances aside. `None` if a part
+/// counts from another event than the invoice, such as the departure.
 fn usual_due_day(usual: &CustomerTerms, invoiced: NaiveDate) -> Option<NaiveDate> {
     let Some(schedule) = &usual.schedule else {
         return PaymentTerms::parse(usual.payment_text.as_deref()?)?.due_day(invoiced);
@@ -345,7 +348,7 @@ pub(in crate::files) fn compare(
     mut differences: Vec<String>,
 ) -> Option<Document> {
     let currency = stored.currency.as_deref();
-    // Of a credit, a list gives only what is left.
+    // A list may give an invoice's total before or after credits, and of a credit note only what is left.
     let totals = [stored.total, stored.total - stored.credited];
     let is_same = totals.contains(&new.total) || (new.total < 0 && new.total == stored.open);
     if currency != Some(new.currency.as_str()) || !is_same {

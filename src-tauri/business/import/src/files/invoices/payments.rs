@@ -1,16 +1,19 @@
-//! Deducts the payments and credits that a ledger lists in rows of their own under an invoice's number.
+//! Deducts the payments and credits that a ledger lists in rows of their own under an invoice's number. For example,
+//! the rows `INV-1, 3 May, 1000` and `INV-1, 20 May, -400` become one invoice of 1000 with 400 paid on 20 May. A
+//! payment that cannot be moved to the field `paid` counts as a negative line.
 
 use crate::files::rows::group::RowGroup;
 use crate::files::rows::parser::RowParser;
 use base::sort::IndirectSort;
 use formats::columns::keywords::{AccountSide, is_word};
 
+/// Whether the cell holds a number other than zero.
 fn has_figure(row: &RowParser<'_>, field: &str) -> bool {
     row.text(field)
         .is_some_and(|text| text.contains(|digit| matches!(digit, '1'..='9')))
 }
 
-/// Whether its figure is in a column of deductions.
+/// Whether the list has a column of amounts, but this row has a figure only under paid or credited.
 fn only_deducts(row: &RowParser<'_>) -> bool {
     !row.column("amount").is_empty()
         && !has_figure(row, "amount")
@@ -51,7 +54,9 @@ pub(super) fn deduct(group: &mut RowGroup<'_>) {
         let has_own_figure = only_deducts(row) && ["paid", "credited"].map(|field| row.text(field)) != repeated;
         is_marked(row) || has_own_figure || (has_own_day && is_negative(row))
     };
-    let is_plain = head.cell("amount").is_some()
+    // An amount can move to `paid` only if the list has no such column, no tax or foreign amount goes with it, and
+    // its header does not scale it (as "in thousands" does).
+    let can_move_to_paid = head.cell("amount").is_some()
         && ["paid", "tax", "foreign_amount"]
             .iter()
             .all(|field| head.column(field).is_empty())
@@ -64,7 +69,7 @@ pub(super) fn deduct(group: &mut RowGroup<'_>) {
     let (lines, payments) = group.rows.split_at_mut(charges);
     let mut has_deductions = false;
     for row in payments {
-        if is_plain && has_figure(row, "amount") && !needs_its_column(row) {
+        if can_move_to_paid && has_figure(row, "amount") && !needs_its_column(row) {
             move_to_paid(row);
         }
         if only_deducts(row) {
@@ -81,6 +86,7 @@ pub(super) fn deduct(group: &mut RowGroup<'_>) {
         {
             row.replace_cell("paid_on", Some(&day.to_string()));
         }
+        // The rows of one invoice must agree in date and type, so the payment gives up its own.
         for field in ["date", "due_date", "document_type", "debit_credit"] {
             row.replace_cell(field, None);
         }

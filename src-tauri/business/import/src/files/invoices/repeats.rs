@@ -1,4 +1,7 @@
-//! Empties the amounts that the further rows of an invoice only repeat, so that all others can be added up.
+//! Empties the amounts that the further rows of an invoice only repeat, so that all others can be added up. Two rows of
+//! 500 may be an invoice of 500 with its total in each row, or one of 1000 with two equal lines. The other figures
+//! decide where they can, and otherwise the user is asked. A "double" is a row that equals an earlier one in every
+//! cell; an "unread" column is one that is mapped to no field.
 
 use super::grouping::{is_one_invoice, position};
 use crate::files::rows::group::RowGroup;
@@ -37,6 +40,7 @@ struct Sheet<'a> {
     layout: String,
 }
 
+/// Leaves each repeated figure of a whole invoice in only one of its rows.
 pub(super) fn count_once<'a>(table: &'a Table, columns: &'a Columns<'a>, groups: &mut [RowGroup<'_>]) {
     let is_split =
         |group: &RowGroup<'_>| group.rows.len() > 1 && group.rows[0].cell("date").is_some() && is_one_invoice(group);
@@ -151,13 +155,16 @@ impl Sheet<'_> {
         // By field, whether its repeated figure counts once (true) or is added up (false).
         let mut decided = BTreeMap::new();
         for field in FIELDS {
+            // A tax rate is the same on each line without being a repeated sum.
             let is_rate = field == "tax"
                 && (group.rows[0].column(field).contains('%') || group.rows[0].shown_percent(field).is_some());
             let Some(value) = self.repeated(group, field).filter(|_| !is_rate) else {
                 continue;
             };
             let proved = match field {
+                // The lines are in unread columns, so the figure is the invoice's; only a tax may be per line.
                 _ if has_lines => Some(field != "tax" || !self.of_rows.contains(field)),
+                // The user has said that equal rows are added up.
                 "amount" | "balance"
                     if adds_doubles
                         && decided.is_empty()
@@ -178,7 +185,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Whether a repeated figure is that of the whole invoice, if the other figures show it.
+    /// Whether a repeated figure is that of the whole invoice (true) or of each row (false); `None` if the other
+    /// figures do not show it. The first arm that applies decides.
     fn is_of_invoice(
         &self,
         group: &RowGroup<'_>,
@@ -196,20 +204,27 @@ impl Sheet<'_> {
         // A row that does not repeat the number does not repeat the total either.
         let is_on_line = |row: &RowParser<'_>| row.cell("number").is_none() && row.cell(field).is_some();
         match field {
+            // A figure of the whole invoice would be in its first row too.
             "paid" | "credited" if group.rows[0].cell(field).is_none() => Some(false),
+            // The open amounts of the instalments add up to this amount.
             "amount" if is_shared_out && has_instalments(group) => Some(true),
             _ if group.rows.iter().any(is_on_line) && (field == "amount" || amounts.is_empty()) => Some(false),
+            // An open amount equals the sum of the rows.
             "amount" if balances.iter().any(|open| is_near(*open, self.sum(group, field))) => Some(false),
+            // Amount less balance is what was paid: either the figure once, or (next arm) the sum of the rows.
             _ if is_payment && is_near(settled, value) => Some(true),
             _ if self.of_rows.contains(field) || (is_payment && is_near(settled, self.sum(group, field))) => {
                 Some(false)
             }
+            // A tax or foreign amount counts as the amount does.
             "tax" | "foreign_amount" if !amounts.is_empty() => Some(decided.get("amount") != Some(&false)),
             "tax" => Some(true),
             "foreign_balance" => decided.get("balance").copied(),
             "balance" if amounts.is_empty() => None,
+            // Added up, more would be open than was invoiced.
             "balance" if settled < Decimal::ZERO => Some(true),
             "balance" if has_instalments(group) => (settled == Decimal::ZERO).then_some(false),
+            // No line can have more open than its own amount.
             "balance" if amounts.iter().any(|amount| amount.abs() < value) => Some(true),
             "balance" if amounts.len() == 1 || settled == Decimal::ZERO => Some(amounts.len() == 1),
             _ if is_payment => decided.get("balance").copied(),
@@ -217,6 +232,7 @@ impl Sheet<'_> {
         }
     }
 
+    /// Asks whether the column's repeated figure counts once; `None` until the user answers.
     fn ask(&self, group: &mut RowGroup<'_>, field: &str) -> Option<bool> {
         let value = format!("{}/{}", group.first().column(field), self.layout);
         let question = Question {

@@ -1,4 +1,5 @@
-//! Reads an invoice of a list of suppliers' invoices.
+//! Reads an invoice of a list of suppliers' invoices. An invoice is entered on the purchase that its row names, or else
+//! on the supplier's account; that subject is its "holder". One that covers several purchases has a "share" on each.
 
 use super::instalments;
 use super::invoice::{self, InvoiceRow, StoredInvoice};
@@ -49,7 +50,8 @@ pub(in crate::files) fn ask_about_signs(rows: &mut [RowParser<'_>]) {
     }
 }
 
-/// Of `INV-2` and `INV-2-R2` only the last counts. Without the first, `-R2` and `-R3` may be a series.
+/// Refuses all but the last revision of an invoice: `INV-2-R2` supersedes `INV-2`. If the list lacks the plain number,
+/// `-R2` and `-R3` may be different invoices, and both stay.
 pub(in crate::files) fn refuse_superseded(rows: &mut [RowParser<'_>]) {
     let identify = |row: &RowParser<'_>| {
         let number = row.text("number").unwrap_or_default();
@@ -73,7 +75,8 @@ pub(in crate::files) fn refuse_superseded(rows: &mut [RowParser<'_>]) {
     }
 }
 
-/// Why a row is neither new nor one of the `known` invoices with its number.
+/// The error of a row that is neither new nor one of the `known` invoices with its number: a credit note that is
+/// already deducted from an invoice, a number that the supplier has reused, or an invoice on another purchase.
 fn clash(
     context: &Context<'_>,
     supplier: &Firm,
@@ -140,9 +143,10 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     if invoice::skips_empty(context, group.first(), &read) {
         return Ok(None);
     }
+    // A credit note goes on the supplier's account, whichever purchase it names.
     let purchase = purchase.filter(|_| read.total > 0);
     let holder = purchase.clone().unwrap_or_else(|| account.clone());
-    // One invoice may have a row for each of its purchases.
+    // One invoice may have a row for each of its purchases, but not two on one holder, nor one on the account as well.
     let holders = context
         .supplier_invoices
         .entry((account.clone(), spelling_key(&read.number)))
@@ -231,7 +235,8 @@ fn entry(
     Ok((input, payment))
 }
 
-/// Our standing purchase from this supplier that the row names. A member enters its invoices on a purchase itself.
+/// Our stored purchase from this supplier that the row names. `None` too if the supplier is a member of the network,
+/// since a member enters its invoices on a purchase itself.
 fn find_purchase(context: &Context<'_>, row: &RowParser<'_>, supplier: &Firm) -> Result<Option<Subject>> {
     let workspace = context.workspace;
     let number = row.given_text("order").filter(|_| supplier.new.is_none());

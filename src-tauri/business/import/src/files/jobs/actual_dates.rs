@@ -1,4 +1,6 @@
-//! Signs the actual dates of a job sheet, after its shipments.
+//! Signs the actual dates of a job sheet, after its shipments. An actual date says when a step such as the departure
+//! really took place, and is signed as a tracking event. A date that tracking refuses is only a warning, since its
+//! shipment is signed already.
 
 use super::ImportJob;
 use crate::files::report::remark::{Remark, row_problem};
@@ -21,7 +23,9 @@ pub(super) fn sign(workspace: &Workspace, job: &ImportJob, source: &str, mut eve
         .collect();
     events.retain(|event| !refused.contains(&event.row));
     for events in events.chunks(tracking::MAX_EVENTS) {
-        let lines = tracking::apply(workspace, source, events, false)?.lines;
+        // A conflict with a stored event is left for a person to settle.
+        let overwrite = false;
+        let lines = tracking::apply(workspace, source, events, overwrite)?.lines;
         for line in lines.iter().filter(|line| line.is_problem()) {
             let event = &line.event;
             let reason = line.reason.as_ref().map(|reason| reason.message(job.language));

@@ -21,6 +21,7 @@ pub(crate) fn start(
 ) -> Result<ImportProgress> {
     let job = super::find(workspace, import)?;
     let mapping = mapping.map(table::normalize_mapping);
+    // A shop's export has fields of its own, unless the user has mapped its columns as those of an ordinary sheet.
     let is_shop = job.file().shop.is_some() && mapping.as_ref().is_none_or(|mapping| mapping.columns.is_empty());
     if let (Some(mapping), ImportContent::Sheet(sheet, table)) = (&mapping, &job.file().content) {
         if is_shop {
@@ -46,6 +47,7 @@ pub(crate) fn start(
     let is_as_previewed = mapping.as_ref().is_none_or(|mapping| *mapping == file.mapping)
         && job.progress().state == JobState::Previewed
         && corrections == file.options.corrections.as_deref().unwrap_or_default();
+    // The gaps that the preview found hold only for its mapping and corrections; otherwise the file is planned anew.
     let gaps = if is_as_previewed {
         job.gaps.clone()
     } else {

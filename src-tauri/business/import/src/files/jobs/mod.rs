@@ -50,7 +50,8 @@ pub(super) struct PlanBasis {
 }
 
 impl PlanBasis {
-    /// None if the plan depends on more, or the state can change without a new block.
+    /// The present basis; while it stays equal, the preview's plan can be signed without planning again. `None` if the
+    /// plan depends on more (sheets of documents or statuses), or if the state can change without a new block.
     pub(super) fn now(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell]) -> Result<Option<Self>> {
         let has_rows =
             matches!(&file.content, ImportContent::Sheet(sheet, _) if !sheet.has_documents() || file.shop.is_some());
@@ -113,6 +114,7 @@ impl ImportJob {
     pub(super) fn progress(&self) -> ImportProgress {
         let limit = self.file.lock().options.max_problems;
         let progress = self.progress.lock();
+        // A caller that limits the listed problems gets none until the import has ended.
         let limit = limit.map(|limit| if progress.state == JobState::Running { 0 } else { limit });
         ImportProgress {
             state: progress.state,

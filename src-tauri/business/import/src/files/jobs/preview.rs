@@ -64,7 +64,8 @@ pub(crate) fn preview(
     let basis = PlanBasis::now(workspace, &file, corrections)?;
     let mut plan = plan::plan_import(workspace, &file, corrections, language)?;
     let values = plan.values.take();
-    // The report of a table is that of the file itself, so that a corrected cell can be corrected again.
+    // If the cells are returned for editing, the report is that of the file without corrections, so that a corrected
+    // cell can be corrected again.
     let uncorrected = if values.is_some() && !corrections.is_empty() {
         let mut uncorrected = plan::plan_import(workspace, &file, &[], language)?;
         uncorrected.questions.clone_from(&plan.questions);

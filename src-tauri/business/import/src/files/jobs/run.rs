@@ -79,7 +79,7 @@ pub(super) fn start(
             let sign = |workspace: &Workspace| run_import(workspace, &worker, &corrections, is_all_or_nothing, &notify);
             let state = reporting_stored_records(workspace, sign);
             if !matches!(state, Ok(JobState::Done)) {
-                // The tally is that of the whole plan.
+                // The tally counts the whole plan, so it would be wrong for an import that stopped early.
                 worker.update_progress(|progress| progress.report.tally.clear());
             }
             remember_decisions(workspace, &worker);
@@ -328,7 +328,7 @@ impl SignedBatch {
         private::store_openings(workspace, &self.records, self.salted)?;
         import_history::note(workspace, &self.records)?;
         edits::note(workspace, &self.records)?;
-        // An amendment without a source file is a correction by hand.
+        // An amendment without a source file would be taken for a correction by hand. Creations need no source.
         let of_rows = &self.records[self.partners..];
         let creations = [KindId::ProductDefined, KindId::ShipmentPlanned].map(KindId::text);
         let sourced = of_rows

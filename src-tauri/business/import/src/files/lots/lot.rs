@@ -1,4 +1,6 @@
-//! Reads a lot from its rows, of which a stock list has one for each bin.
+//! Reads a lot from its rows, of which a stock list has one for each bin. The rows may make a new lot, repeat a stored
+//! one, or count stock that we already have; [`Meaning`] says which. The "written" number is the one on the cartons.
+//! Several of our lots ("deliveries") may share it, each stored under a number of its own.
 
 use super::origin::{self, OriginClues};
 use super::stock_list::{self, Meaning, RowStocks};
@@ -73,6 +75,7 @@ struct Listed {
 impl Listed {
     /// The goods without those that other lots hold already.
     fn reduced_to(&self, millionths: i64) -> Self {
+        // The first row bears the whole reduction, so that the parts still add up.
         let mut parts = self.parts.clone();
         parts[0] -= self.quantity.millionths_in(self.product.unit) - millionths;
         Self {
@@ -118,7 +121,10 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         stocks.ask(context, row)?
     };
     let Some(meaning) = meaning else { return Ok(None) };
+    // Rows that merely repeat a stored lot are compared with it further below. All others record counts of the stock
+    // that they name, and make a new lot of what is `left` over.
     let Some(stored) = stored.filter(|_| matches!(meaning, Meaning::AsMade | Meaning::Applied)) else {
+        // The stock that the row names is not to be counted again.
         if meaning == Meaning::Applied && stocks.has_named() {
             return Ok(Some(Document::unchanged()));
         }
@@ -216,6 +222,7 @@ fn new_lot(
         quantity,
         parts,
     } = listed;
+    // A lot without a maker is our own make.
     let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
     let clues = OriginClues {
         stated: making.origin.clone(),
@@ -349,6 +356,7 @@ fn read_quantities(context: &mut Context<'_>, group: &mut RowGroup<'_>, product:
     let read = |row: &mut RowParser<'_>| {
         row.require("quantity")?;
         let unit = product?.unit;
+        // Only what can be sold counts as stock.
         let unsellable = match row.given_text("unsellable") {
             Some(_) => row.parse_balance("unsellable", unit)?.abs(),
             None => 0,
@@ -435,7 +443,7 @@ impl BestBefore {
 fn read_best_before(row: &mut RowParser<'_>) -> Option<BestBefore> {
     let text = row.given_text("best_before")?;
     let cell = row.cell("best_before")?.clone();
-    // As a number, October's `2027.10` has become `2027.1`.
+    // A month alone means its last day, but only in a text cell: as a number, October's `2027.10` has become `2027.1`.
     if !cell.is_numeric
         && let Some(day) = dates::parse_month_end(&text)
     {
@@ -474,6 +482,7 @@ impl NewLot {
             }
             None => {}
         }
+        // Stock without a number may hold any lot of the product, so a recall of one must ask about it.
         if !self.is_numbered {
             changes.push(may_hold(workspace, &subject, BTreeSet::new())?);
         }

@@ -13,7 +13,8 @@ const UNKNOWN: &str = "origin";
 
 pub(super) struct LotOrigin {
     pub(super) country: String,
-    /// Set if this lot confirms a further origin that differs from its product's: all such origins in the file so far.
+    /// All countries other than the product's own that the user has confirmed for it in this file. Set only on the lot
+    /// that adds one, so that each confirmation is signed once.
     pub(super) confirmed: Option<BTreeSet<String>>,
 }
 
@@ -33,7 +34,7 @@ fn ask_unknown(row: &mut RowParser<'_>, product: &Product, made_in: Option<&str>
     country
 }
 
-/// None while a question is open.
+/// The lot's origin; `None` while a question is open. If row and product disagree, the user chooses between them.
 pub(super) fn read(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
@@ -59,7 +60,7 @@ pub(super) fn read(
                 None => None,
             }
         }
-        _ => ask_unknown(row, product, clues.made_in),
+        Origin::Unknown => ask_unknown(row, product, clues.made_in),
     };
     Ok(country.map(|country| LotOrigin { country, confirmed }))
 }

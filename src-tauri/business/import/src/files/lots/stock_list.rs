@@ -35,7 +35,9 @@ pub(super) enum Meaning {
     AsMade,
     /// This very file has made or counted the lot, or the user takes only new lots.
     Applied,
+    /// It comes on top of the stock.
     Adds,
+    /// It is a new count of the stock.
     Replaces,
 }
 
@@ -264,6 +266,7 @@ pub(super) fn with_counts(
     counts.retain(|count| !count.stocks.is_empty());
     let booked: i64 = counts.iter().map(|count| count.booked).sum();
     let counted: i64 = counts.iter().map(|count| count.counted).sum();
+    // If goods have left without a lot, even a count that equals the books is signed, since it settles them.
     let mut confirms_all = false;
     if let Some(listed) = context.stock_list.products.get_mut(&product.subject) {
         confirms_all = meaning == Meaning::Replaces && listed.gone > 0;

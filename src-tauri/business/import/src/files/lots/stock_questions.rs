@@ -1,4 +1,6 @@
-//! Asks what only a person knows about the stock that a row moves.
+//! Asks what only a person knows about the stock that a row moves. Goods that are dated before a stock count may
+//! already be in that count, and must not be booked twice. A packing list may take lots that are expired, suspected or
+//! recalled, or more than is in stock.
 
 use crate::files::documents::Document;
 use crate::files::documents::context::Context;

@@ -78,7 +78,10 @@ impl Adjustment {
         let off = chinese_discount(&text).or_else(|| millionths(text.to_lowercase().strip_suffix("% off")?));
         let shown = row.shown_percent(field);
         let number = off.or(shown).or_else(|| Some(row.parse_money(field, currency, 6)?.0))?;
+        // Under a header with 折 or 扣率 the number may be the share that is paid.
         let may_be_paid = row.header_has(field, "折 扣率");
+        // By whether the cell shows a percentage and whether the header names a rate. Even a rate is ambiguous if it is
+        // small (0.1 may be 10%) or, as a share that is paid, large (90 may be 10% off). One reading needs no topic.
         let (topic, likely): (&str, &[&str]) = match (shown.is_some(), row.states_rate(field)) {
             _ if off.is_some() => ("", &["percent"]),
             (false, false) if row.states_sum(field) && row.header_has(field, "unit stuck 单位") => {
@@ -102,6 +105,7 @@ impl Adjustment {
         })
     }
 
+    /// What the cell comes to under one of the [`READINGS`]; `None` for a rate outside 0 to 100%.
     fn as_reading(&self, reading: &str, base: Base<'_>) -> Option<Discount> {
         let minor_unit = 10_i64.pow(u32::from(6 - minor_digits(base.currency)));
         let percent = match reading {
@@ -115,6 +119,7 @@ impl Adjustment {
         };
         match percent {
             _ if !(0..=100 * ONE).contains(&percent) => None,
+            // A rate is kept in whole basis points, so a finer one becomes an amount.
             _ if percent % 10_000 == 0 => Some(Discount::Rate(Bps((percent / 10_000).try_into().ok()?))),
             _ => fraction(base.value, percent, 100 * ONE).map(Discount::Amount),
         }
@@ -131,7 +136,7 @@ impl Adjustment {
         self.likely.iter().filter_map(read).chain(others).collect()
     }
 
-    /// Its only likely reading, or the user's choice.
+    /// Its only likely reading, or the user's choice. Unlike a surcharge, a discount may not exceed its base.
     pub(in crate::files) fn decide(&self, row: &mut RowParser<'_>, base: Base<'_>) -> Option<Discount> {
         let reading = match self.likely {
             [only] => (*only).to_owned(),
@@ -198,12 +203,14 @@ impl RowParser<'_> {
         let Some(text) = self.given_text("tax_rate").filter(|text| !is_tax_number(text)) else {
             return Some(Discount::Amount(self.parse_money("tax", currency, digits)?.0));
         };
+        // The column `tax_rate` may hold sums, unless it is marked as a rate or the row has its sum in `tax`.
         let is_rate = self.states_rate("tax_rate")
             || self.shown_percent("tax_rate").is_some()
             || text.contains(char::is_alphabetic)
             || self.cell("tax").is_some();
         if !is_rate {
             let sum = self.parse_money("tax_rate", currency, digits)?.0;
+            // Allowing for rounding, a sum must fit the implied tax within a minor unit, a rate within half a point.
             let is_sum = match proven {
                 _ if self.states_sum("tax_rate") || sum == 0 => true,
                 Some((tax, _)) if tax.abs_diff(sum) <= 1 => true,

@@ -1,4 +1,5 @@
-//! Says how the firm and the lines of an order differ from the stored ones.
+//! Says how the firm and the lines of an order differ from the stored ones. A file cannot change a stored order, so
+//! each difference becomes a sentence for the import's report.
 
 use super::lines::Line;
 use super::sides::OtherSide;

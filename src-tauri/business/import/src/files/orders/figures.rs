@@ -97,6 +97,8 @@ fn open_package(row: &mut RowParser<'_>, price: Option<i64>, amount: Option<i64>
     let is_package = |word: &str| (word.is_empty() || Measure::parse(word) == Some(package)).then_some(1);
     let count =
         counted.and_then(|_| crate::files::rows::selling_unit::millionths(row.parse_amount(field, is_package)?.0));
+    // A price is that of one package if it says so. If it names no unit, it is for what the quantity column counts, or
+    // else count times price must give the amount.
     let is_its_price = match per {
         Some(per) => per.quantity == 1 && per.unit == Some(package),
         None => field == "quantity" || comes_to(count, price, amount),

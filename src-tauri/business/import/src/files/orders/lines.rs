@@ -1,4 +1,6 @@
-//! Reads a line of an order: its product, quantity and price, with its discount, surcharge and tax.
+//! Reads a line of an order: its product, quantity and price, with its discount, surcharge and tax. The row's stated
+//! amount is the check on all the rest: it chooses among the readings of an ambiguous discount, and a row whose figures
+//! cannot give it is refused.
 
 use super::adjustments::{Adjustment, Base, rate_of_tax};
 use crate::files::field_values::{self, FieldValues};
@@ -192,6 +194,7 @@ fn read_price<'a>(row: &mut RowParser<'_>, quantity: &Quantity, columns: PriceCo
     let calculate = || {
         let count = i128::from(quantity.millionths()?).checked_mul(prices)?;
         let divisor = units.checked_mul(10_i128.pow(u32::from(12 - minor_digits(currency))))?;
+        // A unit price has four decimals, two fewer than the millionths that were read.
         let is_exact = i128::from(price).checked_mul(prices)? % (units * 100) == 0;
         Some(Priced {
             field,
@@ -265,6 +268,8 @@ impl Amounts {
     }
 }
 
+/// Whether the price in `field` looks discounted already: it is a lump sum, stands beside a list price, or its header
+/// says so.
 fn is_after_discount(row: &RowParser<'_>, field: &str) -> bool {
     field == "amount"
         || (field != "list_price" && (row.cell("list_price").is_some() || row.header_has(field, DISCOUNTED_WORDS)))
@@ -304,7 +309,8 @@ fn adjust(
     let mut fitting = Vec::new();
     for (off, on) in pairs {
         let result = (base.value - base.size_of(off)).saturating_add(base.size_of(on));
-        // Some systems round the discounted unit price.
+        // Some systems round the discounted unit price: allow half a minor unit for each unit sold, but at most a
+        // twentieth of the discount.
         let rounding = if off.is_some() {
             (base.count / ONE / 2).min(base.size_of(off) / 20).unsigned_abs() + 1
         } else {
@@ -344,7 +350,7 @@ fn adjust(
             line.agreed.amount = Some(base.value + gap);
         }
     }
-    // A rate and a sum usually state one discount twice.
+    // A rate and a sum usually state one discount twice, so one of the sum's first readings must match the rate.
     let same = |rate: &Discount| {
         sum.iter()
             .flat_map(|sum| sum.readings(base))
@@ -352,6 +358,8 @@ fn adjust(
             .any(|sum| base.size_of(Some(sum)).abs_diff(base.size_of(Some(*rate))) <= 1)
     };
     if let Some(cell) = rate.as_ref().or(sum.as_ref()).filter(|_| off.is_none()) {
+        // The row has a discount that is not deducted yet. Its amount and its header each hint whether the price
+        // includes it; if they disagree, the user is asked.
         let is_included = match (is_confirmed_by_amount, is_after_discount(row, priced.field)) {
             (true, true) => true,
             (false, false) => false,

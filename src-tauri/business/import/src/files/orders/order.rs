@@ -1,4 +1,6 @@
-//! Reads the rows of one sale or purchase.
+//! Reads the rows of one sale or purchase. A new order is built from the "stated" terms in the sheet, then the
+//! customer's "usual" terms, then the user's answers. A stored order is only compared with its rows, or gets the status
+//! that they state.
 
 use super::lines::{Line, change_value};
 use super::past::Past;
@@ -63,6 +65,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         }
         return read_order(context, group, stored, left_out);
     }
+    // The status says that the rows are no order in force. That matters only to a stored order that lacks it.
     let Some(stored) = stored.filter(|stored| !stored::has_status(stored, status)) else {
         status.leave_out(group);
         context.note("import.no-orders", group.id.clone());
@@ -79,6 +82,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     stored::apply_status(context, group, &stored, status)
 }
 
+/// The refusal of an order with more lines than an order can hold; `None` if it fits.
 fn refuse_oversized(group: &RowGroup<'_>, left_out: &BTreeSet<u32>) -> Option<Document> {
     let rows = || group.rows.iter().filter(|row| !left_out.contains(&row.line));
     let lines = rows()
@@ -103,6 +107,7 @@ fn read_order(
     let side = OtherSide::read(context, group);
     let firm = side.firm(context, group, stored.as_ref())?;
     let mut stated = terms::read_delivery_and_payment(group);
+    // Usual terms are those on which we sell to a known customer, so a purchase has none.
     let usual = match &firm {
         Some(firm) if firm.new.is_none() && side == OtherSide::Customer => {
             trade::orders::query::customer_terms(context.workspace, &firm.who)?.unwrap_or_default()
@@ -138,6 +143,7 @@ fn read_order(
             return Ok(None);
         }
         let has_freight = group.rows.iter().any(|row| row.given_text("freight").is_some());
+        // Freight is compared only if the sheet gives some; a sheet that is silent does not mean zero.
         let freight = sums
             .map(|sums| sums.to_prices().freight)
             .filter(|freight| has_freight || *freight > 0);
@@ -151,7 +157,9 @@ fn read_order(
     if refuses_early_days(group) {
         return Ok(None);
     }
-    let past = Past::read(context, group, &read.rows, matches!(firm.who, PartyRef::Partner(_)));
+    // A partner, unlike a member of the network, keeps no copy of the order.
+    let is_ours_alone = matches!(firm.who, PartyRef::Partner(_));
+    let past = Past::read(context, group, &read.rows, is_ours_alone);
     let order = NewOrder {
         past,
         number,
@@ -259,6 +267,7 @@ impl NewOrder {
         let money = |amount: i64| (amount > 0).then(|| cell_value::money_value(amount, &currency));
         let ordered = group.stating("ordered").parse_day("ordered");
         if self.stated.currency.is_some() {
+            // Only goods with prices can have been invoiced.
             self.past.ask_about_invoices(group.first());
         }
         let incoterm = self.incoterm(context, group);
@@ -389,6 +398,7 @@ impl NewOrder {
         };
         let mut lists = lists.into_iter().flat_map(|all| all.lists);
         let list = lists.find(|list| Some(&list.name) == self.usual.price_list.as_ref());
+        // Prices are graded by quantity: the highest threshold that the line reaches applies.
         let price_of = |line: &Line| {
             let units = line.agreed.quantity.millionths()? / 1_000_000;
             let entries = list.as_ref()?.prices.iter();

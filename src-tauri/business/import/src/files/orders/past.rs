@@ -1,4 +1,6 @@
-//! Reads how much of a new order was delivered and invoiced before the import.
+//! Reads how much of a new order was delivered and invoiced before the import. This "past" comes from columns of
+//! delivered, open and invoiced quantities, or else from the status and the shipping date. It is signed with the order
+//! as its opening quantities.
 
 use super::lines::Line;
 use crate::files::documents::context::Context;
@@ -53,6 +55,7 @@ impl RowPast {
         let stated = read_figure(row, "delivered_quantity", line).or(open.map(|open| (ordered - open).max(0)));
         let partly = status.filter(|status| is_partly_finished(status));
         let has_figures = !row.column("delivered_quantity").is_empty() || !row.column("open_quantity").is_empty();
+        // "Partly delivered" does not say how much, so it needs a column of quantities.
         if let Some(status) = partly.filter(|_| !has_figures) {
             row.add_error("status", status, "import.part-unknown");
         }
@@ -113,6 +116,7 @@ impl Past {
                 .or_else(|| inherited(row, first_status.as_ref(), "status"));
             let day = row
                 .parse_day("shipped_on")
+                // Only a row that does not repeat the order's number inherits the first row's day.
                 .or(first_day.filter(|_| row.cell("number").is_none()));
             // A day that is still to come is a plan.
             let day = day.filter(|day| *day <= context.today);

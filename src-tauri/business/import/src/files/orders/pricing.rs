@@ -65,6 +65,7 @@ fn includes_tax(row: &RowParser<'_>) -> bool {
         (Some(net), Some(gross)) if is_taxed => {
             decimals(&gross) < decimals(&net) + usize::from(row.header_has("gross_price", "税"))
         }
+        // In a row without tax, "gross" may mean before discount, so the header has to name the tax.
         (Some(_), Some(_)) => names_tax,
         (None, Some(_)) => true,
         (Some(_), None) => row.tax_basis("price") == Some(TaxBasis::Gross),
@@ -119,7 +120,8 @@ fn read_goods(
     Some(line)
 }
 
-/// A row for freight or another service.
+/// A row for freight or another service. Its price serves as its amount only if it is charged once and without a
+/// discount.
 fn read_fee(row: &mut RowParser<'_>, kind: FeeKind, columns: PriceColumns<'_>) -> Option<Fee> {
     let fields = if columns.includes_tax {
         ["gross_amount", "gross_price", "amount", "price"]
@@ -228,7 +230,8 @@ impl OrderRows {
         let has_goods = group.rows.iter().any(|row| row.cell("product").is_some());
         for row in &mut group.rows {
             let is_blank = |field: &str| row.text(field).is_none_or(|text| is_among("0 00 000", &text));
-            // The head of an order, or a line of text.
+            // A row without product, quantity, price or amount (the first five money fields) is the order's head or a
+            // line of text. One with a name and no quantity cell is read all the same, since it may be a charge.
             if has_goods
                 && ["product", "quantity", "cartons"]
                     .iter()
@@ -258,6 +261,7 @@ impl OrderRows {
             }
         }
         mark_free(&mut rows);
+        // The order has the highest rate of its lines; `pricing` notes on a line only a rate that differs.
         let rate = rows
             .iter()
             .filter_map(|line| line.agreed.vat_rate)
@@ -343,6 +347,7 @@ impl OrderRows {
     /// Adds the discount and the tax on the whole order, and asks if the stated total differs. `None` without prices.
     pub(in crate::files) fn settle(&mut self, group: &mut RowGroup<'_>, currency: &str) -> Option<Calculation> {
         let digits = minor_digits(currency);
+        // Each row may be rounded by one minor unit.
         let tolerance = self.rows.len() as u64;
         let cells = group
             .rows
@@ -366,6 +371,7 @@ impl OrderRows {
             value,
             count: ONE,
         };
+        // The reading that gives the stated total spares the user a question.
         if let Some(cell) = Adjustment::read(row, "order_discount", currency) {
             let gives_total = |discount: &Discount| {
                 let pricing = Pricing {
@@ -381,6 +387,7 @@ impl OrderRows {
                     .or_else(|| cell.decide(row, base))?,
             );
         }
+        // If no line has a rate, the order's follows from its stated tax.
         let row = group.stating("total_tax");
         if let Some((tax, _)) = row
             .parse_money("total_tax", currency, digits)

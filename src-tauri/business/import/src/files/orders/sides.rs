@@ -1,4 +1,6 @@
-//! Tells purchases from sales in a sheet of orders, and finds the other firm.
+//! Tells purchases from sales in a sheet of orders, and finds the other firm. A sheet may name a customer, a supplier
+//! or both, and either may be our own firm. Where both are other firms, the order is taken as a sale and the report
+//! says so.
 
 use crate::files::documents::context::Context;
 use crate::files::documents::document_firms::FirmCells;

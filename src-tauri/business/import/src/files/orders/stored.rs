@@ -189,6 +189,7 @@ pub(in crate::files) fn apply_status(
         None
     };
     let row = group.first();
+    // The user may overrule a conflict in the preview.
     let applied = obstacle.is_none() || context.overwrites(row.line, "status");
     let mut document = match obstacle.filter(|_| !applied) {
         Some(code) => {
@@ -212,7 +213,8 @@ pub(in crate::files) fn has_status(stored: &OrderSheet, status: Status) -> bool 
     Status::of_stage(stored.view.stage) == status
 }
 
-/// An agreed order is cancelled as on its page: we propose it, and enter the consent of the customer, who has no key.
+/// An order that is not agreed is declined. An agreed one is cancelled as on its page: we propose it, and enter the
+/// consent of the partner, who has no key to sign with.
 fn cancellation(order: Subject, stage: OrderStage) -> Document {
     let signing = |payload: Payload| -> Build { Box::new(move |_| Ok(vec![(payload.clone(), PrivateValues::new())])) };
     if stage != OrderStage::Agreed {

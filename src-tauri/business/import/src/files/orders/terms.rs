@@ -1,4 +1,6 @@
-//! Reads the terms of sale that both a customer's row and an order may state.
+//! Reads the terms of sale that both a customer's row and an order may state. These are the currency, the Incoterm with
+//! its place, and the payment terms. Payment terms are kept as text and, if they are understood, also as a schedule of
+//! what is due when.
 
 use crate::files::field_values::FieldEntries;
 use crate::files::rows::group::RowGroup;
@@ -71,7 +73,7 @@ pub(in crate::files) fn read_delivery_and_payment(group: &mut RowGroup<'_>) -> C
     terms
 }
 
-/// The payment terms of a row. A bare number has the unit of its header.
+/// The payment terms of a row. A bare number under a header of days or weeks is a net term: `30` is "Net 30 days".
 pub(in crate::files) fn payment_text(row: &RowParser<'_>) -> Option<String> {
     let text = row.given_text("payment_terms")?;
     let seconds = row
@@ -104,7 +106,8 @@ fn explain_payment(row: &RowParser<'_>, text: &str) -> Option<String> {
 
 /// The terms by field, as the preview shows them.
 pub fn entries(terms: &CustomerTerms, language: Language) -> FieldEntries {
-    // A schedule is shown as it was understood, unless its usual wording would name the B/L's copy for its date.
+    // A schedule is shown in its standard wording. The written text is needed without a schedule, or if the terms count
+    // from the date of the bill of lading, which the standard wording would render as its copy.
     let is_needed = |text: &&str| {
         terms.schedule.is_none() || PaymentTerms::parse(text).is_some_and(|read| read.counts_from_bl_date())
     };

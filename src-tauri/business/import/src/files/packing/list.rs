@@ -1,4 +1,6 @@
-//! Reads the packing list of one shipment: a new shipment of an order, or one that is planned already.
+//! Reads the packing list of one shipment: a new shipment of an order, or one that is planned already. The sheet's rows
+//! replace those of the draft that the packing form would propose. A list that repeats a stored packing is only
+//! compared with it, so that importing a file twice does not ship the goods twice.
 
 use super::rows::{Line, read_lines};
 use super::{totals, weights};
@@ -195,6 +197,7 @@ fn route(context: &mut Context<'_>, group: &mut RowGroup<'_>, draft: &PackingDra
         vocabulary::parse_mode(options?.get("mode")?)
     });
     let proposed = &draft.input.legs;
+    // A proposed route of several legs is kept only if the sheet says nothing of the route.
     if proposed.len() > 1 && from.is_none() && to.is_none() && mode.is_none() {
         for leg in proposed {
             context.state_default("to", &leg.to.name);
@@ -256,7 +259,7 @@ fn fill_in(group: &mut RowGroup<'_>, rows: Vec<PackingRow>, input: &mut PackingI
 
 /// Whether two packings have the same goods in as many cartons of the same weight and volume.
 fn is_same(stored: &PackingList, new: &PackingList) -> bool {
-    // Earlier versions rounded the weight of each carton to a gram.
+    // A stored packing may have each carton's weight rounded to a gram, so allow half a gram for each.
     let is_near = |old: Option<i64>, other: Option<i64>| match old.zip(other) {
         Some((old, other)) => old.abs_diff(other) <= u64::from(new.totals.packages.div_ceil(2)),
         None => old == other,

@@ -1,4 +1,6 @@
-//! Reads the rows of a packing list: each a product in a range of cartons, on a pallet and in a container.
+//! Reads the rows of a packing list: each a product in a range of cartons, on a pallet and in a container. A carton's
+//! mark is its number with an optional series, as in `A12`. A merged cell is one that spans several rows of the
+//! spreadsheet, and a mixed carton holds the products of several rows.
 
 use super::weights::{self, WEIGHT_FIELDS, Weight};
 use crate::files::documents::context::Context;
@@ -152,6 +154,7 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
         container: container.or_else(|| above?.packed.container.clone()),
         ..PackingRow::of(product.subject.clone())
     };
+    // The line above, as long as it is in the same container and (below) on the same pallet.
     let beside = above.filter(|above| above.packed.container == packed.container);
     let pallet = row.parse_pallet().or_else(|| beside?.pallet.clone());
     let beside = beside.filter(|above| above.pallet == pallet);
@@ -164,6 +167,7 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
     let shared = beside.filter(|above| match (&first, cartons) {
         (Some(_), _) => (above.packed.from, &above.packed.mark) == (packed.from, &packed.mark),
         (None, Some(_)) => row.continues_merge("cartons"),
+        // With neither marks nor a count, a row joins numbered cartons, or counted ones if it cannot tell its own.
         (None, None) => above.is_numbered || (needed.is_none() && above.packed.cartons.is_some()),
     });
     match (shared, &first) {
@@ -272,6 +276,7 @@ impl Line {
             ("container", packed.container.clone().map(ImportValue::Text)),
         ]);
         let packed = PackingRow {
+            // Beside a total, a carton's weight is needed only to tell the full cartons from a part-filled one.
             net_grams: net.each.filter(|_| has_remainder || net.total.is_none()),
             gross_grams: gross.each.filter(|_| has_remainder || gross.total.is_none()),
             net_total_grams: net.total,

@@ -1,5 +1,6 @@
 //! Compares the totals of a packing list with what will be signed, which is not the sum of its cells: the rows of a
-//! mixed carton repeat its count and weight.
+//! mixed carton repeat its count and weight. All figures are in thousandths (weights in grams). A total that differs
+//! becomes a question to the user.
 
 use super::rows::Line;
 use super::weights::{GROSS, WEIGHT_FIELDS};
@@ -43,6 +44,7 @@ pub(in crate::files) fn gross_adds_up(reader: &SheetReader<'_>, lines: &[Line], 
 }
 
 impl SignedFigures {
+    /// Notes what a row adds to each total. Goods in the cartons of the line above (`is_added`) add no cartons.
     fn add(&mut self, line: &Line, row: &mut RowParser<'_>) {
         let cartons = if line.is_added {
             0
@@ -67,6 +69,7 @@ impl SignedFigures {
                 .each
                 .map_or(signed / i128::from(line.cartons), i128::from);
             let is_estimate = line.has_remainder() && line.weights[kind].total.is_none();
+            // A thousandth for rounding, and a whole carton if the weight of a part-filled one is only estimated.
             let leeway = signed / 1_000 + if is_estimate { each } else { 0 };
             // A lone column that adds up to its total speaks against the answer that it is per carton.
             let plain = if row.column(fields[2]).is_empty() { signed } else { each };
@@ -102,6 +105,7 @@ impl SignedFigures {
             sum.signed += signed;
             sum.each += each;
             sum.leeway += leeway;
+            // Going upwards, the sum is tried at each row where the total's range may begin.
             if at == 0 || row == start || section(at - 1) != section(at) {
                 if distance(&sum.signed).min(distance(&sum.each)) <= sum.leeway + stated.leeway {
                     return None;
@@ -144,6 +148,7 @@ impl SignedFigures {
                         |thousandths: i128| Decimal::from_minor(i64::try_from(thousandths).unwrap_or(i64::MAX), 3);
                     let stated = decimal(signed);
                     let sum = decimal(sum);
+                    // The only answer is to go by the rows: the question makes the user acknowledge the difference.
                     let value = &format!("{}/{stated}{unit}/{sum}{unit}", total.line);
                     rows[0].ask_with(
                         field,

@@ -1,4 +1,6 @@
-//! Reads the weights of a packing list, and shares out those that stand for several rows.
+//! Reads the weights of a packing list, and shares out those that stand for several rows. A mixed carton holds several
+//! products: the lines after its first are `is_added`. A merged weight is one spreadsheet cell that spans several rows.
+//! `kind` is `NET` or `GROSS`.
 
 use super::rows::{Line, MERGED_FIGURE};
 use crate::files::documents::context::Context;
@@ -72,9 +74,11 @@ pub(in crate::files) fn read(
     let mut each = row.parse_rounded_grams(each_field);
     let mut total = row.parse_rounded_grams(total_field);
     if let Some(((carton, carton_error), (all, error))) = each.zip(total) {
-        let most = i64::from(line.cartons);
-        let least = (carton - carton_error).saturating_mul(most - i64::from(line.has_remainder()));
-        let most = carton.saturating_add(carton_error).saturating_mul(most);
+        // The total must fit the cartons, allowing for rounding and a part-filled last one, or the user chooses. A
+        // merged total covers other rows too, so the carton's weight is taken.
+        let cartons = i64::from(line.cartons);
+        let least = (carton - carton_error).saturating_mul(cartons - i64::from(line.has_remainder()));
+        let most = carton.saturating_add(carton_error).saturating_mul(cartons);
         if row.merges.contains_key(total_field) {
             total = None;
         } else if all.saturating_add(error) < least || all - error > most {
@@ -87,6 +91,7 @@ pub(in crate::files) fn read(
             }
         }
     }
+    // A plain weight that was taken as per carton, but is far above the usual one, may be the row's total.
     if let Some((grams, _)) = each.filter(|_| each_field == plain && total.is_none())
         && let Some(usual) = context.usual_packing(&line.product).and_then(|usual| usual.gross_grams)
         && grams / HEAVY_FACTOR >= usual
@@ -148,12 +153,15 @@ pub(in crate::files) fn share_merged(
             let Some((first, last)) = merge.zip(run[run.len() - 1].weights[kind].merge) else {
                 continue;
             };
+            // A merged total can be shared out only if all the rows that it spans are here.
             if total.is_some() && (first.top != row.line || !last.is_last) {
                 row.add_error(field, &row.text(field).unwrap_or_default(), MERGED_FIGURE);
             } else if run.len() > 1 {
                 run.iter()
                     .try_for_each(|line| catalogue.add_product(&pending, &line.product.subject))?;
                 share(run, kind, &catalogue);
+                // The shares are estimates, so the user is told; but the gross shares of one mixed carton are joined
+                // again.
                 if kind == NET || run[1..].iter().any(|line| !line.is_added) {
                     context.note("import.weights-shared", format!("{} ({})", row.line, row.column(field)));
                 }
@@ -179,6 +187,7 @@ pub(in crate::files) fn join_mixed(
             .iter()
             .filter_map(|line| Some((line.grams(GROSS)?, line.weights[GROSS])))
             .collect();
+        // With fewer than two gross weights there is nothing to join.
         let [(first, mut weight), _, ..] = stated[..] else {
             continue;
         };

@@ -155,6 +155,7 @@ fn term_values(usual: &CustomerTerms, language: Language) -> FieldValues {
 
 /// What the rows state; country and roles may be empty.
 fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
+    // Called only for its check that the partner's rows agree on the field.
     for field in ["name", "name.en", "name.zh", "name.de"] {
         group.stating(field);
     }
@@ -298,6 +299,7 @@ fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
 fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, kept: &[&str]) -> CustomerTerms {
     let takes = |field: &str| !kept.contains(&field);
     let old = stored.clone();
+    // Another wording of the stored schedule is no change, nor (below) another name for the same place code.
     let is_new = new.payment_text.is_some() && (new.schedule.is_none() || new.schedule != stored.schedule);
     let payment = if is_new && takes("payment_terms") { new } else { stored };
     let is_other = |code: &Option<String>| code.is_none() || old.place.as_ref().is_none_or(|old| old.locode != *code);
@@ -392,6 +394,8 @@ fn amend(
                 || edited.contains(field.as_str())
                 || history.had_value(&field, &value)
                 || agreed.contains_key(&field);
+            // A cell that the last import held too is stale rather than edited: it is not applied, but not shown as a
+            // conflict either, unless the user has chosen it.
             let is_edited = may_be_another || !last.held(&field, &value);
             let is_chosen = context.file.options.takes_cell(row, &field, is_edited);
             differences.push(ImportChange {

@@ -1,4 +1,5 @@
-//! Parses a partner's identifiers and roles.
+//! Parses a partner's identifiers and roles. An identifier is a number of a known scheme, such as a VAT number or a
+//! Chinese credit code (USCC). An invalid one is dropped, and the rest of the partner is imported.
 
 use crate::files::rows::parser::RowParser;
 use formats::spelling::spelling_key;
@@ -66,6 +67,7 @@ impl RowParser<'_> {
         found
     }
 
+    /// The roles in a cell such as "Customer / Supplier". "Both" means these two; an unknown word is asked about.
     pub(in crate::files) fn parse_roles(&mut self) -> Vec<Role> {
         let text = self
             .given_text("role")

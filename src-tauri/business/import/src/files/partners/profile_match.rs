@@ -1,4 +1,6 @@
-//! Finds the stored firm that the rows of a list of partners describe.
+//! Finds the stored firm that the rows of a list of partners describe. A partner number decides first. Customers and
+//! suppliers are numbered in separate series, so a number alone may fit two firms. Otherwise the name decides, and the
+//! likeness of the other details (the particulars) tells namesakes apart.
 
 use crate::files::documents::context::Context;
 use crate::files::firms::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
@@ -51,6 +53,7 @@ pub(in crate::files) fn find(
         return Ok(None);
     }
     if let Some(who) = numbered.pop() {
+        // The number fits, but both the name and the details contradict it.
         let is_unlikely =
             !with_name.contains(&who) && firms.particulars(workspace, &who)?.likeness(&particulars) == Likeness::Other;
         if is_unlikely {
@@ -58,6 +61,7 @@ pub(in crate::files) fn find(
         }
         return Ok(Some(ProfileMatch { who, is_unlikely }));
     }
+    // A stored firm goes to one claimant only, so that two firms of the file do not both overwrite it.
     let claimant = number.map(str::to_owned);
     let claimant = claimant.or_else(|| has_namesake_rows.then(|| format!("row {}", row.line)));
     // A different address usually means that the firm has moved. If the file has several firms of this name, or gives a
@@ -74,6 +78,7 @@ pub(in crate::files) fn find(
     for who in &named {
         let likeness = firms.particulars(workspace, who)?.likeness(&particulars);
         if likeness >= least && firms.is_free_for(who, claimant.as_deref()) {
+            // A plausible firm ranks first, then an active one, then the most alike. A tie is ambiguous.
             ranked.push(((likeness >= Likeness::Possible, firms.is_active(who), likeness), who));
         }
     }

@@ -62,6 +62,7 @@ impl WordedSums {
                 running = running + amount;
                 last = amount;
             } else if amount != Decimal::ZERO && !cells.texts().any(has_total_label) {
+                // The last few invoices add up to `amount` exactly if the running sum once stood that much lower.
                 if !starts.contains(&(running - amount)) {
                     return None;
                 }
@@ -72,7 +73,7 @@ impl WordedSums {
         Some(found)
     }
 
-    /// While its question is open, the row waits as a line.
+    /// Whether the row is a total. One with a due date never is. While its question is open, the row waits as a line.
     pub(in crate::files) fn is_total(&self, row: &mut RowParser<'_>) -> bool {
         let line = row.line;
         if !self.rows.contains(&line) || row.cell("due_date").is_some() {
@@ -112,6 +113,7 @@ pub(super) fn ask(file: &ImportFile, table: &Table, totals: &[&(u32, Row)], diff
     // A list with subtotals has one for its last invoices too, or before its first.
     let is_enclosed = sums.first() < data.first()
         || (sums.last() > data.last() && sums.last().is_some_and(|last| !differing.contains(last)));
+    // Subtotals are evident if most of them add up, and the list is more than a single pair of rows.
     if is_enclosed && differing.len() * 2 < sums.len() && table.rows.len() + table.source.totals.len() > 2 {
         return;
     }

@@ -31,6 +31,7 @@ fn known_values(workspace: &Workspace) -> Result<KnownValues> {
         } else {
             known.products.insert(spelling_key(&row.number));
             known.products.extend(
+                // GTINs are stored with 14 digits, while sheets usually have the 13 of an EAN.
                 row.code
                     .iter()
                     .map(|gtin| gtin.strip_prefix('0').unwrap_or(gtin).to_owned()),

@@ -1,5 +1,8 @@
 //! Runs a reader over a file, with the questions that no single row raises: unread columns, struck rows and totals.
-//! Which columns and rows the reader takes is known only afterwards, so a file with such a question is read twice.
+//! Which columns and rows the reader takes is known only afterwards, so a file with such a question is read twice. An
+//! unread column is one that is mapped to no field. It is a `Suspect` if it may change what its rows mean, as a column
+//! `Cancelled?` would. A mark is a word in it that says to leave the row out. A question holds back its rows: they are
+//! not imported until it is answered.
 
 pub(super) mod bare_totals;
 pub(super) mod column_values;
@@ -77,6 +80,7 @@ fn read_and_ask<T>(
     language: Language,
     read: &impl Fn(&ImportFile) -> Result<T>,
 ) -> Result<(T, Vec<ImportNote>)> {
+    // Only a plain sheet is asked about here. A shop's export has a known layout.
     let (ImportContent::Sheet(sheet, mut table), None) = (file.content.clone(), file.shop) else {
         return Ok((read(file)?, Vec::new()));
     };
@@ -96,6 +100,7 @@ fn read_and_ask<T>(
         file.left_out_numbers = left_out_numbers(file, &table, &removed);
     }
     file.content = ImportContent::Sheet(sheet, without_rows(file, sheet, &table, &removed));
+    // Only a first reading shows which columns and rows the reader uses, so the remaining questions follow it.
     let mut outcome = read(file)?;
     let holds = file.answers.hold_count();
     ask_about_open(file, sheet, &table, open, &others);
@@ -166,10 +171,12 @@ fn ask_about_open(file: &ImportFile, sheet: SheetKind, table: &Table, open: Vec<
         let header = &table.headers[suspect.column];
         suspect
             .rows
+            // A row that is left out needs no answer, unless it is read as part of another row.
             .retain(|row| left_out.get(row).is_none_or(|reason| *reason == "part"));
         if suspect.rows.is_empty() || file.answers.is_read(header) {
             continue;
         }
+        // A column with only its form against it joins the collective question, unless a reader asked about it.
         match suspect.evidence {
             Evidence::Form if asked.iter().any(|asked| asked.column == *header) => {}
             Evidence::Form => unexplained.push(suspect),
@@ -234,6 +241,7 @@ fn ask_about_column(file: &ImportFile, sheet: SheetKind, table: &Table, suspect:
         value: &column_value(sheet, column),
         column,
         choices: &choices,
+        // A column without a header is named by its position, which says nothing about the next file.
         is_remembered: *column != table::placeholder_header(suspect.column),
         ..Question::default()
     };
@@ -256,6 +264,7 @@ fn ask_about_marks(
             .answer_to(&question_id(COLUMN, &column_value(sheet, column)))
             .unwrap_or_default();
         let skips = answer.eq_ignore_ascii_case(SKIP);
+        // The user has ignored the column or given it a field, so its words are no marks.
         if !skips && !answer.is_empty() {
             continue;
         }
@@ -266,6 +275,7 @@ fn ask_about_marks(
         marks.retain(|(row, _)| !file.hides(table, *row) && !removed.contains_key(row));
         if let Some(suspect) = suspect {
             marks.retain(|(row, _)| suspect.rows.binary_search(row).is_err());
+            // Until the column is answered with "skip", these rows wait for that question instead of their own.
             if !skips {
                 suspect.rows.extend(marks.iter().map(|(row, _)| *row));
                 continue;
@@ -290,6 +300,7 @@ fn ask_about_marks(
 
 /// The struck rows that the user leaves out. Some clerks strike what is cancelled, others what is done.
 fn struck_rows(file: &ImportFile, table: &Table) -> BTreeMap<u32, &'static str> {
+    // A struck remark or unread cell does not strike its row.
     let is_read = |column: usize| {
         let field = table
             .headers

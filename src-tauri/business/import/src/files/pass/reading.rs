@@ -29,7 +29,8 @@ fn add_samples(reading: &mut Reading, table: &Table, column: usize) {
 }
 
 impl Pass {
-    /// How the file was understood, without totals. None for EPCIS, whose events are stored as they come.
+    /// How the file was understood, without totals. None for EPCIS, whose events are stored as they come. A reading is
+    /// the meaning given to one header or status text, such as `Qty` read as the quantity.
     pub(in crate::files) fn reading(&self, language: Language) -> Option<FileReading> {
         let mut reading = FileReading::default();
         match &self.original.content {
@@ -81,6 +82,7 @@ impl Pass {
             let mut reading = stored.describe(id, !column.is_confirmed, language);
             add_samples(&mut reading, table, index);
             all.columns.push(reading);
+            // A confirmed column keeps its stored meaning, even if this file gave it nothing to read.
             if let Some(known) = decisions.columns.get(header).filter(|_| column.is_confirmed) {
                 stored.meaning.clone_from(known);
             } else {

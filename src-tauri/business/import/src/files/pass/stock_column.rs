@@ -56,6 +56,7 @@ pub(super) fn settle(
     };
     let column = &table.headers[stock];
     let is_read = file.mapping.columns.contains_key(column);
+    // The remaining stock is read already, so there is nothing to ask. An earlier answer still applies.
     if is_read && !file.answers.has_answer(&question_id(TOPIC, column)) {
         return;
     }

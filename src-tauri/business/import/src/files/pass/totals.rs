@@ -65,6 +65,7 @@ struct Sheet<'a> {
     totals: Vec<&'a (u32, Row)>,
 }
 
+/// Asks about each wrong total if the sheet's records are final, and otherwise returns a note on it.
 pub(super) fn check(
     file: &ImportFile,
     kind: SheetKind,
@@ -98,6 +99,7 @@ pub(super) fn check(
         for difference in sheet.differences(field, at).unwrap_or_default() {
             differing.insert(difference.row);
             let value = format!("{}/{}/{}", difference.row, difference.stated, difference.read);
+            // The reader took the row for a total, but one that does not add up may be an invoice line.
             let may_be_line = kind.has_invoices() && sheet.left_out.contains_key(&difference.row);
             let question = Question {
                 topic: TOTAL,
@@ -141,6 +143,7 @@ impl Sheet<'_> {
         }
         let mut texts = cells().filter(|cell| !cell.is_numeric);
         let shown = texts.find_map(|cell| values::decimal_mark_of(values::split_unit(&cell.text).0));
+        // A CSV file uses semicolons where the comma is the decimal mark.
         let marks = match (shown, self.table.source.separator) {
             (Some(DecimalMark::Comma), _) | (None, Some(';')) => [DecimalMark::Comma, DecimalMark::Dot],
             _ => [DecimalMark::Dot, DecimalMark::Comma],
@@ -208,6 +211,7 @@ impl Sheet<'_> {
             .filter_map(|(row, cells)| Some((*row, cells.get(column)?)));
         let stated = stated.filter(|(_, cell)| field.name != "quantity" || !counts_packages(cell));
         let stated: Vec<_> = stated.filter_map(|(row, cell)| Some((row, figure(&cell)?))).collect();
+        // Each row may have been rounded after the total was computed. Whole counts are exact.
         let row_rounding = match field.cell_type {
             CellType::Money => totals::rounding(decimals.max(2)),
             CellType::Number if decimals == 0 => Decimal::ZERO,
@@ -223,6 +227,7 @@ impl Sheet<'_> {
         match self.left_out.get(&row).copied() {
             Some(TOTAL) => false,
             _ if repeats_merged_cell || self.file.hides(self.table, row) => reading.is_literal,
+            // Rows that are merged into another, stored already or paid still belong to the author's sum.
             None | Some("part" | "kept" | "settled") => true,
             Some(_) => reading.is_literal,
         }

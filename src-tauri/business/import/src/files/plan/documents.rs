@@ -26,7 +26,8 @@ use std::collections::BTreeMap;
 /// The warnings of a stored document that differs from the file and stays as it is.
 const KEPT_CODES: [&str; 2] = ["import.value-kept", "import.stored-differs"];
 
-/// Reads one document with the reader for its kind of sheet.
+/// Reads one document with the reader for its kind of sheet. `counts` is for asking whether a stock count already
+/// includes the document's goods.
 fn read(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
@@ -74,7 +75,7 @@ fn visible_rows<'a>(reader: &'a SheetReader<'_>, language: Language, report: &mu
     rows
 }
 
-/// Reads all rows and checks each document against the rules.
+/// Reads each document, sets aside those that are refused or stored already, and checks the rest against the rules.
 pub(super) fn plan(
     mut context: Context<'_>,
     reader: &SheetReader<'_>,
@@ -128,6 +129,7 @@ pub(super) fn plan(
     let ready = keep_valid(context.workspace, sheet, unchecked, language, report)?;
     let signed = ready.iter().flat_map(|document| &document.rows);
     outcomes.extend(signed.map(|row| (*row, tally::IMPORTED)));
+    // Several documents may bring the same new partner, which the preview lists once.
     let partners = ready.iter().filter_map(|document| document.partner.as_ref());
     let partners: BTreeMap<_, _> = partners
         .map(|new| ((&new.record.number, &new.subject), &new.record.profile))
@@ -159,6 +161,7 @@ fn report_remarks(group: RowGroup<'_>, language: Language, report: &mut ImportRe
         let line = row.line;
         let [mut errors, mut warnings, remarks] = row.into_remarks();
         warnings.dedup_by(|a, b| (&a.field, a.code, &a.value) == (&b.field, b.code, &b.value));
+        // A faultless row of a refused document must still say why it is not imported.
         if is_refused && errors.is_empty() {
             errors.push(Remark::new("", &group.id, REFUSED_WHOLE));
         }

@@ -108,6 +108,7 @@ pub(super) fn group_rows<'a>(
         row.remove_unreadable();
         let id = document_id(sheet, &row);
         let place = match (&id, previous) {
+            // A partner without a number: by name, unless the details show another firm.
             (Some(name), _) if sheet == SheetKind::Partners && row.cell("number").is_none() => {
                 let namesakes = by_name.entry(spelling_key(name)).or_default();
                 let place = place_among(namesakes, Particulars::of_row(&row, name), groups.len());
@@ -116,6 +117,7 @@ pub(super) fn group_rows<'a>(
                 }
                 place
             }
+            // A partner with a number. The second key is for the firm that has this number in the other series.
             (Some(number), _) if sheet == SheetKind::Partners => {
                 let first = *places.entry(number.clone()).or_insert(groups.len());
                 let is_apart = |group: &RowGroup<'a>| is_of_other_series(&group.rows[0], &row);
@@ -125,6 +127,7 @@ pub(super) fn group_rows<'a>(
                     first
                 }
             }
+            // A lot: by number and product. The bare number leads to its first lot, and so reveals a shared number.
             (Some(number), _) if sheet == SheetKind::Lots => {
                 let product = row.text("product").or_else(|| row.text("name")).unwrap_or_default();
                 let place = *places.entry(format!("{number}\n{product}")).or_insert(groups.len());
@@ -142,6 +145,7 @@ pub(super) fn group_rows<'a>(
                 check_continuation(context, &mut row, groups.get(previous));
                 previous
             }
+            // Nothing ties the row to another, so it stands alone.
             (None, _) => groups.len(),
         };
         previous = Some(place);

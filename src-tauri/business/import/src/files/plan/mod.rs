@@ -101,6 +101,7 @@ impl ImportPlan {
     /// The number of rows ready to sign.
     pub(super) fn ready_count(&self) -> u32 {
         match &self.documents {
+            // Each arm is one kind of file: documents, statuses (counted by their reader), and all others.
             Some(documents) => documents.values.new + documents.values.changed,
             None if self.report.status.is_some() => self.report.accepted,
             None => saturating_u32((self.ready.count() + self.prices.rows_alone.len()) as u64),
@@ -127,6 +128,7 @@ pub(super) fn plan_import(
     language: Language,
 ) -> Result<ImportPlan> {
     if file.content.is_status() {
+        // A file of statuses is run through `pass` by its own reader.
         return plan_pass(workspace, file, corrections, language);
     }
     let (mut plan, pass) = pass::run(file, corrections, language, |file| {
@@ -246,6 +248,7 @@ fn plan_events(
     if document::reject_whole_document(&mut plan.report, language) {
         plan.ready = ReadyRows::default();
     }
+    // Events that are stored already are no fault, so a repeated document may still add missing goods.
     let is_valid = plan.report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS);
     plan.goods = goods.filter(|_| is_valid);
     plan.report.goods = plan.goods.as_ref().and_then(GoodsPlan::report);
@@ -299,6 +302,8 @@ struct SectionPlan {
 }
 
 impl SheetPlanner<'_> {
+    /// Merges the plans of the sections in the sheet's order, then adds what needs all rows: partners, prices and
+    /// notes.
     fn plan(&self, corrections: &[CorrectedCell], report: ImportReport) -> Result<ImportPlan> {
         let file = self.file;
         let language = self.language;
@@ -318,6 +323,7 @@ impl SheetPlanner<'_> {
             let repriced = plan
                 .prices
                 .add(self.workspace, section.prices, rows, &file.options, is_repeated)?;
+            // These rows were counted as unchanged before their prices were compared.
             section.summary.unchanged -= saturating_u32(repriced.len() as u64);
             section.outcomes.extend(repriced.iter().map(|row| (*row, "kept")));
             if self.reader.sheet == SheetKind::Shipments {
@@ -395,6 +401,7 @@ impl SheetPlanner<'_> {
         })
     }
 
+    /// Parses the rows, compares them with what is stored, and checks what is left to sign against the rules.
     fn plan_section(&self, section: &[usize]) -> Result<SectionPlan> {
         let workspace = self.workspace;
         let language = self.language;

@@ -110,6 +110,7 @@ impl PricePlan {
             let list = lists.entry(new.currency.clone()).or_default();
             let old = list.base_prices.get(&new.number).copied();
             let row = existing.remove(&new.row);
+            // Such a row has no record of its own to sign, so it is never among the ready rows.
             let changes_only_price = row
                 .as_ref()
                 .is_some_and(|row| row.is_active && row.changes.iter().all(|change| !change.applied));
@@ -117,6 +118,7 @@ impl PricePlan {
             if old == Some(new.price) || !is_accepted {
                 continue;
             }
+            // Only a product's first price takes up room in the list.
             if old.is_none() {
                 list.entries += 1;
                 if list.entries > MAX_LIST_PRICES {
@@ -124,6 +126,7 @@ impl PricePlan {
                     continue;
                 }
             }
+            // The stored price was set by hand if no import set it, or if it has changed since this file was imported.
             let conflict = match old {
                 Some(old) if row.is_some() => {
                     is_repeated || workspace.local_store.get(IMPORTED_PRICES, &new.key(old))?.is_none()
@@ -174,6 +177,7 @@ impl PricePlan {
                 build: Some(Box::new(move |workspace| list_changes(workspace, &changed))),
                 ..Document::default()
             };
+            // All prices are one record, so if the rules refuse it, the products are imported without any price.
             if let Some(problem) = signing::first_problem(workspace, &[document])? {
                 report.notes.push(notes::import_note(
                     "import.prices-refused",
@@ -201,6 +205,7 @@ impl PricePlan {
         Ok(())
     }
 
+    /// Signs the changed prices, and remembers them as imported so that a later file may replace them without conflict.
     pub(in crate::files) fn sign(&self, workspace: &Workspace) -> Result<()> {
         if !self.changed.is_empty() {
             let keys = self.changed.iter().map(|new| (new.key(new.price), json!(true)));
@@ -221,6 +226,7 @@ fn list_changes(workspace: &Workspace, changed: &[RowPrice]) -> Result<Vec<Chang
             currency: currency.clone(),
             prices: Vec::new(),
         });
+        // A standard list is named after its currency, and another kind of list may hold that name.
         if !list.is_standard() {
             return Err(ErrorCode::SalesListTaken.with("value", list.name));
         }

@@ -1,4 +1,6 @@
-//! Parses a section of a sheet of products or shipments into payloads, private fields, errors and warnings.
+//! Parses a section of a sheet of products or shipments into payloads, private fields, errors and warnings. A section
+//! is a batch of rows that can be read without the others (see `survey`). Some rows depend on an earlier one: a shop's
+//! variant (a size or colour) on its product's first row, and a further container on its shipping job.
 
 use super::survey::{Survey, VariantGroup, VariantGroups};
 use crate::files::orders::terms;
@@ -104,6 +106,7 @@ impl RowParser<'_> {
         let Some(group) = group.filter(|group| group.first_row != self.line) else {
             return true;
         };
+        // A default fills every row, so it does not show that the row says anything itself.
         let own = |field: &&str| *field != "group" && !mapping.defaults.contains_key(*field);
         let is_variant = self.cells.keys().any(own);
         for (field, cell) in &group.shared {

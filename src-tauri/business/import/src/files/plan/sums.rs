@@ -47,6 +47,7 @@ fn text_of(values: &FieldValues, field: &str) -> Option<String> {
 impl Sums {
     pub(super) fn of_documents(documents: &[Document]) -> Self {
         let mut sums = Self::default();
+        // Only a stored document has `differences`.
         for document in documents.iter().filter(|document| document.differences.is_none()) {
             sums.add(&document.values);
         }
@@ -87,6 +88,7 @@ impl Sums {
                     unit,
                 };
                 let sum = self.fields.entry(key).or_insert(Some(Decimal::ZERO));
+                // One value that cannot be parsed leaves the sum `None` for good.
                 *sum = sum
                     .zip(Decimal::parse(number).ok())
                     .map(|(before, added)| before + added);

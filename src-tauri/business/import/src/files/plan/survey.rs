@@ -53,6 +53,7 @@ impl Survey {
                 survey.sections.push(Vec::new());
             }
             let last = survey.sections.len() - 1;
+            // Rows that can conflict must share a section: those of one number, and of one job under several numbers.
             let section = match row.text("number") {
                 Some(id) => *sections
                     .entry(id)
@@ -66,6 +67,7 @@ impl Survey {
                 row.collect_countries(&mut survey.countries);
             } else if !reader.skips(*number) {
                 row.open_group(&mut survey.groups);
+                // If two article numbers claim one GTIN, both rows are refused, since either may be the wrong one.
                 if let Some(Ok(gtin)) = row.parse_gtin().as_deref().map(Gtin::parse) {
                     let product = row.text("number");
                     let (first, holder) = gtins

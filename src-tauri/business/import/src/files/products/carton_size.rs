@@ -54,6 +54,7 @@ impl RowParser<'_> {
     pub(in crate::files) fn parse_size(&mut self) -> Option<Dimensions> {
         let whole = self.given_text("size");
         let line = self.line.to_string();
+        // A size column may hold a volume (`0.12 cbm`), which gives no sides. The three columns are then tried.
         let volume = whole.as_deref().and_then(|text| parse_measure(text, Dimension::Volume));
         let (field, text, fields) = match whole.filter(|_| volume.is_none()) {
             Some(text) => ("size", text, ["size"; 3]),

@@ -38,6 +38,7 @@ impl Catalog {
         };
         let mut catalog = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
+            // A removed product cannot be named, while one that is merely archived can.
             if row.has_status(RowStatus::Archived) && marks::is_removed(workspace, &row.subject)? {
                 continue;
             }

@@ -70,6 +70,7 @@ impl RowParser<'_> {
             .filter(|text| text.contains(|c: char| !"0.,".contains(c)))?;
         let currency = self.price_currency();
         let header = self.column(FIELD);
+        // In millionths of a percent. A rate between 0 and 1 is refused, since `0.19` may mean 19 %.
         let rate = |text: &str| {
             millionths(text.trim_end_matches(['%', ' '])).filter(|rate| *rate == 0 || (ONE..100 * ONE).contains(rate))
         };
@@ -110,6 +111,7 @@ impl RowParser<'_> {
                 Some(carton),
             ));
         }
+        // The cell has six decimals and a price has four. Taking out tax nearly always rounds, so that gets no warning.
         let (count, divisor) = self.price_basis(FIELD, unit)?;
         let exact = fraction(fraction(amount, divisor, count)?, 100 * ONE, 100 * ONE + tax)?;
         let price = UnitPrice(fraction(exact, 1, 100).filter(is_in_range)?);

@@ -47,6 +47,7 @@ impl RowParser<'_> {
         })
     }
 
+    /// The barcode number without separators. An invalid one refuses the row.
     pub(in crate::files) fn parse_gtin(&mut self) -> Option<String> {
         let gtin = self.given_code("gtin");
         let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
@@ -139,6 +140,7 @@ impl RowParser<'_> {
         country
     }
 
+    /// Pieces (`H87`) if the sheet has no unit column. After an error, pieces are only a placeholder.
     fn parse_unit(&mut self) -> Unit {
         if self.cell("unit").is_none() && self.column("unit").is_empty() {
             self.add_note("unit", "", notes::PIECES_ASSUMED);
@@ -195,6 +197,7 @@ impl RowParser<'_> {
             self.discard_cell(field, &text, "import.not-whole-grams");
             return None;
         }
+        // Pounds and ounces hardly ever come to whole grams, so only a metric value gets the warning.
         if metric && micrograms % GRAM != 0 {
             self.warn(field, &text, "import.mass-rounded");
         }

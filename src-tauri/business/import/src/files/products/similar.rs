@@ -1,4 +1,5 @@
-//! Asks about an article number that only resembles one of ours. One answer serves all kinds of sheet.
+//! Asks about an article number that only resembles one of ours. One answer serves all kinds of sheet. For example,
+//! `CUP 2` may be the stored `CUP-2` or a new product. Guessing would duplicate or overwrite a product.
 
 use super::catalog::{Catalog, Product};
 use crate::files::report::remark::Remark;

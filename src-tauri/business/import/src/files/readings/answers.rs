@@ -1,4 +1,7 @@
-//! Remembers the answers to questions in the local store.
+//! Remembers the answers to questions in the local store. A question has a topic (what is asked, such as a unit) and a
+//! value (the text asked about). An answer is tied to the import that it was given for, so that undoing the import
+//! forgets it. A reading is the meaning given to a header or status text; answers are listed and changed as readings
+//! too.
 
 use super::store;
 use crate::files::report::labels::{choice_label, wording};
@@ -16,6 +19,7 @@ use std::collections::BTreeMap;
 use workspace::local::import_history::{ANSWERS_NAMESPACE, ImportRun, READINGS_NAMESPACE, RUNS_NAMESPACE};
 use workspace::reads::preference;
 
+/// An answer that was stored without its choices gets those for which its topic has a label.
 fn into_reading(mut stored: StoredAnswer, language: Language) -> StoredReading {
     if stored.choices.is_empty() && !stored.accepts_text {
         let prefix = format!("import.answer.{}.", stored.topic);
@@ -142,6 +146,7 @@ pub(in crate::files) fn remember_readings(
     readings: StoredReadings,
     import: Option<u32>,
 ) -> Result<()> {
+    // Only a status has no layout. `is_given` means chosen in this call, not remembered from an earlier one.
     let chosen = readings
         .iter()
         .filter(|(_, reading)| reading.is_chosen && reading.is_given && reading.layout.is_none());

@@ -1,4 +1,6 @@
-//! Finds the readings whose present meaning differs from the one under which something was signed.
+//! Finds the readings whose present meaning differs from the one under which something was signed. A reading is the
+//! meaning given to a header, status text or question. Each use is noted under a key of two digests, `reading/meaning`,
+//! so a key with the same first part and another second part shows a change.
 
 use super::{answers, known, usage};
 use base::error::Result;
@@ -36,6 +38,8 @@ impl Changes {
             let mut changed = ChangedReadings::new();
             for key in keys {
                 let found = key.split_once('/').and_then(|(digest, _)| present.get(digest));
+                // It counts if the meaning differs, the new one can be signed, and the user has not chosen to keep the
+                // old one.
                 if let Some(reading) = found
                     && reading.key() != key
                     && is_usable(&reading.meaning)
@@ -68,6 +72,7 @@ impl Changes {
         })
     }
 
+    /// The shipments and parcels with a signed or waiting status that was read under an earlier meaning.
     pub(crate) fn subjects(&self, workspace: &Workspace) -> Result<BTreeSet<Subject>> {
         let mut subjects = BTreeSet::new();
         for (role, changed) in [(SHIPMENT_READING, &self.freight), (PARCEL_READING, &self.parcels)] {

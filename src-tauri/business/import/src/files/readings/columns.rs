@@ -1,4 +1,6 @@
-//! Applies what people have decided about the columns of a sheet, and tells what each column came to mean.
+//! Applies what people have decided about the columns of a sheet, and tells what each column came to mean. A meaning is
+//! a field, "ignore" or a way of reading without a field. It is confirmed once a person has seen and accepted it, and
+//! chosen if a person picked it. Decisions belong to a layout: a kind of sheet with a set of headers.
 
 use super::{shop_fields, store};
 use crate::files::source::{ImportContent, ImportFile, milestones};
@@ -90,6 +92,7 @@ pub(in crate::files) fn apply_decisions(
         }
     }
     decisions.chosen_columns.extend(given);
+    // A column that was guessed from its values stops holding back the rows once a person has seen or decided it.
     file.guessed_columns.retain(|header| {
         let field = file.mapping.columns.get(header);
         let is_decided = decisions.chosen_columns.contains_key(header) || decisions.columns.get(header) == field;
@@ -99,6 +102,7 @@ pub(in crate::files) fn apply_decisions(
     Ok(())
 }
 
+/// Gives a column its meaning. Another column with that field loses it, unless the field takes several.
 fn assign(mapping: &mut Mapping, sheet: SheetKind, header: &str, meaning: &str) {
     mapping.columns.remove(header);
     if sheet.public_field(meaning).is_some() {
@@ -149,6 +153,7 @@ pub(in crate::files) fn readings(file: &ImportFile) -> Vec<ColumnReading> {
         let is_empty = || table.rows.iter().all(|(_, cells)| cells.text(column).is_empty());
         let is_idle =
             |known: &str| meaning == IGNORE && !is_ignored(file, header) && (is_fieldless(known) || is_empty());
+        // "By content" confirms whatever the reader makes of the column, short of a field.
         let is_left_to_reader = |known: &str| known == BY_CONTENT && meaning != IGNORE && is_fieldless(meaning);
         let known = decisions.columns.get(header);
         ColumnReading {

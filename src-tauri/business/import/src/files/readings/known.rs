@@ -1,4 +1,6 @@
-//! Lists, confirms and changes the stored readings.
+//! Lists, confirms and changes the stored readings. A reading is the meaning given to a column's header or a status
+//! text, such as `Qty` read as the quantity. It is new until a person confirms it. Other remembered answers are listed
+//! with them, so that all are corrected in one place.
 
 use super::columns::IGNORE;
 use super::report::is_decisive;
@@ -66,6 +68,7 @@ pub(crate) fn list(
             .iter()
             .any(|part| normalize(part).contains(&text))
     });
+    // New readings first, then by layout, and within each those that end or reverse a journey or an order.
     all.order_by_key(|&(id, reading)| (!new.contains_key(id), &reading.layout, !is_decisive(&reading.meaning)));
     let total = saturating_u32(all.len() as u64);
     let page = all.into_iter().skip(offset as usize).take(limit as usize);
@@ -101,6 +104,7 @@ pub(crate) fn confirm(workspace: &Workspace, choices: &[ReadingChoice]) -> Resul
         } else if reading.meaning == choice.meaning {
             decided.insert(id, reading.clone());
         } else {
+            // Similar layouts have inherited the wrong meaning. They follow, unless they get a choice of their own.
             for copy in store::copies_of(reading, &known) {
                 let inherited = with_meaning(&known[&copy], &choice.meaning);
                 changed.entry(copy).or_insert(inherited);
@@ -108,6 +112,7 @@ pub(crate) fn confirm(workspace: &Workspace, choices: &[ReadingChoice]) -> Resul
             changed.insert(id, with_meaning(reading, &choice.meaning));
         }
     }
+    // A field takes one column: two new claims are an error, and a column that had the field is set aside.
     for (id, reading) in &changed {
         if changed
             .iter()

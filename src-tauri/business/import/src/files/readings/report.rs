@@ -1,4 +1,5 @@
-//! Describes readings for a report, and selects those that are stored.
+//! Describes readings for a report, and selects those that are stored. A reading is the meaning given to a column's
+//! header or a status text. Only that of a column has a `layout`.
 
 use super::columns;
 use crate::files::report::labels::{COLUMN, choice_label};
@@ -73,6 +74,7 @@ impl StoredReading {
     }
 }
 
+/// One text may be read differently in different rows, and all its meanings are kept.
 fn add_meaning(readings: &mut StoredReadings, id: &str, reading: &StoredReading) {
     let known = readings.entry(id.to_owned()).or_insert_with(|| reading.clone());
     if known.meaning != reading.meaning {

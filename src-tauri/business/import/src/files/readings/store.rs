@@ -1,4 +1,6 @@
-//! Stores the readings that the firm has confirmed, and those that feeds have met and nobody has seen.
+//! Stores the readings that the firm has confirmed, and those that feeds have met and nobody has seen. A reading is the
+//! meaning given to a status text, or to a header within a layout (a kind of sheet with a set of headers). It is chosen
+//! if a person picked the meaning instead of accepting the proposed one, and given if they did so in this call.
 
 use super::columns::IGNORE;
 use crate::files::types::readings::{StoredReading, StoredReadings};
@@ -80,6 +82,7 @@ fn merge(local_store: &LocalStore, namespace: &str, readings: StoredReadings) ->
             if before.covers(&reading) {
                 continue;
             }
+            // A status text may have several proposed meanings, which add up. A chosen one replaces them.
             if reading.layout.is_none() && !reading.is_chosen {
                 reading.other_meanings.extend(before.meanings().cloned());
                 reading.other_meanings.remove(&reading.meaning);
@@ -167,6 +170,7 @@ pub(super) fn decisions(local_store: &LocalStore, layout: &str, headers: &[Strin
             .any(|column| column.is_chosen && column.meaning != IGNORE && !headers.contains(&column.text));
         columns.retain(|column| headers.contains(&column.text));
         if other == layout || is_similar(columns.len(), width) {
+            // The sheet's own layout is nearest, then the one with the largest share of equal headers.
             let nearness = (other == layout, columns.len() * 1_000 / width);
             // A column may have been set aside only for one that this sheet does not have.
             columns.retain(|column| !(lacks_chosen && column.is_chosen && column.meaning == IGNORE));

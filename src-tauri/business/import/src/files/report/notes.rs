@@ -1,4 +1,6 @@
-//! Builds the report's notes on how a file was read, so that nothing is skipped silently.
+//! Builds the report's notes on how a file was read, so that nothing is skipped silently. A note concerns the whole
+//! file and needs no action, unlike a row's error or warning. The constants are the codes of the remarks on cells that
+//! are gathered into such notes.
 
 use super::remark::Remark;
 use crate::files::source::{ImportContent, ImportFile, milestones};

@@ -42,7 +42,8 @@ pub(in crate::files) fn limited(report: &ImportReport, limit: Option<u32>) -> Im
     }
 }
 
-/// A row is listed with all its problems or none.
+/// The problems to list, and the other rows counted by their codes. A row is listed with all its problems if any of its
+/// codes is still below the limit.
 fn split(problems: &[RowProblem], limit: u32) -> (Vec<RowProblem>, Vec<UnlistedRows>) {
     let mut listed = Vec::new();
     let mut rows_by_code = BTreeMap::<&str, u32>::new();

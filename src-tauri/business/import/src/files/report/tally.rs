@@ -1,4 +1,6 @@
-//! Gives each row below the header exactly one outcome, so that none is dropped unnoticed.
+//! Gives each row below the header exactly one outcome, so that none is dropped unnoticed. Besides the constants and
+//! the readers' reasons for leaving a row out, there are "kept" (it differs from what is stored, which stays), "partly"
+//! (only some of its events are signed), "hidden" and "unread" (no reader claimed it).
 
 use super::remark::{QUESTION_OPEN, REFUSED_WHOLE, Remark, row_problem};
 use crate::files::source::{ImportContent, ImportFile};

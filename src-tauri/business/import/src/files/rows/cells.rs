@@ -20,7 +20,8 @@ impl RowParser<'_> {
         self.parse_code(field).filter(|code| !vocabulary::is_placeholder(code))
     }
 
-    /// A code as written. A damaged code that identifies the row or its goods is an error.
+    /// A code as written. One that the spreadsheet has shortened (`4.01E+12`) is an error if it identifies the row or
+    /// its goods, and is discarded otherwise.
     pub(in crate::files) fn parse_code(&mut self, field: &str) -> Option<String> {
         let (text, warning) = values::parse_code(self.cell(field)?);
         match warning {
@@ -32,6 +33,7 @@ impl RowParser<'_> {
                 self.discard_cell(field, &text, "import.code-scientific");
                 None
             }
+            // A GTIN has one of these lengths, so a cell stored as a number has lost its leading zeros.
             Some(CodeWarning::Number) if field == "gtin" && ![8, 12, 13, 14].contains(&text.len()) => {
                 self.discard_cell(field, &text, "import.zeros-lost");
                 None
@@ -153,6 +155,7 @@ impl RowParser<'_> {
                 .is_none_or(|points| points.is_empty())
     }
 
+    /// Reads a number with either decimal mark. For `1,200` and the like, the column's mark decides.
     fn parse_decimal(&mut self, field: &'static str, text: &str) -> Option<Decimal> {
         let dot = values::parse_decimal(text, DecimalMark::Dot);
         let comma = values::parse_decimal(text, DecimalMark::Comma);
@@ -172,6 +175,7 @@ impl RowParser<'_> {
             .collect();
         match points[..] {
             [point] => values::parse_decimal(text, point),
+            // The column uses both marks, so the one in this cell is taken as its decimal mark.
             _ => {
                 self.warn(field, text, "import.number-mixed");
                 if text.contains('.') { dot } else { comma }
@@ -186,6 +190,7 @@ impl RowParser<'_> {
             let country = countries::parse_cell(&self.ask(field, "country", &text, &[])?);
             if country.is_none() {
                 self.answers.reject("country", &text);
+                // Asking again refuses the row, since the rejected answer leaves the question open.
                 self.ask(field, "country", &text, &[]);
             }
             country

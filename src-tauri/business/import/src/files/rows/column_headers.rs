@@ -1,4 +1,6 @@
-//! Reads the header of each mapped column, and asks about one that says more than its field can use.
+//! Reads the header of each mapped column, and asks about one that says more than its field can use. Words in a header
+//! that are not understood may change the meaning of every figure under it. The user takes the column as it is, leaves
+//! it out, or types what the header means.
 
 use formats::answers::{Answers, Question, question_id};
 use formats::columns::keywords::{is_named, is_word};
@@ -74,6 +76,7 @@ fn ask(sheet: SheetKind, field: &Field, header: Header, rows: &[u32], answers: &
             meanwhile
         }),
     };
+    // Every row is added to the question, so that the report counts them all.
     for row in rows {
         if holds_rows {
             answers.require(question(row));

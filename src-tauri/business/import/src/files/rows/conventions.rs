@@ -215,6 +215,7 @@ impl Conventions {
             if let Some(order) = stated.filter(|order| fits_date_order(*order, cells, separator)) {
                 orders = vec![order];
             }
+            // The first date that the remaining orders do not settle is the example. A field gets one question.
             let open = table.rows.iter().zip(cells).find_map(|((number, row), date)| {
                 let date = date.as_ref().filter(|date| date.separator == Some(separator))?;
                 let text = row.text(column);
@@ -246,6 +247,7 @@ impl Conventions {
         match (file.len(), self.language, separator) {
             (0, Language::De, Some(';')) => file = BTreeSet::from([DecimalMark::Comma]),
             (0, Language::Zh, Some(',')) => file = BTreeSet::from([DecimalMark::Dot]),
+            // The other columns disagree, so they give no clue.
             (2, ..) => file.clear(),
             _ => {}
         }
@@ -270,6 +272,7 @@ fn candidate_orders(
 ) -> Vec<DateOrder> {
     let mut orders = vec![DateOrder::Dmy, DateOrder::Mdy, DateOrder::Ymd];
     orders.retain(|order| fits_date_order(*order, column, separator));
+    // A file usually writes all its dates in one order.
     narrow_orders(&mut orders, |order| {
         file.values().all(|column| fits_date_order(order, column, separator))
     });

@@ -108,6 +108,7 @@ impl RowParser<'_> {
         };
         for field in ["address", "ship_to"] {
             let parts = Vec::from_iter(given(field).map(|(column, cell)| address_part(column, cell.text)));
+            // One unreadable part spoils the address. It is stored as the cell, so that it is reported.
             if let Some((_, broken)) = given(field).find(|(_, cell)| cell.broken) {
                 self.cells.insert(field, broken);
             } else if !parts.is_empty() {
@@ -143,6 +144,7 @@ impl RowParser<'_> {
                 &format!("{}{}", prefix.text, rest.text.trim_start_matches(&prefix.text)),
             );
         }
+        // A column named after a role holds yes or no. Any other holds the role's name.
         let roles = filled("role").map(|(column, cell)| match column.role.zip(parse_flag(&cell.text)) {
             Some((role, true)) => format!("{role:?}"),
             Some((_, false)) => String::new(),
@@ -184,6 +186,7 @@ impl RowParser<'_> {
         // Beside `Vorname`, `Name` is the surname.
         let is_surname =
             |field: &str| self.column("last_name").is_empty() && spelling_key(self.column(field)) == "name";
+        // Decides who the person is, and whether they are the contact or the partner itself.
         let (field, person) = match (&last, &contact, &name) {
             (_, Some(contact), _) if is_surname("contact") => ("contact", full(contact)),
             (Some(last), ..) => ("contact", full(last)),

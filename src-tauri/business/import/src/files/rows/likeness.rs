@@ -83,6 +83,7 @@ impl Particulars {
 
     pub(in crate::files) fn add_address(&mut self, address: &str) {
         self.add("address", Some(address));
+        // Any word with four to six digits is taken for a postcode.
         for word in address.split([' ', ',']) {
             let digits: String = word.chars().filter(char::is_ascii_digit).collect();
             if (4..=6).contains(&digits.len()) {
@@ -94,6 +95,7 @@ impl Particulars {
     /// Adds the partner's own e-mail address, but not an employee's. A company has many mailboxes, so only its domain
     /// counts.
     fn add_email(&mut self, name: &str, contact: &str, email: &str) {
+        // The address is the partner's own if its contact has no name of its own, or has the partner's.
         if contact == email || spelling_key(contact) == spelling_key(name) {
             match email.rsplit_once('@').filter(|_| is_company(name)) {
                 Some((_, domain)) => self.add("domain", Some(domain)),

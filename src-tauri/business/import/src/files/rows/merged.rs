@@ -82,6 +82,8 @@ impl RowParser<'_> {
                     }
                     false
                 }
+                // Within one document the figure counts in its top row. In an order that holds only for freight, since
+                // any other figure may belong to each line.
                 (true, sheet, _) if sheet != SheetKind::Orders || field == "freight" => line == top,
                 _ => self.keeps_merged(field, top),
             };

@@ -122,7 +122,9 @@ impl RowParser<'_> {
     }
 
     /// The currency of the row's column, amounts or headers. A number format counts last, since templates keep theirs.
-    /// `countries` are those of the other firm and of ours.
+    /// `countries` are those of the other firm and of ours. `usual` is the expected currency, which settles a shared
+    /// sign such as `$` if it fits. Otherwise the user is asked. `None` if the row states no currency, or while a
+    /// question is open.
     pub(in crate::files) fn stated_currency(
         &mut self,
         fields: &[&'static str],
@@ -144,6 +146,7 @@ impl RowParser<'_> {
         let mut meanings: Vec<&str> = currency.meanings(countries);
         match usual {
             Some(usual) if currency.fits(usual) => return Some(usual.to_owned()),
+            // Only a number format contradicts the usual currency, so both are offered.
             Some(usual) if written.is_none() => meanings.push(usual),
             _ => {}
         }
@@ -155,6 +158,7 @@ impl RowParser<'_> {
             topic: "currency-sign",
             value: &format!("{} ({})", meanings.join("/"), country.unwrap_or(&"?")),
             choices: &meanings,
+            // The answer holds for later files only if it is about a written sign and a known country.
             is_remembered: country.is_some() && written.is_some(),
             ..Question::default()
         };
@@ -212,6 +216,7 @@ impl RowParser<'_> {
             Some(_) => self.quantity_measure(counted, unit)?,
             None => Measure::of(unit),
         };
+        // In an order, a price per package is converted through what that package holds.
         let package = self.stated_per(field).and_then(|per| per.unit);
         let package = package.filter(|package| package.is_package() && self.sheet == SheetKind::Orders);
         let content = match package {

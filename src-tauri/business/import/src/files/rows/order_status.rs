@@ -1,4 +1,6 @@
-//! Reads the status of an order, a line or an invoice as a whole phrase.
+//! Reads the status of an order, a line or an invoice as a whole phrase. The phrase must consist of known words only,
+//! so `order cancelled` is understood and `cancellation requested` is asked about. The word lists hold spelling keys
+//! (lower case, without accents) in English, German and Chinese.
 
 use super::group::RowGroup;
 use super::money::is_among;
@@ -39,10 +41,13 @@ const PROGRESS: &str = "processing processed process progress production produce
 /// The steps after which nothing is left to ship.
 const FINISHED: &str = "shipped dispatched delivered fulfilled complete completed done finished closed versandt versendet \
     geliefert ausgeliefert zugestellt erledigt abgeschlossen 发货 出货 出库 出运 交付 交货 签收 完成";
+/// Words that may accompany `FINISHED` without weakening it.
 const WHOLLY: &str = "fully completely and invoiced billed paid komplett vollstandig und berechnet bezahlt 全部";
 const PARTLY: &str = "partly partially part partial teilweise teilgeliefert 部分";
+/// Words that say how far a step of `PROGRESS` has come.
 const DEGREES: &str = "not yet to be and for in being ready awaiting pending past partly partially part fully completely nicht noch \
     zu und teilweise komplett vollstandig 未 待 等待 中 部分 全部";
+/// Words that do not change a status.
 const FILLERS: &str = "order line item sales by the customer buyer position vom durch kunde kunden 已 订单 客户 行";
 
 /// The states, in our own lists, of orders and invoices that are in force.
@@ -118,6 +123,7 @@ impl Status {
                 .iter()
                 .any(|(label, state)| *label == key && is_among(states, state))
         };
+        // A question mark shows that the author was unsure, so the user is asked.
         if text.contains(['?', '？']) {
             None
         } else if is_label("declined cancelled") || consists_of(text, &[CANCELLED, FILLERS, "auftrag"]) {
@@ -153,8 +159,10 @@ impl Status {
         }
     }
 
+    /// The status that a cell states. `None` if it states none, or while the question about it is open.
     fn of_cell(row: &mut RowParser<'_>, field: &str) -> Option<Self> {
         let text = row.given_text(field)?;
+        // A column such as `Cancelled` holds yes or no, and "no" says nothing about the status.
         if row.header_has(field, "cancel storn 取消 作废")
             && is_among("yes y true ja x 1 是 no n nein 0 否 未作废", &text)
         {
@@ -189,8 +197,10 @@ impl Status {
             let inherited = first.filter(|_| row.cell("number").is_none());
             let status = Self::of_cell(row, "status").or(inherited).unwrap_or(Self::Order);
             first.get_or_insert(status);
+            // A line's own status counts only in a document that is in force.
             let of_line = Self::of_cell(row, "line_status").filter(|_| status == Self::Order);
             let status = of_line.unwrap_or(status);
+            // A remark about a cancellation may mean the document, this row or neither, so the user decides.
             let remark = row
                 .text("remarks")
                 .filter(|text| status == Self::Order && reports_cancellation(text));

@@ -107,6 +107,8 @@ impl<'a> RowParser<'a> {
             }
             let (currency, amount) = match currencies::split_signed(&cell.text) {
                 (false, currency, amount) => (currency, amount),
+                // Only invoices (for credit notes) and discounts may be negative. Elsewhere the sign stays and is
+                // reported.
                 (true, currency, amount) if self.sheet.has_invoices() || field.name.contains("discount") => {
                     self.negative.insert(field.name);
                     (currency, amount)
@@ -116,6 +118,7 @@ impl<'a> RowParser<'a> {
             self.currencies.extend(currency.map(|currency| (field.name, currency)));
             cell.text = amount.to_owned();
         }
+        // `24/ctn` under a header for the carton's content means 24.
         if field.name == "per_carton"
             && let Some((count, per)) = ["/", " per ", " pro ", " je ", "每"]
                 .into_iter()
@@ -164,7 +167,9 @@ impl<'a> RowParser<'a> {
         self.put_cell(Some(field), Cell::from_text(value));
     }
 
-    /// Removes and reports cells with a spreadsheet error such as `#N/A`, or with undecodable bytes.
+    /// Removes and reports cells with a spreadsheet error such as `#N/A`, or with undecodable bytes. The row is
+    /// refused, unless the cell is an optional one with a spreadsheet error in a sheet that a later import can
+    /// complete.
     pub(in crate::files) fn remove_unreadable(&mut self) {
         let broken: Vec<_> = self.cells.extract_if(.., |_, cell| cell.broken).collect();
         for (field, cell) in broken {

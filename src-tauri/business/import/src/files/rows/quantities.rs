@@ -1,4 +1,6 @@
-//! Converts numbers, quantities and weights from the unit of their cell, their row or their header.
+//! Converts numbers, quantities and weights from the unit of their cell, their row or their header. A `Unit` is that in
+//! which a product is stocked. A `Measure` is any unit as written, which may be a package such as a carton. What a
+//! package holds comes from the row, from the product's usual carton, or from the user.
 
 use super::parser::RowParser;
 use crate::files::report::remark::Remark;
@@ -9,6 +11,7 @@ use formats::values::{self, Decimal};
 use formats::vocabulary::{GRAM, KILOGRAM};
 use systems::shared::goods::{Quantity, Unit};
 
+/// The answer that a word means a different amount for each product, which is then asked for each.
 const BY_PRODUCT: &str = "by-product";
 
 /// The question what a word for a unit means.
@@ -91,6 +94,7 @@ impl RowParser<'_> {
         let in_header = self.header_unit(field);
         let in_cell = word.as_deref().and_then(Measure::parse);
         let written = in_cell.or(in_header);
+        // The unit to convert to. Single items such as pairs stay as written.
         let target = match (field, written) {
             ("quantity" | "per_carton", Some(unit)) if unit.is_single_item() => written,
             ("quantity" | "per_carton", _) => self
@@ -100,6 +104,7 @@ impl RowParser<'_> {
             _ if field.starts_with("volume") => Some(Measure::of(Unit::MTQ)),
             _ => in_header,
         };
+        // A word after the number is accepted only if it can be converted, or names the type of packages.
         let is_known = field == "packages"
             || in_cell
                 .zip(target)
@@ -123,6 +128,7 @@ impl RowParser<'_> {
         if known.is_some_and(|unit| !unit.is_package()) {
             return known;
         }
+        // A row of an order may itself say what this package holds.
         let per = self.conventions.header("per_carton").and_then(|header| header.per);
         if self.sheet == SheetKind::Orders
             && field != "per_carton"
@@ -131,6 +137,7 @@ impl RowParser<'_> {
         {
             return Some(stated);
         }
+        // An unknown word or an inner package may mean the same for all products, so that is asked first.
         if known.is_none_or(Measure::is_inner_package) {
             let answer = self.ask_with(field, unit_question(word))?;
             match Measure::parse(&answer) {
@@ -145,6 +152,7 @@ impl RowParser<'_> {
         let product = self.text("product").or_else(|| self.text("name")).unwrap_or_default();
         let topic = "unit-of-product";
         let value = format!("{word} – {product}");
+        // The usual carton applies unless the user has given another size, which then gets a warning.
         let usual = self
             .usual_carton
             .filter(|usual| known == Some(Measure::CARTON) && usual.dimension == own.dimension);
@@ -242,6 +250,7 @@ impl RowParser<'_> {
         let in_row = self
             .given_text("net_unit")
             .filter(|_| field != "net_g" && number.digits > 0);
+        // A weight per item (`…_each`) whose header has a unit ignores the row's unit.
         let in_row = in_row.filter(|_| in_header.is_none() || !field.ends_with("_each"));
         let written = match word.or(in_row) {
             Some(word) => {

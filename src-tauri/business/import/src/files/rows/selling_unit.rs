@@ -102,6 +102,7 @@ impl RowParser<'_> {
             units: self.price_basis(field, quantity.unit)?,
             package: named.and_then(SellingUnitKind::of),
         };
+        // Only a row with a count of cartons and no stated price unit leaves doubt whether its price is per carton.
         if per.is_some() || self.cell("cartons").is_none() || self.given_text("price_unit").is_some() {
             return Some(basis);
         }

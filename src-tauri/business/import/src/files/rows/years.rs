@@ -67,6 +67,7 @@ impl RowParser<'_> {
             (day, true) => Some(day),
             (day, false) => self.with_year("departs", day),
         };
+        // The anchor is when the date is expected: arrivals a transit after the departure, other dates one before.
         let anchor = match field {
             "departs" => dated("eta")
                 .or_else(|| dated("due"))

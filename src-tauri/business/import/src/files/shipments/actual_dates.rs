@@ -70,6 +70,7 @@ impl RowParser<'_> {
             kind
         };
         let stated = MILESTONES.iter().position(|(_, listed)| *listed == kind);
+        // The status adds nothing if an actual date shows that step or a later one.
         let is_borne_out = (stated.is_some() && stated <= last_dated) || self.given_text("delivered").is_some();
         // Released versions remembered answers under the whole text.
         let is_answered = self.answers.has_answer(&question_id("job-status", text));
@@ -82,6 +83,7 @@ impl RowParser<'_> {
             accepts_text: false,
             is_remembered: true,
         };
+        // These statuses are understood, so their meaning is proposed. Any other is asked about.
         let is_cancelled = freight_words::is_cancelled(text);
         if is_cancelled || is_borne_out || freight_words::is_before_departure(text) {
             let proposal = if is_cancelled { "cancelled" } else { "text" };
@@ -180,6 +182,7 @@ pub(in crate::files) fn drop_known(workspace: &Workspace, rows: Vec<&mut ValidRo
             let is_same = |other: &StatusEvent| other.row == event.row && other.kind == event.kind;
             let line = lines.iter().find(|line| is_same(&line.event));
             match line.map(|line| (line.outcome, line.signed.is_some())) {
+                // A repeat is dropped silently. An event that contradicts a signed one is dropped with a warning.
                 Some((StatusOutcome::Repeat, _)) => {}
                 Some((StatusOutcome::Conflict, true)) => {
                     row.warnings

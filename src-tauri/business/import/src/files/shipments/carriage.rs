@@ -10,6 +10,7 @@ use formats::vocabulary;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
 
+/// FCL is a full container load, and LCL a share of a container.
 const MODE_CHOICES: [&str; 7] = ["sea-fcl", "sea-lcl", "sea", "air", "rail", "road", "barge"];
 /// Towns from which a container leaves by train as likely as by ship.
 const RAIL_HUBS: &str = "Xi'an Chengdu Chongqing Zhengzhou Yiwu Wuhan Changsha Hefei Changchun Harbin Shenyang Urumqi \
@@ -69,6 +70,9 @@ impl RowParser<'_> {
             .given_text("conveyance")
             .is_some_and(|name| name.is_ascii() && name.chars().filter(char::is_ascii_alphabetic).count() <= 2);
         let is_airport_code = origin.len() == 3 && origin.bytes().all(|byte| byte.is_ascii_uppercase());
+        // A header decides only if it alone names a mode and the cells agree: a ship has a name, a train a number, and
+        // air freight no container. Otherwise a number from an airport code is a flight, and a container goes by sea
+        // unless it starts at a rail hub.
         match named[..] {
             [(Mode::Vessel, _)] if !is_numbered => Some(Mode::Vessel),
             [(Mode::Air, _)] if !has_box => Some(Mode::Air),
@@ -140,6 +144,7 @@ impl RowParser<'_> {
 
     /// The legs from end to end. Sheets do not say how goods get to and from the ports, so that is taken to be by road.
     pub(in crate::files) fn parse_legs(&mut self, from: Place, to: Place) -> Vec<Leg> {
+        // A row that gives a mode for each leg lists its ports among the stops.
         let modes = self.modes_by_leg();
         let (mode, loading, discharge) = if let Some(first) = modes.first() {
             let load = self.parse_load_column().and_then(|service| service.load);

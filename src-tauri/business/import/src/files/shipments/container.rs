@@ -47,6 +47,7 @@ fn number_at(text: &[char], start: usize) -> Option<String> {
     }
     let mut number = String::new();
     for (i, c) in text.iter().enumerate().skip(start) {
+        // By characters read so far: four letters, then seven digits. The check digit may follow `/` or `(`.
         match (number.len(), c) {
             (_, ' ' | '-' | '.') | (10, '/' | '(') => {}
             (0..4, 'A'..='Z') | (4..11, '0'..='9') => number.push(*c),

@@ -36,6 +36,7 @@ impl RowParser<'_> {
 pub(in crate::files) fn merge(parsed: &mut ParsedSheet, answers: &Answers) {
     let mut first: BTreeMap<String, usize> = BTreeMap::new();
     let refused = parsed.invalid.iter().map(|row| row.id.clone());
+    // A job with a refused or hidden line is marked, since its other lines do not list all its containers.
     let incomplete: BTreeSet<String> = refused
         .chain(parsed.skipped.iter().map(|(_, id, _)| id.clone()))
         .collect();
@@ -138,6 +139,7 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
     let all = &mut first.private;
     let mut dropped = Vec::new();
     for field in LISTED_FIELDS {
+        // A side without values gets a placeholder for each container, so that positions keep matching.
         let texts = [(&*all, &*shipment), (&row.private, line)].map(|(fields, plan)| {
             text(fields, field).map_or_else(|| vec![NO_VALUE; plan.containers().count()], |listed| vec![listed])
         });
@@ -158,8 +160,11 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
                 all.extend(sum(&known, value).map(|sum| (field.clone(), sum.into())));
             }
             (_, Some(known)) if known == value => {}
+            // `add_cargo` joins the descriptions.
             ("goods", _) if line.cargo.is_some() => {}
+            // Lines with different types of package leave the shipment without one.
             ("package_type", _) => drop(all.remove(field)),
+            // A last free day of its own becomes an event of this line's container.
             ("last_free_day", _) => row.progress.events.push(StatusEvent {
                 row: row.row,
                 number: Some(line.number.clone()),

@@ -1,4 +1,6 @@
-//! Replaces the firms of a shipment row by known ones, and names the partners that it needs.
+//! Replaces the firms of a shipment row by known ones, and names the partners that it needs. The firms are the
+//! consignor and the consignee. A cell holds a name or a partner number. Namesakes are different firms of one name,
+//! told apart by country. A doubtful match never refuses the row, but gets a warning.
 
 use crate::files::firms::matching::{FIRM_ASSUMED, NAME_ONLY, NAMESAKE_CREATED, PartnerDirectory};
 use crate::files::firms::named::{COUNTRY_NEEDED, SHIPMENT_SIDES};
@@ -42,6 +44,7 @@ pub(in crate::files) fn resolve(
         warnings.extend(doubt.map(|(code, firms)| Remark::new(side.name_field, name, code).with_stored(firms)));
         if let Some(known) = known {
             *who = directory.survivor(workspace, &known, stored)?;
+            // A known firm needs no country from the sheet.
             row.warnings
                 .retain(|warning| warning.field != side.country_field || warning.code != COUNTRY_NEEDED);
         } else {
@@ -68,6 +71,7 @@ fn choose(
     let named = directory.named_like(partner, None);
     let mut fitting = named.clone();
     let is_by_number = directory.is_number_of(&named, name);
+    // Only a stated country rules firms out, and not if the cell names the firm by its number.
     if clues.is_stated_in_file && !is_by_number {
         fitting = directory.possible_in(workspace, &named, country)?;
         // A partner without a country can stand for only one of the file's namesakes.
@@ -80,11 +84,13 @@ fn choose(
             fitting = of_role;
         }
     }
+    // Only a country in this very row can displace the stored firm.
     let keepable = if clues.is_stated_in_row { &fitting } else { &named };
     if stored.is_some_and(|stored| keepable.contains(stored)) {
         return Ok((stored.cloned(), None));
     }
     Ok(match &directory.likeliest(&fitting, country)[..] {
+        // No firm fits, so a partner is created, with a warning if it has namesakes or the row is in doubt.
         [] if !named.is_empty() => (None, Some((NAMESAKE_CREATED, directory.describe(&named)))),
         [] => (
             None,
@@ -103,6 +109,7 @@ fn choose(
             };
             let is_doubtful =
                 (clues.is_doubtful || is_guessed) && !is_by_number && matches!(only, PartyRef::Partner(_));
+            // The row states a country, but the partner has none to compare it with.
             let is_uncompared = clues.is_stated_in_row && seat.is_empty() && directory.is_known_by_name(only);
             let code = if is_doubtful {
                 Some(FIRM_ASSUMED)
@@ -114,6 +121,8 @@ fn choose(
             let doubt = code.map(|code| (code, directory.describe(std::slice::from_ref(only))));
             (Some(only.clone()), doubt)
         }
+        // Several fit. One without a user's number is taken to come from an earlier import and is reused, so that
+        // importing again adds no further partner.
         several => {
             let is_imported = |who: &&PartyRef| matches!(who, PartyRef::Partner(_)) && !directory.is_numbered(who);
             let imported = several.iter().chain(&fitting).find(is_imported);

@@ -20,6 +20,7 @@ fn one_each(text: &str, count: usize) -> Option<Vec<&str>> {
     let listed = text.split(LIST_SEPARATORS).map(str::trim);
     let listed = Vec::from_iter(listed.map(|value| if is_placeholder(value) { NO_VALUE } else { value }));
     let spaced = Vec::from_iter(text.split_whitespace());
+    // Spaces separate values only if each has a digit, as seals and types do.
     let is_spaced = listed.len() == 1 && spaced.iter().all(|value| value.contains(char::is_numeric));
     let values = if is_spaced { spaced } else { listed };
     (values.len() == count).then_some(values)
@@ -64,6 +65,7 @@ impl RowParser<'_> {
         let parts = text.split(LIST_SEPARATORS).flat_map(str::split_whitespace);
         let (kinds, rest): (Vec<&str>, Vec<&str>) = parts.partition(|part| is_container_type(part));
         let is_number = |part: &str| !numbers_in(part).is_empty();
+        // The cell is split only if numbers and seals strictly alternate.
         if rest
             .chunks(2)
             .all(|pair| matches!(pair, [number, seal] if is_number(number) && !is_number(seal)))
@@ -111,6 +113,8 @@ impl RowParser<'_> {
         })
     }
 
+    /// Rewrites the cells in place. Free days are those before a carrier charges for a container: demurrage while it is
+    /// in the terminal, detention while it is outside.
     pub(in crate::files) fn normalise_freight_cells(&mut self, containers: usize) {
         for field in ["master_bill", "last_free_day", "job_status"] {
             if self.given_text(field).is_none() {
@@ -131,6 +135,7 @@ impl RowParser<'_> {
                 self.replace_cell("container_type", Some(&kinds.join(", ")));
             }
         }
+        // One cell may state several kinds of free days, so all are read before any is written back.
         let mut terms = Vec::new();
         for field in ["free_days", "detention_days", "combined_days"] {
             self.add_doubtful_header(field);

@@ -1,4 +1,5 @@
-//! Asks whether a new job that repeats another under a second number is left out, or updates that job.
+//! Asks whether a new job that repeats another under a second number is left out, or updates that job. `repeated_jobs`
+//! decides which jobs are the same. The original is a stored shipment or an earlier row of the sheet.
 
 use crate::files::report::remark::Remark;
 use crate::files::rows::parsed::ValidRow;
@@ -48,6 +49,7 @@ pub(in crate::files) fn follow_renumbered(
         if answers.answer_to(&question_id(TOPIC, &row.id)).as_deref() != Some(UPDATE) {
             continue;
         }
+        // The row has ceased to match a stored job, so it keeps its own number.
         let Some(original) = stored_original(workspace, row)? else {
             row.warnings.push(Remark::new("number", &row.id, "import.job-differs"));
             continue;

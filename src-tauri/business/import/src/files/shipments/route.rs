@@ -32,6 +32,7 @@ impl RowParser<'_> {
         let mut stops: Vec<Place> = Vec::new();
         for (at, name) in names.iter().enumerate() {
             let mut namesake = None;
+            // Over land, the neighbouring stops show which of several towns of one name is meant.
             if is_by_land && self.conventions.place(name, false).1 == Some(places::PLACE_AMBIGUOUS) {
                 let before = stops.iter().rev().find_map(|stop| stop.point).or(from.point);
                 let mut later = names[at + 1..].iter();

@@ -1,5 +1,6 @@
 //! Lets a row of a forwarder's job sheet update the shipment that the customer has booked (a *shared* shipment),
-//! instead of creating a duplicate.
+//! instead of creating a duplicate. A row that only resembles a booking waits until the user says whether they are the
+//! same.
 
 use crate::files::report::remark::Remark;
 use crate::files::rows::parsed::ValidRow;
@@ -117,6 +118,7 @@ impl<'a> Finder<'a> {
         }
         row.private.insert(JOB_NUMBER.to_owned(), plan.number.clone().into());
         row.private
+            // These describe the cargo, which stays the customer's.
             .retain(|field, _| !matches!(field.as_str(), "goods" | "weight"));
         *plan = ShipmentPlanned {
             number: stored.number,
@@ -129,6 +131,7 @@ impl<'a> Finder<'a> {
             forwarder: stored.forwarder,
             ..plan.clone()
         };
+        // The booking's consignor and consignee apply, so the row's own create no partners and raise no warnings.
         row.partners.clear();
         row.warnings.retain(|warning| !warning.field.starts_with("consign"));
         // The customer planned it, so it cannot end by a status in our sheet.

@@ -1,4 +1,5 @@
-//! Parses a shipment row into a payload, turning its firms into partners and its places into a route.
+//! Parses a shipment row into a payload, turning its firms into partners and its places into a route. Placeholders
+//! stand in for what is missing, so that the rest of a refused row can still be checked.
 
 use crate::files::firms::named::{PartnerCountries, SHIPMENT_SIDES};
 use crate::files::report::notes;
@@ -128,6 +129,7 @@ impl RowParser<'_> {
 fn is_before(due: Time, departs: Time) -> bool {
     match (day_ending_at(due), day_ending_at(departs)) {
         (Some(due), Some(departs)) => due < departs,
+        // A day is stored as its end, so only a time before its start is certainly earlier.
         (None, Some(_)) => due <= departs.plus_millis(-DAY_MILLIS),
         (_, None) => due < departs,
     }
@@ -137,7 +139,7 @@ fn placeholder_place() -> Place {
     places::unlisted_place("-", None)
 }
 
-/// Like [`crate::files::products::product::replace_invalid`], for a shipment.
+/// Puts a placeholder at the `path` that a rule refused, so that the next check finds other errors. False if it cannot.
 pub(in crate::files) fn replace_invalid(shipment: &mut ShipmentPlanned, path: &str) -> bool {
     let mut parts = path.split('.');
     match (parts.next().unwrap_or_default(), parts.nth(1)) {

@@ -1,4 +1,5 @@
-//! Checks against the rows whether a column of amounts is for one unit, a line or a whole order.
+//! Checks against the rows whether a column of amounts is for one unit, a line or a whole order. In a firm's own
+//! layout, a header such as `Amount` may mean any of them.
 
 use super::sheet::{Export, OrderRows, SheetRow};
 use crate::files::report::labels::AMOUNT_TOPIC;
@@ -99,6 +100,7 @@ impl Export<'_> {
         }
         let field = if self.has("amount") { "amount" } else { "price" };
         let within_orders = differences(&orders, "amount");
+        // A "line amount" that is the same on all rows of every order is probably the order's total.
         let may_be_total = !within_orders.is_empty() && !within_orders.contains(&true);
         let is_doubtful = shown_by_quantities(&orders, field).map_or(may_be_total, |shown| shown != field);
         drop(orders);

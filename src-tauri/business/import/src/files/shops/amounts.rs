@@ -1,4 +1,6 @@
-//! Reads the amounts of an order, and divides its total into goods, shipping, VAT and duties.
+//! Reads the amounts of an order, and divides its total into goods, shipping, VAT and duties. Shops differ in whether
+//! prices include VAT and discounts, so the reading that comes nearest to the stated total wins. All amounts are in
+//! minor units.
 
 use super::lines::{Line, labelled_item};
 use super::sheet::OrderRows;
@@ -147,6 +149,7 @@ impl OrderRows<'_> {
 
     fn stated(&self, lines: &[Line], currency: &str) -> Stated {
         let once = |field: &str| self.once(field, currency);
+        // The order's own column, or else the sum of the lines' shares, such as `line_freight`.
         let all = |field: &str| {
             let of_line = format!("line_{field}");
             let amounts = self
@@ -173,6 +176,7 @@ impl OrderRows<'_> {
     /// The treatments of VAT that the layout allows, the preferred one first.
     fn vat_modes(&self, currency: &str) -> &'static [Vat] {
         let layout = self.export.layout;
+        // A layout with neither trait may have net or gross prices.
         if layout.has_trait("vat-added") {
             &[Vat::Added, Vat::Apart]
         } else if !layout.has_trait("vat-included") {
@@ -211,7 +215,9 @@ impl OrderRows<'_> {
         goods += shifted;
         freight -= shifted;
         let gap = total - stated.sum(discount, vat);
+        // Each piece's price may be rounded by half a minor unit.
         let rounding = 1 + lines.iter().map(|line| i64::from(line.sold.quantity)).sum::<i64>() / 2;
+        // Without prices or a subtotal, the goods are whatever the total leaves.
         let is_explained = gap.abs() <= rounding || (!has_prices && stated.goods == 0);
         if is_listed_twice(lines, gap < -rounding) {
             self.refuse(self.first, "", &self.number, "import.shop.listed-twice");
@@ -223,6 +229,7 @@ impl OrderRows<'_> {
             };
             self.warn("total", &money_text(gap.abs(), currency), code);
         }
+        // A lower total counts as an unstated discount. An unexplained surplus is no goods, and ends up in `other`.
         if is_explained || gap < 0 {
             goods += gap;
         }

@@ -1,4 +1,5 @@
-//! Asks whether the orders of a sheet are consumers', before each buyer becomes a business partner.
+//! Asks whether the orders of a sheet are consumers', before each buyer becomes a business partner. A legal form such
+//! as `GmbH` tells a firm's name from a person's.
 
 use crate::files::source::ImportFile;
 use crate::files::source::mappings::saved_mapping;
@@ -62,6 +63,7 @@ pub(in crate::files) fn ask_if_persons(workspace: &Workspace, file: &ImportFile,
     let id = file.layout_id.as_str();
     let mapping = &file.mapping;
     let has = |field: &str| mapping.defaults.contains_key(field) || mapping.columns.values().any(|own| own == field);
+    // One customer for all rows, a supplier or an Incoterm does not occur in sales to consumers.
     let is_business = mapping.defaults.contains_key("customer") || has("supplier") || has("incoterm");
     if note_answer(&file.answers, id) || is_business || !names_persons(file, table) {
         return Ok(());

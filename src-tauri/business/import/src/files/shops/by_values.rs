@@ -8,6 +8,7 @@ use goods::supply_chain::products::product_index::Match;
 
 /// Filled cells by which a column is judged.
 const SAMPLE: usize = 50;
+/// The fields whose values can be recognised without a header.
 const FIELDS: [&str; 6] = ["product", "email", "currency", "country", "status", "ordered"];
 
 fn fits(field: &str, cell: &Cell, catalog: &Catalog) -> bool {
@@ -23,6 +24,7 @@ fn fits(field: &str, cell: &Cell, catalog: &Catalog) -> bool {
             sense(text),
             Some("unpaid" | "paid" | "shipped" | "cancelled" | "refunded")
         ),
+        // `ordered`: a full date. A bare number could be an amount as well as a spreadsheet's day.
         _ => {
             !cell.is_numeric
                 && text.len() >= "1.1.2030".len()

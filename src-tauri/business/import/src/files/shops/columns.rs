@@ -1,4 +1,6 @@
-//! Settles what each column of a shop's export means: as proposed, as the firm has chosen, or by a question.
+//! Settles what each column of a shop's export means: as proposed, as the firm has chosen, or by a question. A *layout*
+//! is a known platform's set of headers. A *custom* one is the firm's own, whose columns are guessed and therefore
+//! checked against the rows.
 
 use super::sheet::Export;
 use crate::files::documents::context::Context;
@@ -12,6 +14,7 @@ use formats::shop_layouts::VALUE_FIELDS;
 const JOINED_FIELDS: &str = "status recipient billing_recipient address_2 discount total_tax charges items mark";
 /// The fields whose column is asked for if the layout has one and the file does not.
 const NEEDED_FIELDS: &str = "product quantity freight total recipient address postcode city country";
+/// The fields whose column is always asked for if a custom layout lacks it.
 const NEEDED_IN_CUSTOM: &str = "number product quantity recipient address postcode city country";
 const TOPIC: &str = "shop-column";
 
@@ -85,6 +88,7 @@ impl Export<'_> {
         let is_custom = self.layout.is_custom();
         let needed = if is_custom { NEEDED_IN_CUSTOM } else { NEEDED_FIELDS };
         for field in needed.split(' ') {
+            // `columns` has a key for each field of the layout, even if the file lacks its column.
             if !self.has(field) && (is_custom || self.columns.contains_key(field)) {
                 match self.ask_for_column(field, None, language) {
                     Some(column) if is_custom => self.assign(column, field),

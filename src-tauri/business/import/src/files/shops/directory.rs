@@ -1,4 +1,5 @@
-//! Finds the shop that an export belongs to, or makes a new one.
+//! Finds the shop that an export belongs to, or makes a new one. Orders are stored by shop and number, so a wrong shop
+//! would enter them twice or mix two orders. In doubt the user is asked.
 
 use super::head::Head;
 use super::layout;
@@ -26,6 +27,7 @@ pub(super) fn is_another_order(
     head: &Head,
     known: &ConsumerOrder,
 ) -> Result<bool> {
+    // A marketplace issues the numbers for all its shops, so they never collide.
     if !rows.export.layout.has_trait("own-numbers") && !rows.export.layout.is_custom() {
         return Ok(false);
     }
@@ -43,6 +45,7 @@ pub(super) fn is_another_order(
             || (!new.street.is_empty() && new.street == old.street);
         (!new.email.is_empty() && new.email == old.email) || (is_same_day && is_alike)
     };
+    // An older export may show the buyer before a correction. Of an erased buyer, only the day is left to compare.
     Ok(match &known.consumer {
         Some(old) => {
             !fits(old)
@@ -128,6 +131,7 @@ impl<'a> Directory<'a> {
             .and_then(|name| ShopLayout::named(&name))
             .unwrap_or(first.export.layout);
         let mut candidates = self.shops.clone();
+        // A shop that some rows name is accounted for, and cannot be the shop of other rows.
         candidates.retain(|shop| {
             shop.details.platform == layout.platform && !self.named.contains(&normalize(&shop.details.name))
         });
@@ -172,7 +176,8 @@ impl<'a> Directory<'a> {
         let mut name = chosen.map(str::to_owned).or_else(|| export.answers.given(&id));
         if !stated.is_empty() {
             name = Some(stated.to_owned());
-            // Its orders may have come under another name, and would be shipped twice.
+            // An unknown name beside stored shops (those with no `creation` to sign) may be one of them, whose orders
+            // would then be shipped twice.
             if self.find(stated).is_none() && shops.iter().any(|shop| shop.creation.is_empty()) {
                 names.push(stated);
                 name = ask_for_all(orders, question("shop-name", stated, &names));
@@ -231,6 +236,7 @@ impl<'a> Directory<'a> {
                     break;
                 }
             }
+            // A majority suffices, since single numbers may collide or an order may have been edited.
             if same > other || (shops.len() == 1 && other == 0 && self.continues(shop, orders)?) {
                 self.assumed = (same == 0).then(|| shop.details.name.clone());
                 fitting.push(Arc::clone(shop));
@@ -249,6 +255,7 @@ impl<'a> Directory<'a> {
         let (Some(lowest), Some(highest)) = (counted.clone().min(), counted.max()) else {
             return Ok(true);
         };
+        // An order just below the file's lowest must not be later than it, nor one just above its highest earlier.
         for ((_, number, day), step, wrong) in [(lowest, -1, Ordering::Greater), (highest, 1, Ordering::Less)] {
             for near in (1..=MAX_NUMBER_GAP).filter_map(|gap| shifted(number, gap * step)) {
                 if let Some(known) = shop.stored(&self.pending, &near)? {
@@ -256,6 +263,7 @@ impl<'a> Directory<'a> {
                 }
             }
         }
+        // No stored number is near, which fits only a shop without orders.
         Ok(consumers::roles::PARCEL_SHOP
             .first(self.pending.workspace, shop.partner.as_str())?
             .is_none())

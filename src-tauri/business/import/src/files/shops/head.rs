@@ -14,6 +14,7 @@ use trade::consumers::types::{Consumer, ParcelNumbers, ShopSale};
 use workspace::query::days;
 
 const STATUS_TOPIC: &str = "shop-status";
+/// What a shop's status word can mean. `closed` is shipped or cancelled, and `neutral` says nothing of the status.
 const STATUS_SENSES: [&str; 8] = [
     "unpaid",
     "held",
@@ -29,6 +30,7 @@ const STATUS_SENSES: [&str; 8] = [
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Status {
     Unpaid,
+    /// Paid, but on hold in the shop.
     Held,
     Paid,
     Shipped,
@@ -52,6 +54,7 @@ impl Status {
         }
     }
 
+    /// Sets the sale's flags. A cancellation keeps whether it had been paid or shipped.
     pub(super) fn apply(self, sale: &mut ShopSale) {
         sale.is_cancelled = self == Self::Cancelled;
         sale.is_on_hold = (self == Self::Held).then_some(true);
@@ -71,6 +74,7 @@ pub(super) struct Head {
     pub(super) country: Option<String>,
     pub(super) consumer: Consumer,
     pub(super) numbers: Vec<ParcelNumbers>,
+    /// The number under which import VAT is paid through the EU's Import One-Stop Shop.
     pub(super) ioss: Option<String>,
 }
 
@@ -95,6 +99,7 @@ impl OrderRows<'_> {
         // Reading the statuses may have raised a question that holds this order.
         self.note_holds();
         match self.cell("number") {
+            // The order already waits, and the file lacks the whole column, so a further error would tell nothing.
             None if self.has_errors() && !self.export.has("number") => {}
             None => self.refuse(self.first, "number", "", "import.missing"),
             Some(cell) if has_lost_digits(&cell) => {
@@ -223,8 +228,11 @@ impl OrderRows<'_> {
             .text("fulfilled_by")
             .is_some_and(|text| sense(&text) == Some("platform"));
         let is_unpaid = !has("paid_at") && self.export.has("paid_at");
+        // In a `by-status` layout, the shipping date may be that of a part, so only the status word counts.
         let goes_by_date = self.export.has("shipped_at") && !self.export.layout.has_trait("by-status");
         let was_never_sent = is_unpaid || (goes_by_date && !has("shipped_at"));
+        // The furthest step wins. A hold without a sign of payment awaits the payment, and an order of which the export
+        // says nothing counts as paid.
         let status = if says("cancelled") || has("cancelled_at") || (says("closed") && was_never_sent) {
             Status::Cancelled
         } else if says("shipped") || says("closed") || (goes_by_date && has("shipped_at")) || is_by_platform {
@@ -270,6 +278,7 @@ impl OrderRows<'_> {
         }
         let town = text("city");
         let written = text("postcode");
+        // Spreadsheets put an apostrophe before a number kept as text, and `.0` after one that is not.
         let written = written.trim_start_matches('\'').trim_end_matches(".0");
         let mut postcode = postcodes::with_zeros(written, country);
         // A short postcode beside a foreign town more likely means that the country is wrong.
@@ -308,6 +317,7 @@ impl OrderRows<'_> {
                 .cell(row, "carrier")
                 .or_else(|| self.cell("carrier"))
                 .map(|cell| cell.text);
+            // In `DHL: 123; 456`, the carrier holds for the numbers that follow it.
             for part in text.split([',', ';', '，', '；', '、', '|', '\n']) {
                 let (name, rest) = part.split_once([':', '：']).unzip();
                 carrier = name.map(|name| name.trim().to_owned()).or(carrier);

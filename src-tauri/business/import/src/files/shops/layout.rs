@@ -1,4 +1,5 @@
-//! Decides whether a sheet holds a shop's orders. A firm's own layout is saved as the answer that names its shop.
+//! Decides whether a sheet holds a shop's orders. A firm's own layout is saved as the answer that names its shop. A
+//! *layout* is a set of headers with their meanings: a known platform's, or the *custom* one for any other shop.
 
 use super::buyers;
 use crate::files::readings::answers;
@@ -97,12 +98,14 @@ pub(in crate::files) fn choose(
     if is_requested(choices, options) {
         return ShopLayout::recognize(headers).or_else(ShopLayout::custom);
     }
+    // An answer given for this import always decides. A remembered answer or a guess yields to a mapping of columns.
     let is_custom = match answers.given(&question_id(buyers::TOPIC, id)) {
         Some(answer) => answer.eq_ignore_ascii_case(buyers::CONSUMERS),
         None => {
             let is_for_consumers = answers
                 .answer_to(&question_id(buyers::TOPIC, id))
                 .map(|answer| answer == buyers::CONSUMERS);
+            // The layout was saved for a shop before, or a seeming list of partners has the columns of orders.
             let is_likely = || {
                 answers.has_answer(&question_id(TOPIC, id)) || (guessed == SheetKind::Partners && lists_orders(headers))
             };

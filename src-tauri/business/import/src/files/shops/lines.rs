@@ -45,6 +45,7 @@ fn numbered_items(text: &str) -> Vec<Item> {
         let mut item = Item::new();
         let mut end = own.len();
         let mut bracket = own.len();
+        // Known labels are cut off from the right, and what remains is the title.
         for (at, _) in own.rmatch_indices('(') {
             if let Some((label, _)) = own[at + 1..bracket].split_once(':')
                 && let Some(field) = sense(label)
@@ -72,6 +73,7 @@ fn title(name: &str, variant: &str) -> String {
 }
 
 impl OrderRows<'_> {
+    /// The lines in the `items` cells if the export has such, and else one for each row with goods.
     pub(super) fn lines(&self, status: Status, currency: &str) -> Vec<Line> {
         let export = self.export;
         let mut lines = Vec::new();
@@ -85,6 +87,7 @@ impl OrderRows<'_> {
                     vec![labelled_item(&cell.text)]
                 };
                 for item in items {
+                    // A cell of the row, such as the user's correction, wins over the value within the item.
                     let cells = |field: &str| match export.cells(row, field) {
                         corrected if !corrected.is_empty() => corrected,
                         _ => Vec::from_iter(
@@ -132,6 +135,7 @@ impl OrderRows<'_> {
         let own_status = self.line_sense(&text("line_status"));
         let is_open = status < Status::Shipped;
         let is_cancelled_alone = own_status == Some("cancelled") && status != Status::Cancelled;
+        // A line cancelled by itself drops out. A wholly cancelled order keeps its lines, since it is entered too.
         let quantity = if is_cancelled_alone {
             0
         } else if self.export.layout.is_custom() && !self.export.has("quantity") && !self.export.has("items") {

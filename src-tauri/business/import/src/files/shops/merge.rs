@@ -1,4 +1,6 @@
-//! Applies a later export to a stored order. Exports carry no time, so a step back or an earlier value is a conflict.
+//! Applies a later export to a stored order. Exports carry no time, so a step back or an earlier value is a conflict. A
+//! conflict is shown, but applied only if the user chooses to overwrite. `known` is the stored order; once it has a
+//! `shipment`, its goods and address stay as shipped.
 
 use super::head::Status;
 use super::sale::{FileSale, SaleReader};
@@ -41,6 +43,7 @@ fn completed(new: &Consumer, old: &Consumer) -> Consumer {
 /// Whether two sales agree in their total and lines. Products are compared only if the file's were looked up.
 fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
     let [ones, others] = [one, other].map(|sale| {
+        // Lines that we added are in no export. Spreadsheets drop the leading zeros of a SKU.
         let lines = sale.lines.iter().filter(|line| line.is_added.is_none());
         let lines = lines.filter_map(|line| {
             if by_product {
@@ -161,6 +164,7 @@ impl<'a> Merge<'a> {
         let old = Status::of(stored);
         let new = Status::of(&file.sale);
         if new != old {
+            // `Held` sorts before `Paid`, but a shop may put a paid order on hold at any time.
             let is_put_on_hold = old == Status::Paid && new == Status::Held;
             self.is_older = new < old && !is_put_on_hold;
             // Many shops call an order shipped as soon as it has one tracking number.
@@ -210,11 +214,13 @@ impl<'a> Merge<'a> {
         if is_same && !adds_vat {
             return Ok(());
         }
+        // We took refunded pieces off the order, and the file still lists them.
         if old.refund_assigned.is_some() && has_same_goods(&self.known.sale_before_refunds(), new, has_products) {
             return Ok(());
         }
         let is_earlier = !is_same && self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
         if self.known.shipment.is_some() {
+            // An older export or a refund explains the difference, and needs no warning.
             if !is_earlier && new.refunded_in_shop == 0 {
                 self.reader
                     .rows
@@ -222,6 +228,7 @@ impl<'a> Merge<'a> {
             }
             return Ok(());
         }
+        // If the file's products were not looked up, the stored order supplies them, and the parts of its sets.
         let mut lines = Vec::from_iter(new.lines.iter().flat_map(|line| match sets::stored(old, line) {
             parts if has_products || parts.is_empty() => vec![line.clone()],
             parts => sets::divide(line, parts),
@@ -250,6 +257,7 @@ impl<'a> Merge<'a> {
         if is_cut {
             self.reader.rows.warn("", "", "import.shop.rows-lost");
         }
+        // A file never leaves an order with nothing to ship.
         if lines.iter().any(|line| line.product.is_some())
             && self.takes(
                 if is_same { "total_tax" } else { "goods" },
@@ -257,7 +265,8 @@ impl<'a> Merge<'a> {
                 self.is_older || is_earlier || is_cut,
             )
         {
-            // A shop that takes refunded pieces off the order lowers its total by as much.
+            // A shop that takes refunded pieces off the order lowers its total by as much. `refund_assigned` is the
+            // refunded amount up to which it is known what is still to be shipped.
             let covered = old.amounts.total - new.amounts.total + old.refund_assigned.unwrap_or_default();
             let is_covered = new.amounts.total < old.amounts.total && (1..=covered).contains(&new.refunded_in_shop);
             self.sale.refund_assigned = new.refund_assigned.or(is_covered.then_some(new.refunded_in_shop));
@@ -313,6 +322,7 @@ impl<'a> Merge<'a> {
         let fits = |earlier: &Consumer| {
             completed(&head.consumer, earlier) == *earlier || (has_address(earlier) && !has_address(old))
         };
+        // The file repeats a recipient and a country that the order had before, so it may be an older export.
         let is_earlier = self.has_had(CONSUMER_FIELD, fits)?
             && self.has_had(SALE_FIELD, |sale: &ShopSale| sale.country == *country)?;
         if known.shipment.is_some() {
@@ -321,6 +331,7 @@ impl<'a> Merge<'a> {
             }
             return self.keep_new_address(old, address);
         }
+        // An older export may still fill in an address that was masked or missing.
         let texts = [address_text(old, &known.sale.country), address_text(&new, country)];
         let is_taken = self.takes(
             "ship_to",
@@ -359,6 +370,7 @@ impl<'a> Merge<'a> {
     fn merge_numbers(&mut self) -> Result<Option<ParcelNumbers>> {
         let old = &self.known.numbers;
         let mut stated = self.reader.head.numbers.clone();
+        // An order whose consumer is erased takes no further numbers.
         if self.known.consumer.is_none() {
             return Ok(None);
         }
@@ -373,9 +385,11 @@ impl<'a> Merge<'a> {
         let all = own
             .into_iter()
             .chain(stated.iter().filter(|listed| !is_of(old, listed)));
+        // If the file still lists our number, that stays, and the others are only warned of.
         let (Some(new), None) = (self.reader.rows.first_number(all), own) else {
             return Ok(None);
         };
+        // Only a first number is taken unasked, and not one that the order has had before.
         let conflict = old.tracking.is_some()
             || self.has_had(NUMBERS_FIELD, |earlier: &ParcelNumbers| {
                 earlier.tracking == new.tracking

@@ -1,4 +1,6 @@
 //! Plans the import of a web shop's export: each order becomes a document that enters it or brings it up to date.
+//! `sheet` groups the rows into orders, `directory` finds their shop, `sale` reads each, and `merge` compares it with
+//! the stored order, which is called `known`.
 
 mod amount_columns;
 mod amounts;
@@ -64,6 +66,7 @@ fn unused_defaults(mapping: &Mapping) -> impl Iterator<Item = &String> {
         .filter(|field| !["shop", "currency"].contains(&field.as_str()))
 }
 
+/// Refuses a default for a field that no order has. One that only business orders have merely gets a note.
 pub(super) fn check_mapping(mapping: &Mapping) -> Result<()> {
     match unused_defaults(mapping).find(|field| SheetKind::Orders.public_field(field).is_none()) {
         Some(field) => Err(ErrorCode::ImportNoSuchField.at("mapping").with("value", field)),
@@ -119,6 +122,7 @@ pub(super) fn plan(
             .notes
             .push(notes::import_note("import.shop.no-status", "", language));
     }
+    // A document without `build` has nothing to sign, so the rules need not check it.
     let (unchecked, stored): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
     let ready = signing::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
     let mut values = ImportValues::default();
@@ -176,6 +180,7 @@ fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportRe
     Ok(all)
 }
 
+/// The document of one order. None if it waits for an answer, is refused or is left out; its remarks say which.
 fn read_order(
     context: &Context<'_>,
     pending: &PendingView<'_>,
@@ -242,6 +247,7 @@ fn read_order(
         enter(pending, shop, &file.sale, (rows, head))
     };
     reader.warn_of_split(&file.sale);
+    // After the import, the order is cancelled or changed on the ledger as its sale says.
     if known.is_some() || file.sale.is_called_off() {
         document.to_align = consumers::order_subject(context.workspace, &shop.details, &rows.number).ok();
     }
@@ -251,6 +257,7 @@ fn read_order(
     Ok(Some(document))
 }
 
+/// A document that only carries the refusal, if the order has more products than one order may hold.
 fn refuse_oversized(order: &OrderRows<'_>) -> Option<Document> {
     let export = order.export;
     let products = order
@@ -291,6 +298,7 @@ fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
         rows.export.answers.leave_out(rows.first, "nothing-to-ship");
         return false;
     }
+    // A cancelled order is entered, or an older export would offer it for shipping. Its warnings do not matter.
     if sale.country.is_empty() {
         rows.refuse(rows.first, "country", "", "import.missing");
     } else if status == Status::Cancelled {

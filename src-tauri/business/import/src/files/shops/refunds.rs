@@ -22,6 +22,7 @@ pub(super) fn read(context: &Context<'_>, export: &Export<'_>, report: &mut Impo
     let mut all = Vec::new();
     for rows in export.orders(Some(context.file)) {
         rows.note_holds();
+        // The report names no shop, so exactly one order of all shops must have the number.
         match &consumers::by_number_in(&pending, &shops, &rows.number)?[..] {
             _ if rows.has_errors() || rows.is_struck() => {}
             _ if !export.has("refunded") => rows.refuse(rows.first, "refunded", "", "import.missing"),
@@ -86,6 +87,7 @@ impl OrderRows<'_> {
 fn listed_returns(rows: &OrderRows<'_>, currency: &str) -> Vec<ShopRefund> {
     let export = rows.export;
     let refunds = rows.rows.iter().filter_map(|row| {
+        // The `mark` columns tell one return of an article from another.
         let key = Vec::from_iter(export.cells(row, "mark").into_iter().map(|cell| cell.text));
         let sku = export.cell(row, "product").map(|cell| cell.text);
         let refund = ShopRefund {
@@ -109,6 +111,7 @@ fn document(
     let currency = &known.sale.currency;
     let listed = listed_returns(rows, currency);
     let new: i64 = listed.iter().map(|refund| refund.amount).sum();
+    // A refund above the total or in another currency cannot belong to this order.
     if new > known.sale.amounts.total || rows.text("currency").is_some_and(|stated| stated != *currency) {
         rows.refuse(
             rows.first,

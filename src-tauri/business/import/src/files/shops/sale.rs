@@ -1,4 +1,6 @@
-//! Turns the rows of an order into a sale: finds its currency and products, and settles its status.
+//! Turns the rows of an order into a sale: finds its currency and products, and settles its status. `known` is the
+//! order as stored by an earlier import. A layout with the trait `net-total` deducts refunds from the total instead of
+//! listing them.
 
 use super::head::{Head, Status};
 use super::lines::Line;
@@ -49,6 +51,7 @@ impl SaleReader<'_> {
         let is_emptied = rows.export.layout.has_trait("net-total") && total == Some(0);
         let is_repaid = total > Some(0) && rows.refunded(&currency) >= total;
         let has_none_left = !lines.is_empty() && lines.iter().all(|line| line.sold.quantity == 0);
+        // Shops show a full refund in any of these four ways.
         let mut status = self.status(head.is_refunded || is_repaid || is_emptied || has_none_left);
         if has_none_left {
             // An emptied order is still entered, or an older export would offer it for shipping.
@@ -60,6 +63,7 @@ impl SaleReader<'_> {
             lines.iter_mut().for_each(|line| line.is_sent = false);
         }
         let amounts = rows.reconcile(&mut lines, &currency);
+        // An order to be shipped needs a value for customs, unless an earlier import has stored one.
         let needs_prices = self.known.is_none_or(|known| known.sale.amounts.total == 0);
         if needs_prices && status == Status::Paid && amounts.is_none() {
             if !rows.export.has_prices() {
@@ -91,6 +95,8 @@ impl SaleReader<'_> {
         let earlier = self.known.map_or(0, |known| known.sale.refunded_in_shop);
         sale.refunds = rows.dated_refunds(sale.refunded_in_shop - earlier, &sale.currency);
         sale.refund_assigned = refunded.filter(|_| self.lacks_refunded_pieces(&sale));
+        // A new partial refund may be for pieces that are still listed, and somebody must check before they are
+        // shipped.
         let is_news = self
             .known
             .is_none_or(|known| known.shipment.is_none() && known.sale.refunded_in_shop < sale.refunded_in_shop);
@@ -102,6 +108,7 @@ impl SaleReader<'_> {
                 "import.shop.partly-refunded",
             );
         }
+        // Refunds of a `net-total` layout are measured against the stored total, so that must not be replaced.
         let keeps_total = self.known.is_some() && rows.export.layout.has_trait("net-total") && refunded.is_some();
         let has_goods = amounts.is_some() && !has_none_left && !keeps_total && status != Status::Cancelled;
         FileSale {
@@ -221,6 +228,7 @@ impl SaleReader<'_> {
         if sign.is_none() && export.layout.is_custom() {
             sign = AMOUNT_FIELDS.into_iter().find_map(in_header);
         }
+        // A sign such as `$` fits several currencies.
         if let Some(sign) = sign {
             return chosen
                 .filter(|code| sign.fits(code))
@@ -242,7 +250,8 @@ impl SaleReader<'_> {
         stored.unwrap_or_else(|| CURRENCIES[0].to_owned())
     }
 
-    /// What is shipped for a line: found by its SKU, or by its title if it has none.
+    /// What is shipped for a line: found by its SKU, or by its title if it has none. A set gives several lines. None if
+    /// the line is struck, refused, waits for an answer, or is unknown and already sent.
     fn goods(&self, line: &Line) -> Option<Vec<ShopLine>> {
         let rows = self.rows;
         let sold = &line.sold;

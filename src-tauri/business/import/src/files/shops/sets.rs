@@ -58,6 +58,7 @@ pub(super) fn stored(sale: &ShopSale, sold: &ShopLine) -> Vec<ShopLine> {
     let first = parts.next();
     first
         .into_iter()
+        // Only a set's first part has `as_sold`, so the next such line begins another set.
         .chain(parts.take_while(|line| line.as_sold().is_none()))
         .cloned()
         .collect()

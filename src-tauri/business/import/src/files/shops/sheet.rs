@@ -1,4 +1,5 @@
-//! Groups the rows of a shop's export into orders, and reads their cells by field.
+//! Groups the rows of a shop's export into orders, and reads their cells by field. An `Export` is the whole sheet, and
+//! `OrderRows` is one order with its errors and warnings. Struck-through rows are left out if the user says so.
 
 use crate::files::pass;
 use crate::files::report::questions;
@@ -123,6 +124,7 @@ impl<'a> Export<'a> {
 
     /// Whether the file lacks a column that its layout needs to tell which orders are not to be shipped.
     pub(super) fn lacks_status(&self) -> bool {
+        // An empty entry is a field that the layout has and the file lacks.
         let is_missing = |field: &str| self.columns.get(field).is_some_and(Vec::is_empty);
         !self.has("status") && ["status", "paid_at", "shipped_at"].into_iter().any(is_missing)
     }

@@ -86,6 +86,7 @@ pub(super) struct Summary {
 }
 
 impl Summary {
+    /// Counts an order. One with our own parcel is stored as paid, but is shipped to the user.
     pub(super) fn add(&mut self, sale: &ShopSale, has_parcel: bool) {
         let status = Status::of(sale).max(if has_parcel { Status::Shipped } else { Status::Unpaid });
         self.counts[status as usize] += 1;

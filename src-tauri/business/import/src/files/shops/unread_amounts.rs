@@ -85,6 +85,7 @@ impl OrderSum {
             .any(|own| own + own > self.parts && own < self.parts + self.parts)
     }
 
+    /// Whether the column only restates the parts or the goods, with or without VAT.
     fn is_repeated_by(&self, column: &[Decimal]) -> bool {
         self.figures(column)
             .into_iter()
@@ -97,6 +98,7 @@ impl OrderSum {
 fn doubtful_orders(orders: &[OrderSum], column: &[Decimal], others: &[&[Decimal]]) -> Vec<u32> {
     if orders.iter().all(|order| order.total.is_none()) {
         let fitting = orders.iter().filter(|order| order.may_be_total(column)).count();
+        // In more than three of four orders.
         let is_mostly_total = fitting * 4 > orders.len() * 3;
         if !is_mostly_total {
             return Vec::new();
@@ -137,6 +139,7 @@ impl Export<'_> {
         })
     }
 
+    /// Applies earlier answers, and then asks about each remaining column of numbers for the orders that it may change.
     pub(super) fn check_unread_amounts(&mut self) {
         let mut unread = Vec::new();
         for column in 0..self.table.headers.len() {
@@ -152,6 +155,7 @@ impl Export<'_> {
                 self.assign(column, &field);
             }
         }
+        // Marking the settled columns as mapped leaves the unread columns of numbers as the `operands`.
         let mut mapping = Mapping::default();
         let settled = self
             .table

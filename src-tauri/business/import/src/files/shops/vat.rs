@@ -1,4 +1,5 @@
-//! Takes the VAT out of the prices of an export that states none.
+//! Takes the VAT out of the prices of an export that states none. Otherwise the gross prices would be stored as net. An
+//! order to a country without a listed EU rate stays as it is.
 
 use super::sheet::{OrderRows, question};
 use customs::packs::Packs;

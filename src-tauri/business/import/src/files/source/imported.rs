@@ -15,6 +15,7 @@ pub(in crate::files) fn mark_imported(workspace: &Workspace, file: &ImportFile, 
     workspace
         .local_store
         .put(IMPORTED_NAMESPACE, &file.imported_file_key(), &imported)?;
+    // A shop's columns are remembered as answers, and an unconfirmed guess must not pass for a mapping next time.
     if let (ImportContent::Sheet(sheet, table), None) = (&file.content, file.shop)
         && file.guessed_columns.is_empty()
     {

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use workspace::local::import_history::MAPPINGS_NAMESPACE;
 use workspace::reads::preference;
 
+/// Refuses an unknown column or field, and two columns for a field that takes only one.
 pub(in crate::files) fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<()> {
     let column = mapping.columns.keys().find(|column| !headers.contains(column));
     if let Some(column) = column {

@@ -1,4 +1,5 @@
-//! Finds the columns of a status sheet that are understood although they have no field.
+//! Finds the columns of a status sheet that are understood although they have no field. Most are *milestones*: the
+//! header names an event, such as `Arrived`, and the cells hold its dates.
 
 use super::{ImportContent, ImportFile};
 use formats::fields::SheetKind;
@@ -36,7 +37,8 @@ pub(in crate::files) fn headers_without_field(file: &ImportFile) -> Vec<String> 
     of_job.into_keys().chain(milestone_headers(file)).collect()
 }
 
-/// Splits a word off a time: `2026-12-20 (estimated)`, `预计12月20日`, `2026-11-15 18:00 CST`.
+/// Splits a qualifier or zone off a time: `2026-12-20 (estimated)`, `预计12月20日`, `2026-11-15 18:00 CST`. The word is
+/// empty for a bare time. None if the cell is no time, or the word is not understood.
 pub(in crate::files) fn split_time(cell: &Cell) -> Option<(Cell, &str)> {
     if dates::parse_cell(cell).is_some() {
         return Some((cell.clone(), ""));

@@ -75,6 +75,7 @@ impl ImportFile {
 pub(super) enum ImportContent {
     Sheet(SheetKind, Arc<Table>),
     Epcis(Arc<Vec<u8>>),
+    /// A carrier's document in the DCSA format, already parsed.
     Events(Arc<Vec<StatusEvent>>),
 }
 

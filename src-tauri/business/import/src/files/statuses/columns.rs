@@ -1,5 +1,6 @@
 //! Finds what the columns of a status sheet hold besides their mapped fields: milestones, codes, zones, and words that
-//! qualify a row. Carriers' headers vary too much to rely on, so the cells decide.
+//! qualify a row. Carriers' headers vary too much to rely on, so the cells decide. A *qualifier* says that an event is
+//! estimated, not real, or about an empty container; a *milestone* column dates the event that its header names.
 
 use super::sheet::Source;
 use crate::files::report::remark::Remark;
@@ -39,6 +40,8 @@ pub(in crate::files) struct TimeHeader {
 impl TimeHeader {
     pub(in crate::files) fn parse(text: &str, is_milestone: bool) -> Self {
         let header = Header::parse(text);
+        // An unknown part may be a zone, unless it is a qualifier or part of a milestone's name. `EST` counts as the
+        // zone.
         let mut unknown = header
             .unknown
             .into_iter()
@@ -91,10 +94,12 @@ impl QualifierColumn {
             || ["ae", "ea"].contains(&key.as_str())
             || (has(&["E"]) && has(&["A"]) && values.len() <= 3);
         let is_pieces = PIECES_HEADERS.contains(&key.as_str());
+        // A yes or no refers to the one qualifier that the header names. `Done` leaves the event as it is.
         let meaning = |value: &str| match (value, yes_or_no(value), named.first().filter(|_| named.len() == 1)) {
             _ if is_pieces => Qualifier::parse(&format!("{value} pcs")).or(Some(Done)),
             (_, Some(true), Some(named)) => Some(*named),
             (_, Some(false), Some(Actual | Done)) => Some(Estimated),
+            // "Not FCL" means a shared container, not an empty one.
             (_, Some(false), Some(Laden)) if !key.contains("fcl") => Some(Empty),
             (_, Some(false), Some(_)) => Some(Done),
             ("E", ..) if is_load => Some(Empty),
@@ -117,6 +122,7 @@ impl QualifierColumn {
         } else {
             found(&[Actual, Estimated, Empty])
                 || (is_of_event && found(&[Pending, Unreal]))
+                // A lone `E` may be empty or estimated, so it has to be asked about.
                 || values.iter().all(|value| *value == "E")
         };
         let is_of_milestone =
@@ -155,6 +161,7 @@ impl QualifierColumn {
                 .find(|(name, _)| *name == answer)
                 .map(|(_, qualifier)| *qualifier)
         })?;
+        // A short value such as `E` tells nothing without its header.
         Some((qualifier, if text.len() > 5 { text.to_owned() } else { value }))
     }
 }
@@ -197,6 +204,7 @@ impl Columns {
         };
         columns.time.zone = header("clock").zone.or(columns.time.zone);
         for (index, header) in table.headers.iter().enumerate() {
+            // A column mapped as code or planned time may turn out to hold qualifiers, so its cells are looked at too.
             let is_taken = taken.contains(&index)
                 || source
                     .mapping

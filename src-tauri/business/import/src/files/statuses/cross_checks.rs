@@ -1,4 +1,5 @@
-//! Asks about statuses that do not fit their route or their history.
+//! Asks about statuses that do not fit their route or their history. Freight may be reported at an unknown place that
+//! could be its port of discharge. A parcel may be reported as moving after its delivery or return.
 
 use super::sheet::SheetEvents;
 use crate::files::report::remark::Remark;
@@ -26,6 +27,8 @@ pub(super) fn check_ports(workspace: &Workspace, answers: &Answers, read: &mut S
     let mut placed = BTreeSet::new();
     for unknown in found {
         let value = pair(&unknown);
+        // A place is worth a question only if some event there would end the carriage. An existing answer always
+        // applies.
         if !decisive.contains(&value) && !answers.has_answer(&question_id(DISCHARGE_PLACE, &value)) {
             continue;
         }
@@ -139,6 +142,7 @@ pub(super) fn check_histories(
                     ..question
                 });
             }
+            // The answer names the events that are right, and the others are overruled. `both` and `carrier` keep all.
             match answer.as_deref() {
                 Some("earlier") => resolution.overruled.extend(conflict.later),
                 Some("later") => resolution.overruled.extend(conflict.earlier),

@@ -1,4 +1,5 @@
-//! Notes what the codes of DCSA events mean as readings, since carriers use the same code for different things.
+//! Notes what the codes of DCSA events mean as readings, since carriers use the same code for different things. DCSA is
+//! the container lines' standard for tracking. A *reading* is a proposed meaning that the firm can confirm or change.
 
 use super::freight_texts::CHOICES;
 use super::sheet::SheetEvents;

@@ -1,4 +1,5 @@
-//! Notes what a status text of freight means as a reading, or asks about it.
+//! Notes what a status text of freight means as a reading, or asks about it. A *reading* is a proposed meaning that the
+//! firm can confirm or change. A *phrase* is the parsed text, with one *statement* for each event in it.
 
 use super::rows::Draft;
 use crate::files::report::remark::Remark;
@@ -67,6 +68,7 @@ pub(super) fn decide(
         is_remembered: true,
     };
     let is_container = !draft.numbers[0].text.is_empty();
+    // A text that may tell of more than was understood is asked about instead.
     let proposal = proposal(phrase).filter(|_| !phrase.may_hide_event(is_container));
     let answer = match &proposal {
         Some(proposal) => answers.propose(question, proposal),

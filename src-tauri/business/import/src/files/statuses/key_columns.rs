@@ -48,6 +48,7 @@ fn add_status_column(table: &Table, mapping: &mut Mapping, answers: &Answers) {
     if !status_layout::lacks_statuses(mapping) {
         return;
     }
+    // A column with another meaning, here or in a job sheet, is offered only if its cells read as statuses.
     let of_job = SheetKind::Shipments.guess_mapping(&table.headers).columns;
     let is_text = |cell: Cell| cell.text.contains(char::is_alphabetic) && split_time(&cell).is_none();
     let columns = table.headers.iter().enumerate().filter(|(index, header)| {
@@ -69,6 +70,7 @@ fn add_place_column(table: &Table, mapping: &mut Mapping, answers: &Answers) {
     if has(mapping, &["place", "location"]) || !has(mapping, &["event", "code"]) {
         return;
     }
+    // Columns of the job, such as the port of loading, are not where an event happened.
     let of_route = SheetKind::Shipments.guess_mapping(&table.headers).columns;
     let holds_places = |index: usize| {
         let values: BTreeSet<&str> = table.rows.iter().map(|(_, cells)| cells.text(index)).collect();

@@ -1,4 +1,6 @@
-//! Finds the rows of a status sheet that are about consumers' parcels, and what each says.
+//! Finds the rows of a status sheet that are about consumers' parcels, and what each says. A row is matched to an order
+//! by tracking or order number. A parcel may have a second, *last-mile* number, from the carrier that delivers it in
+//! the country of destination.
 
 use super::columns::TimeHeader;
 use super::parcel_texts::{ParcelTexts, RowMeaning, RowTexts};
@@ -79,6 +81,7 @@ pub(in crate::files) fn fits(headers: &[String]) -> bool {
     let mapped = SheetKind::Events.guess_mapping(headers).columns;
     let has = |field: &str| mapped.values().any(|known| known == field);
     let names = |lists: &[&str]| headers.iter().any(|header| is_among(header, lists));
+    // Freight has order and waybill numbers too, so these count only in a sheet with at most one unmapped column.
     let has_number = names(&[TRACKING, LAST_MILE]) || (names(&[ORDER, WAYBILL]) && headers.len() <= mapped.len() + 1);
     has_number && has("time") && (has("event") || has("code"))
 }
@@ -93,7 +96,8 @@ fn was_numbered(pending: &PendingView<'_>, order: &ConsumerOrder, tracking: &[St
     Ok(tracking.iter().all(|number| former.contains(&tracking_key(number))))
 }
 
-/// Looks a row's numbers up as a parcel's tracking number, then as a freight shipment, then as an order number.
+/// Looks a row's numbers up as a parcel's tracking number, then as a freight shipment, then as an order number. A row
+/// whose tracking number and order number belong to unrelated orders is refused.
 fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], numbers: &Numbers) -> Result<Match> {
     let [tracking, references] = numbers;
     let all = numbers.concat();
@@ -132,6 +136,7 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
     }
     named.dedup();
     let is_rounded = |number: &String| matches!(parse_code(&Cell::from_text(number)).1, Some(CodeWarning::Scientific));
+    // Only the order number is left. It decides unless the row has a usable tracking number that differs from ours.
     Ok(match named.as_slice() {
         [] if all.iter().any(is_rounded) => Match::None("import.parcel-rounded"),
         [] => Match::None("import.parcel-unknown"),
@@ -319,6 +324,7 @@ impl<'a> ParcelRows<'a> {
         let known = || order.numbers.tracking.iter().chain(&order.numbers.last_mile_tracking);
         let is_new = |number: &String| known().all(|known| tracking_key(known) != tracking_key(number));
         let [waybill, tracking, last_mile] = self.legs(row).map(|number| number.filter(is_new));
+        // A stored tracking number is never replaced here, so a further number is taken for the last mile's.
         let own = waybill
             .or(tracking.clone())
             .filter(|_| order.numbers.tracking.is_none());
@@ -424,6 +430,7 @@ impl<'a> ParcelRows<'a> {
     fn status(&mut self, row: &(u32, Row), order: &ConsumerOrder, draft: &mut Draft) -> ParcelRow {
         draft.new_numbers = self.new_numbers(row, order);
         let cells = self.cells(row, &self.statuses);
+        // The text to show: words rather than a code, and of several the longest.
         let Some(longest) = cells
             .iter()
             .max_by_key(|cell| (words::code(&cell.text).is_none(), cell.text.len()))

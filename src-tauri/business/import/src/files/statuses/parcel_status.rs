@@ -53,6 +53,7 @@ impl SheetParcels {
         let number = draft.numbers[1].text.clone();
         let place = draft.place.text.clone();
         let holds = parser.answers.holds(row);
+        // New numbers are taken even if the row's status is unclear, but not while a reading awaits confirmation.
         if let Some((order, numbers)) = &draft.new_numbers
             && holds.iter().all(|hold| hold.0 != UNCONFIRMED)
         {
@@ -81,11 +82,14 @@ impl SheetParcels {
         let text = draft.text.text.clone();
         let [errors, warnings, _] = parser.into_remarks();
         match errors.into_iter().chain(warnings).next() {
+            // The row waits for an answer, so its parcel's delivery must wait too.
             Some(remark) if !holds.is_empty() => {
                 self.unclear.insert(order, (number.clone(), remark.clone()));
                 self.refused.push((row, number, remark));
             }
+            // A harmless notice is not worth an error.
             Some(_) if status == ParcelStatus::Notice && !needs_attention => self.idle.push(row),
+            // The usual message says that the field was left out, but here the row is refused.
             Some(remark) if remark.code == "import.not-a-date" => self.refused.push((
                 row,
                 number,

@@ -1,4 +1,6 @@
-//! Decides what the codes and texts of a parcel's row mean together. Each is noted as a reading or asked about.
+//! Decides what the codes and texts of a parcel's row mean together. Each is noted as a reading or asked about. A
+//! *reading* is a proposed meaning that the firm can confirm or change. It is stored under the text's *pattern*: its
+//! words without names and numbers. The meaning `OTHER` tells no status.
 
 use crate::files::report::remark::Remark;
 use formats::answers::{Answers, Question, question_id};
@@ -70,9 +72,12 @@ fn combined(texts: &[Text]) -> &'static str {
 fn unclear(texts: &[Text]) -> Option<Text> {
     let known = combined(texts);
     let matters = |text: &&Text| match (text.wording.meaning, known) {
+        // Beside a delivery: bad news that nobody has judged harmless, or words that tell another status.
         (Some(OTHER), "delivered") => text.wording.is_adverse && !text.is_chosen,
         (Some(said), "delivered") => !text.is_code && said != known,
+        // The text is understood, or the row already tells of a failed delivery.
         (Some(_), _) | (None, "returning" | "returned" | "lost") => false,
+        // The unknown text is all that the row may say.
         (None, OTHER) => true,
         (None, _) => text.wording.is_grave || (known == "delivered" && text.wording.is_adverse),
     };
@@ -149,6 +154,7 @@ impl<'a> ParcelTexts<'a> {
         {
             wording = words::read(text, &names);
         }
+        // Once the consumer is erased, any unknown word may be their name.
         let names_consumer = wording
             .unknown
             .iter()
@@ -227,6 +233,7 @@ impl<'a> ParcelTexts<'a> {
                 ));
             }
             if text.wording.meaning.is_some() {
+                // The question was about a contradiction, so its answer decides the whole row.
                 texts.clear();
             }
             text.wording.meaning = answer;
@@ -237,6 +244,7 @@ impl<'a> ParcelTexts<'a> {
         if meaning == OTHER && texts.iter().any(|text| text.is_code) {
             return RowMeaning::Idle;
         }
+        // The status notes the text that decided it, so that it can be corrected if that reading changes.
         texts.retain(|text| text.wording.meaning == Some(meaning) && !text.is_personal);
         let decisive = texts.iter().max_by_key(|text| (text.is_chosen, !text.is_code));
         let reading = decisive.map(|text| UsedReading::new(&question_id(TOPIC, &text.wording.pattern), meaning));

@@ -1,5 +1,7 @@
 //! Turns the rows of a status sheet into drafts of events. A row may hold several in its status text, and one in each
-//! milestone column.
+//! milestone column. A *milestone* column dates the event that its header names, such as `Arrived`. A *qualifier* such
+//! as "estimated" or "empty" changes an event's kind. A *phrase* is a parsed text, with one *statement* for each event
+//! in it.
 
 use super::columns::{Columns, TimeHeader, further_status};
 use super::freight_texts::decide;
@@ -302,6 +304,7 @@ impl<'a> Drafter<'a> {
             .find(|code| !code.is_empty())
             .unwrap_or_default();
         let event = self.status_text(row, code, &draft, &mut qualifiers);
+        // The row has only milestones.
         if !self.columns.milestones.is_empty() && !is_filled(&event) && !is_filled(&draft.place) && code.is_empty() {
             return Ok(());
         }
@@ -359,6 +362,7 @@ impl<'a> Drafter<'a> {
         } else if is_filled(&details) {
             let short = self.phrase(&event.text, code, draft);
             let long = self.phrase(&details.text, "", draft);
+            // The details tell of another event than the status, so both are read together.
             if long.mentions_event() && long.kind().is_some() && long.kind() != short.kind() {
                 event.text = format!("{}; {}", event.text, details.text);
             }
@@ -418,6 +422,7 @@ impl<'a> Drafter<'a> {
         if text.is_empty() || draft.text.broken {
             return Ok(vec![Statement::default()]);
         }
+        // "Empty" changes the event itself: a gate-in of an empty container is its return.
         let as_empty = is_empty.then(|| self.phrase(&format!("{text} empty"), code, draft));
         let mut phrase = as_empty
             .filter(|phrase| phrase.kind().is_some())
@@ -449,6 +454,7 @@ impl<'a> Drafter<'a> {
                 }
             }
         }
+        // A bare `Arrival` may be planned or actual. Unless the sheet can tell which, the text is asked about.
         let tells_plans_apart = qualifiers.iter().any(|found| found.0 != Qualifier::Laden)
             || !code.is_empty()
             || self.source.column("planned_time").is_some()
@@ -490,6 +496,7 @@ impl<'a> Drafter<'a> {
         }
         qualifiers.sort();
         qualifiers.dedup_by_key(|found| found.0);
+        // The qualifiers that sort before `Empty` only confirm the event.
         for (qualifier, word) in qualifiers.into_iter().filter(|found| found.0 >= Qualifier::Empty) {
             let is_hold = matches!(draft.statement.kind, StatusKind::Held | StatusKind::CarrierHeld);
             if let Some(reading) = &mut draft.reading {
@@ -542,6 +549,7 @@ impl Draft {
         {
             self.place = Cell::default();
         }
+        // A time of day in the text completes the row's date. A date replaces it, and the row's is kept for its year.
         let is_clock = |own: &Cell| days(own).is_empty();
         match own {
             Some(own) if is_clock(&own) && !self.time.text.contains(':') => {

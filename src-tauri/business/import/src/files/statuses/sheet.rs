@@ -1,4 +1,6 @@
-//! Reads the status events of a table: parses the numbers, places and times of the drafts that `rows` makes.
+//! Reads the status events of a table: parses the numbers, places and times of the drafts that `rows` makes. A *draft*
+//! is one event whose values are still cells. Drafts are laid out as a new table, so that the ordinary row parser can
+//! read them.
 
 use super::cross_checks::check_ports;
 use super::parcel_rows::ParcelRows;
@@ -99,6 +101,7 @@ impl Source<'_> {
         let text = text.map_or(clock.text.as_str(), |(_, time)| time);
         let text = dates::with_colon(text, clock.is_numeric).unwrap_or_else(|| text.to_owned());
         match dates::parse_cell(&clock) {
+            // The column for the time of day holds a whole date.
             Some(full) if full.has_year => clock.clone(),
             _ if text.contains(':') && !date.text.is_empty() && !date.text.contains(':') => {
                 Cell::from_text(&format!("{} {text}", date.text))
@@ -317,6 +320,7 @@ impl RowParser<'_> {
         let numbers = container::numbers_in(&text);
         let words = text.split(|mark: char| !mark.is_ascii_alphanumeric());
         let lookalikes =
+            // A container number is four letters, the last a `U`, and then digits.
             words.filter(|word| word.len() > 8 && word.find(char::is_numeric) == Some(4) && &word[3..4] == "U");
         if !numbers.is_empty() && lookalikes.count() > numbers.len() {
             self.add_error("container", &text, "import.container-form");
@@ -345,6 +349,8 @@ impl RowParser<'_> {
             (None, Some(_)) => lacks_place,
             (Some(place), Some(other)) => gazetteer::is_same_place(place, other),
         };
+        // A departure or arrival needs its place. Without one, a minor step is kept as text, and any other is an error
+        // unless its words mark it as actual.
         if is_movement && names_only_other_end {
             kind = StatusKind::Other;
             place = None;
@@ -364,6 +370,7 @@ impl RowParser<'_> {
             && named
                 .as_ref()
                 .is_some_and(|named| listed.as_ref().is_none_or(|listed| !listed.contains(named)));
+        // A mode in the words counts for rail loading and for movements, but not for a vessel's step such as berthing.
         let is_of_carriage = |mode: &Mode| match kind {
             StatusKind::Loaded | StatusKind::Discharged => *mode == Mode::Rail,
             _ => is_movement && (*mode != Mode::Vessel || !statement.is_minor),
@@ -405,6 +412,7 @@ impl RowParser<'_> {
             .place
             .as_ref()
             .map(|name| self.conventions.place(name, false));
+        // The column wins, unless it conflicts with the words or only their place has known coordinates (`point`).
         let (place, warning) = match (listed, named) {
             (Some(listed), Some(named))
                 if draft.statement.kind != StatusKind::Other

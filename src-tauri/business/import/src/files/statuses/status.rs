@@ -68,7 +68,7 @@ pub(in crate::files) fn read_standalone(table: &Table, mapping: &Mapping, import
     .map(drop)
 }
 
-/// Previews the events of a file, or signs them, and fills in the report.
+/// Previews the events of a file, or signs them if `signs` is set. Returns the report, and the questions on formats.
 pub(in crate::files) fn run(
     workspace: &Workspace,
     file: &ImportFile,
@@ -84,6 +84,7 @@ pub(in crate::files) fn run(
     } else {
         tracking::preview(workspace, &read.events, overwrite)?
     };
+    // A changed answer may have settled problems that an earlier import of this sheet stored.
     if signs && matches!(file.content, ImportContent::Sheet(..)) {
         tracking::problems::forget_reread(workspace, &file.name, &status.lines)?;
     }
@@ -127,6 +128,7 @@ pub(in crate::files) fn run(
         .extend(notes::from_cell_remarks(&read.notes, &file.mapping, language));
     add_inferred_notes(&status.lines, language, &mut report);
     pass.complete(outcomes, totals, language, &mut report);
+    // One count for each `StatusOutcome`.
     let mut listed = [0; 4];
     status.lines.retain(|line| {
         listed[line.outcome as usize] += 1;

@@ -1,4 +1,5 @@
-//! Readings as replies show them, and as they are stored.
+//! Readings as replies show them, and as they are stored. A *reading* is the meaning given to a column's header or to a
+//! status text.
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
