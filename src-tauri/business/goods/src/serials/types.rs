@@ -58,7 +58,7 @@ pub struct SerialsPage {
     pub free: Option<u32>,
     /// Whether its labels have had hidden codes.
     pub hidden_codes: bool,
-    /// Whether the ledger's rules allow series.
+    /// Whether we may issue serial numbers, which only the lot's owner may.
     pub can_issue: bool,
     /// The proposed first number of a new range; only for a draft.
     pub next: Option<String>,

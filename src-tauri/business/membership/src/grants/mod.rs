@@ -89,7 +89,7 @@ pub fn share_action(workspace: &Workspace, subject: &Subject) -> Result<Option<A
     Ok(is_party.then_some((KindId::GrantGiven, None)))
 }
 
-/// Parses the last day of a grant, `2027-03-31`, as that day's last moment in this machine's time zone.
+/// Parses the last day of a grant, `2027-03-31`, as that day's last moment in the firm's time zone.
 ///
 /// # Errors
 /// `grant-bad-day`.

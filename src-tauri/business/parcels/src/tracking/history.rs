@@ -45,24 +45,21 @@ pub(super) struct Entry {
     pub(super) country: Option<String>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) by_hand: bool,
-    /// The tracking number that it belongs to. Earlier releases state none, and mean that of their time.
+    /// The position of its tracking number. Earlier releases store none, and mean the number current at signing.
     #[serde(default, skip_serializing_if = "is_default")]
-    // The position of its tracking number. Earlier releases store none, and mean the number current at signing.
     pub(super) label: Option<u32>,
-    /// The highest counts. An odd one removes the event; if by hand, also from the files that repeat it.
+    /// The highest revision of an event counts. An odd revision removes the event. A removal by hand also holds when a
+    /// later file repeats the event.
     #[serde(default, skip_serializing_if = "is_default")]
-    // The highest revision of an event counts. An odd revision removes the event. A removal by hand also holds when a
-    // later file repeats the event.
     pub(super) revision: u32,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) reading: Option<UsedReading>,
     /// The place and the carrier's words: the element of `parcel_places` with the same index.
     #[serde(skip)]
     pub(super) wording: (String, String),
-    /// The file that it came from. After the wordings, `parcel_places` has one for each entry, so every release erases it.
+    /// The name of the file that reported it. It is stored in `parcel_places`, after the wordings of all entries, so
+    /// that every release erases it.
     #[serde(skip)]
-    // The name of the file that reported it. It is stored in `parcel_places`, after the wordings of all entries, so
-    // that every release erases it.
     pub(super) source: String,
     /// The record that holds it; none until it is signed.
     #[serde(skip)]
