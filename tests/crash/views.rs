@@ -30,7 +30,7 @@ fn build_views(ledger: &Path) -> (Vec<Vec<Value>>, Vec<String>) {
     let (height, newest) = opened.node.views_progress();
     assert_eq!(height, newest);
     let found = opened.node.search("吉林家纺", 100).unwrap();
-    let mut found: Vec<String> = found.into_iter().map(|row| row.subject).collect();
+    let mut found: Vec<String> = found.into_iter().map(|row| row.subject.to_string()).collect();
     found.sort();
     drop(opened);
     (read_view_rows(ledger), found)

@@ -4503,11 +4503,6 @@ ids: Array<string>,
  * What to do.
  */
 resolution: StatusResolution, }
-| { "call": "shipment-progress", 
-/**
- * The shipment.
- */
-shipment: string, }
 | { "call": "review-status", 
 /**
  * The shipment.
@@ -4522,6 +4517,11 @@ entry?: StatusEntry,
  */
 removes?: string, }
 | { "call": "rollovers-settle", 
+/**
+ * The shipment.
+ */
+shipment: string, }
+| { "call": "shipment-progress", 
 /**
  * The shipment.
  */
@@ -6672,11 +6672,7 @@ valid_from: Day | null,
  */
 valid_until: Day | null, };
 
-export type CertificateView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type CertificateView = { subject: string, 
 /**
  * Its number.
  */
@@ -8057,11 +8053,7 @@ equal: boolean, };
 
 export type ContractStage = "offered" | "binding" | "declined" | "cancelled";
 
-export type ContractView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type ContractView = { subject: string, 
 /**
  * Own number.
  */
@@ -8409,11 +8401,7 @@ partners: number, };
 
 export type CreditFault = "late" | "paid-late" | "overdue" | "disputed";
 
-export type CreditFileView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type CreditFileView = { subject: string, 
 /**
  * The party that it describes.
  */
@@ -10058,11 +10046,7 @@ export type DisputeStatement = {
  */
 dispute: string, };
 
-export type DisputeView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type DisputeView = { subject: string, 
 /**
  * Own number.
  */
@@ -10798,11 +10782,7 @@ time: string,
  */
 zone: string, };
 
-export type EventView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type EventView = { subject: string, 
 /**
  * The event hash, `ni:///sha-256;…?ver=CBV2.0`.
  */
@@ -11687,11 +11667,7 @@ reason: string | null,
  */
 changes: Array<FilingChangeView>, };
 
-export type FilingView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type FilingView = { subject: string, 
 /**
  * The declarant's reference.
  */
@@ -11893,11 +11869,7 @@ lenders: Array<string>, };
 
 export type FinanceStage = "asked" | "pledged" | "sent" | "drawn" | "repaid" | "ended";
 
-export type FinanceView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type FinanceView = { subject: string, 
 /**
  * Own number of the seller.
  */
@@ -12692,11 +12664,7 @@ given: Array<GrantLine>,
  */
 received: Array<GrantLine>, };
 
-export type GrantsView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type GrantsView = { subject: string, 
 /**
  * The firm that gave them.
  */
@@ -12880,11 +12848,7 @@ export type GuaranteeStage = "offered" | "declined" | "standing" | "released";
 
 export type GuaranteeStep = "paid" | "received" | "repaid" | "recovered";
 
-export type GuaranteeView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type GuaranteeView = { subject: string, 
 /**
  * Own number of the guarantor.
  */
@@ -13705,11 +13669,7 @@ export type Incoterm = "EXW" | "FCA" | "CPT" | "CIP" | "DAP" | "DPU" | "DDP" | "
 
 export type InquiryStage = "asked" | "consented" | "refused" | "read" | "proved" | "proof-read";
 
-export type InquiryView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type InquiryView = { subject: string, 
 /**
  * The inquirer's own number.
  */
@@ -14065,11 +14025,7 @@ balance: number, };
 
 export type InvoiceStatus = "open" | "owed" | "disputed" | "reported" | "settled";
 
-export type InvoiceView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type InvoiceView = { subject: string, 
 /**
  * The seller's own number.
  */
@@ -15222,11 +15178,7 @@ export type ListingEnded = {
  */
 listing: string, };
 
-export type ListingView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type ListingView = { subject: string, 
 /**
  * Number of the product.
  */
@@ -15507,11 +15459,7 @@ share?: Bps,
  */
 at?: EventTime, };
 
-export type LoanView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type LoanView = { subject: string, 
 /**
  * Own number of the proposer.
  */
@@ -15822,11 +15770,7 @@ quantity: Quantity,
  */
 received_in?: string, };
 
-export type LotView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type LotView = { subject: string, 
 /**
  * Own lot number.
  */
@@ -17516,11 +17460,7 @@ price: UnitPrice | null,
  */
 amount: number | null, };
 
-export type OrderShipmentView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type OrderShipmentView = { subject: string, 
 /**
  * When its goods first reached the delivery place.
  */
@@ -17624,11 +17564,7 @@ total: Money | null,
  */
 delivery: Delivery | null, };
 
-export type OrderView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type OrderView = { subject: string, 
 /**
  * The creator's own order number.
  */
@@ -21354,11 +21290,7 @@ gone?: Quantity,
  */
 shipped_by_events?: Array<Quantity>, lots: Array<ListedLot>, };
 
-export type ProductView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type ProductView = { subject: string, 
 /**
  * Own article number.
  */
@@ -23073,9 +23005,9 @@ export type Replies = {
 "temperature-save": SignResult | null,
 "status-problems": StatusProblems,
 "status-resolve": StatusProblems,
-"shipment-progress": ShipmentProgress | null,
 "review-status": Review,
 "rollovers-settle": SignResult,
+"shipment-progress": ShipmentProgress | null,
 "eta-slip-settle": SignResult,
 "eta-slip-reopen": SignResult,
 "review-split": Review,
@@ -23784,11 +23716,7 @@ documents: Array<ReviewDocument>,
  */
 private?: ReviewPrivateFields, };
 
-export type ReviewView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type ReviewView = { subject: string, 
 /**
  * The buyer that wrote it.
  */
@@ -23944,11 +23872,7 @@ reason: string,
  */
 suspected_since?: string, };
 
-export type Row = { 
-/**
- * Subject.
- */
-subject: string, 
+export type Row = { subject: string, 
 /**
  * `product`, `lot`, `item`, `event`, `shipment`, `party`, `partner`, `code`, `alliance`.
  */
@@ -24820,11 +24744,7 @@ first?: string,
  */
 count: number, } } | { "random": number } | { "text": string } | { "file": string };
 
-export type SerialView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type SerialView = { subject: string, 
 /**
  * Serial number.
  */
@@ -25572,11 +25492,7 @@ at: EventTime,
  */
 text: string | null, };
 
-export type ShipmentView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type ShipmentView = { subject: string, 
 /**
  * Own number.
  */
@@ -27336,11 +27252,7 @@ days: number,
  */
 until: string, } } | { "close": Record<symbol, never> };
 
-export type TenderView = { 
-/**
- * Subject.
- */
-subject: string, 
+export type TenderView = { subject: string, 
 /**
  * The buyer that opened it.
  */
