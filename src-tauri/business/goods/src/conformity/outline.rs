@@ -7,10 +7,11 @@ type Side = [Point; 2];
 
 /// 1 if `point` is left of the line through a side, −1 if it is right of it, 0 if it is on it.
 fn orientation([from, to]: Side, point: Point) -> i64 {
-    let offset = |(x, y): Point| (i64::from(x - from.0), i64::from(y - from.1));
-    let along = offset(to);
-    let across = offset(point);
-    (along.0 * across.1 - along.1 * across.0).signum()
+    let (from_x, from_y) = from;
+    let offset = |(x, y): Point| (i64::from(x - from_x), i64::from(y - from_y));
+    let (side_x, side_y) = offset(to);
+    let (point_x, point_y) = offset(point);
+    (side_x * point_y - side_y * point_x).signum()
 }
 
 /// Whether two sides share a point; neighbours may share their corner.

@@ -158,7 +158,7 @@ impl Template {
         if serial.is_some() {
             choices.push(without_lot);
         }
-        choices.retain(|one| self.address.gtin.is_some() && one.iter().all(|(_, value)| is_gs1_value(value)));
+        choices.retain(|choice| self.address.gtin.is_some() && choice.iter().all(|(_, value)| is_gs1_value(value)));
         choices
     }
 
@@ -174,7 +174,7 @@ impl Template {
                 vec![Code::Code128(serial.unwrap_or(&self.address.printed).to_owned())]
             }
             LabelSymbol::Gs1128 => {
-                elements.retain(|one| element_string(one).len() <= MAX_GS1_128_LENGTH);
+                elements.retain(|choice| element_string(choice).len() <= MAX_GS1_128_LENGTH);
                 elements.into_iter().map(Code::Gs1128).collect()
             }
         })
@@ -203,10 +203,15 @@ impl Template {
 
     /// The serial numbers to print: at most `most`, and one more that shows where the next file begins. `None` if the
     /// labels have no serial numbers.
-    fn select(&self, workspace: &Workspace, request: &LabelRequest, most: usize) -> Result<Option<Vec<String>>> {
+    fn select_serials(
+        &self,
+        workspace: &Workspace,
+        request: &LabelRequest,
+        most: usize,
+    ) -> Result<Option<Vec<String>>> {
         let lot = &self.address.goods;
         // An item has its own serial number, and a product has none. Only a lot has several to choose from.
-        if self.item.is_some() || self.lot().is_none() || request.without_serials == Some(true) {
+        if self.item.is_some() || self.lot().is_none() || request.without_serials.unwrap_or(false) {
             return Ok(self.item.clone().map(|serial| vec![serial]));
         }
         let all = match &request.series {
@@ -214,7 +219,7 @@ impl Template {
             None => Vec::from_iter(
                 serial_numbers::series(workspace, lot)?
                     .into_iter()
-                    .map(|one| one.series),
+                    .map(|issued| issued.series),
             ),
         };
         let items = request
@@ -226,7 +231,7 @@ impl Template {
         let mut found: Vec<String> = Vec::new();
         for group in groups.chain(items) {
             // `from` applies only until it is found; later groups are taken from their beginning.
-            let start = from.filter(|_| found.is_empty());
+            let start = if found.is_empty() { from } else { None };
             let rest = group?
                 .into_iter()
                 .skip_while(|serial| start.is_some_and(|start| serial != start));
@@ -243,11 +248,11 @@ impl Template {
 
     /// A CSV row for each label. A print shop prints the cells as they are, so one that a spreadsheet would run as a
     /// formula is refused rather than escaped.
-    fn table(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
+    fn csv_rows(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
         let mut rows = Vec::new();
         for serial in units.iter().map(Option::as_deref) {
             let url = self.url(serial)?;
-            let code = secret.zip(serial).map(|(secret, one)| secret.code(one));
+            let code = secret.zip(serial).map(|(secret, serial)| secret.code(serial));
             let article = self.article.as_deref();
             let gtin = self.address.gtin.as_deref();
             let cells = [article, gtin, self.lot(), serial, Some(url.as_str()), code.as_deref()];
@@ -267,15 +272,15 @@ pub(crate) fn preview(workspace: &Workspace, request: &LabelRequest, sample: Opt
     let serial = match sample {
         Some(sample) => Some(excerpt(sample)),
         None => template
-            .select(workspace, request, 0)?
+            .select_serials(workspace, request, 0)?
             .and_then(|mut found| found.pop()),
     };
-    let has_code = request.hidden_code == Some(true) && serial.is_some();
+    let has_code = request.hidden_code.unwrap_or(false) && serial.is_some();
     template.draw(serial.as_deref(), has_code.then(|| "0000-0000".to_owned()))
 }
 
 /// Signs what must outlast the labels: the base URL, that the goods are labelled, and a new secret.
-fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&CodeSecret>) -> Result<()> {
+fn sign_label_details(workspace: &Workspace, template: &Template, new_secret: Option<&CodeSecret>) -> Result<()> {
     let goods: &Subject = &template.address.goods;
     let mut changes = Vec::new();
     if let Some(secret) = new_secret {
@@ -296,7 +301,7 @@ fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&Code
 
 fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -> Result<Vec<u8>> {
     let mut file = Vec::new();
-    let count = labels.size_hint().0;
+    let (count, _) = labels.size_hint();
     for label in labels {
         let format = render::write_zpl(stock, &label?)?;
         // Labels are alike in size, so the first decides.
@@ -308,6 +313,14 @@ fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -
         file.extend(format.into_bytes());
     }
     Ok(file)
+}
+
+fn csv_file(runs: &[Run]) -> Result<Vec<u8>> {
+    let mut text = CSV_HEADER.to_owned();
+    for run in runs {
+        text += &run.template.csv_rows(&run.units, run.secret.as_ref())?;
+    }
+    Ok(text.into_bytes())
 }
 
 /// The labels of one subject.
@@ -328,7 +341,7 @@ impl Run {
     ) -> Result<Self> {
         let mut secret = None;
         let mut is_secret_new = false;
-        if request.hidden_code == Some(true) {
+        if request.hidden_code.unwrap_or(false) {
             // The lot's secret is used again, so that a reprint has the same codes.
             let known = serial_numbers::code_secrets(workspace, &template.address.goods)?
                 .into_iter()
@@ -346,7 +359,7 @@ impl Run {
     }
 
     /// Whether a phone that scans one of its barcodes opens a page.
-    fn has_address(&self) -> bool {
+    fn has_web_address(&self) -> bool {
         let mut codes = self
             .units
             .iter()
@@ -362,9 +375,15 @@ impl Run {
     }
 }
 
-/// At most `most` labels with serial numbers, in one run for each delivery of the lot, and the next serial number if
-/// any are left.
-fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -> Result<(Vec<Run>, Option<String>)> {
+/// The labels with serial numbers that go into one file.
+struct SerialRuns {
+    runs: Vec<Run>,
+    /// Where the next file begins, if any labels are left.
+    next_serial: Option<String>,
+}
+
+/// At most `most` labels with serial numbers, in one run for each delivery of the lot.
+fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -> Result<SerialRuns> {
     let lot = lots_numbered(workspace, &request.subject)?.into_iter().next();
     let subjects = lot.map_or_else(
         || vec![request.subject.clone()],
@@ -376,7 +395,7 @@ fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -
     for subject in subjects {
         request.subject = subject;
         let template = Template::new(workspace, &request)?;
-        let serials = match template.select(workspace, &request, most) {
+        let serials = match template.select_serials(workspace, &request, most) {
             // Another delivery may have the series or the first number.
             Err(error) if error.code == ErrorCode::SerialsNoSeries || error.code == ErrorCode::SerialsUnknown => {
                 refusal = Some(error);
@@ -386,20 +405,33 @@ fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -
         };
         // This delivery had the first number, so the following ones start at their beginning.
         request.from = None;
-        let next = serials.get(most).cloned();
+        let next_serial = serials.get(most).cloned();
         let units = Vec::from_iter(serials.into_iter().take(most).map(Some));
         most -= units.len();
         if !units.is_empty() {
             runs.push(Run::new(workspace, &request, template, units)?);
         }
-        if next.is_some() {
-            return Ok((runs, next));
+        if next_serial.is_some() {
+            return Ok(SerialRuns { runs, next_serial });
         }
     }
     match refusal {
         Some(error) if runs.is_empty() => Err(error),
-        _ => Ok((runs, None)),
+        _ => Ok(SerialRuns {
+            runs,
+            next_serial: None,
+        }),
     }
+}
+
+/// The run of labels without serial numbers, which are all alike.
+fn run_of_copies(workspace: &Workspace, request: &LabelRequest) -> Result<Run> {
+    if request.hidden_code.unwrap_or(false) {
+        return Err(ErrorCode::LabelsNeedSerials.at("hidden_code"));
+    }
+    let copies = vec![None; request.count.unwrap_or(1) as usize];
+    let template = Template::new(workspace, request)?;
+    Run::new(workspace, request, template, copies)
 }
 
 /// Notes the labels whose page is not online, and returns whether there are any. Only labels with a web address count,
@@ -407,7 +439,7 @@ fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -
 fn note_missing_pages(workspace: &Workspace, runs: &[Run], format: LabelFormat) -> Result<bool> {
     let linked = runs
         .iter()
-        .filter(|run| format == LabelFormat::Csv || run.has_address());
+        .filter(|run| format == LabelFormat::Csv || run.has_web_address());
     let goods = linked.map(|run| &run.template.address.goods);
     let pages = goods.map(|goods| (goods, passport_state(workspace, goods)));
     Ok(Printed::Labels.note(workspace, pages)? > 0)
@@ -432,19 +464,13 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
         return Err(ErrorCode::LabelsStart.at("start").with("most", positions));
     }
     let most = request.count.unwrap_or(limit) as usize;
-    let (mut runs, next) = serial_runs(workspace, request, most)?;
+    let SerialRuns { mut runs, next_serial } = serial_runs(workspace, request, most)?;
     // Without a count the user wants all labels, and must not silently get only some.
-    if next.is_some() && request.count.is_none() {
+    if next_serial.is_some() && request.count.is_none() {
         return Err(too_many());
     }
-    // There are no serial numbers, so all labels are copies of one.
     if runs.is_empty() {
-        if request.hidden_code == Some(true) {
-            return Err(ErrorCode::LabelsNeedSerials.at("hidden_code"));
-        }
-        let copies = vec![None; request.count.unwrap_or(1) as usize];
-        let template = Template::new(workspace, request)?;
-        runs.push(Run::new(workspace, request, template, copies)?);
+        runs.push(run_of_copies(workspace, request)?);
     }
     let mut units: Vec<(&Run, Option<&str>)> = Vec::new();
     for run in &runs {
@@ -460,23 +486,17 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
             ("pdf", render::write_pdf(&template.stock, labels, start - 1, about)?)
         }
         LabelFormat::Zpl => ("zpl", zpl_file(&template.stock, labels)?),
-        LabelFormat::Csv => {
-            let mut text = CSV_HEADER.to_owned();
-            for run in &runs {
-                text += &run.template.table(&run.units, run.secret.as_ref())?;
-            }
-            ("csv", text.into_bytes())
-        }
+        LabelFormat::Csv => ("csv", csv_file(&runs)?),
     };
     for run in &runs {
         // Signed only once the file is complete, so that a refused request leaves no record.
         let new_secret = run.secret.as_ref().filter(|_| run.is_secret_new);
-        remember(workspace, &run.template, new_secret)?;
+        sign_label_details(workspace, &run.template, new_secret)?;
     }
     Ok(LabelFile {
         file: GeneratedFile::inline(file_name("labels", &number, ending), &content),
         count: units.len() as u32,
-        next,
+        next: next_serial,
         is_page_missing: note_missing_pages(workspace, &runs, format)?,
     })
 }

@@ -84,7 +84,7 @@ fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<S
 /// Completes a result with what public codes cannot find: a lot by a label of our own form, or a serial number in a
 /// series. Also says whether the scanned unit was ever made.
 fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut ResolvedCode) -> Result<()> {
-    let first = |wanted| resolved.known.iter().find(|one| one.is_a(wanted)).cloned();
+    let first = |wanted| resolved.known.iter().find(|subject| subject.is_a(wanted)).cloned();
     let item = first(SubjectType::Item);
     let lot = first(SubjectType::Lot);
     let product = first(SubjectType::Product);
@@ -101,7 +101,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
         });
         return Ok(());
     }
-    let mut goods = match lot {
+    let goods = match lot {
         None => {
             let Some(found) = if_unlocked(data.find(workspace))? else {
                 resolved.ask_to_unlock(None, serial);
@@ -120,6 +120,18 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
     if data.lot.is_none() && data.serial.is_none() {
         return Ok(());
     }
+    judge_label(workspace, data, resolved, goods, product, serial)
+}
+
+/// Says whether the lot or unit on a label was ever made. `goods` is the label's lot, if it was found.
+fn judge_label(
+    workspace: &Workspace,
+    data: &LabelData,
+    resolved: &mut ResolvedCode,
+    mut goods: Option<Subject>,
+    product: Option<Subject>,
+    serial: Option<String>,
+) -> Result<()> {
     let mut is_made = Some(goods.is_some());
     if let Some(lot) = &goods {
         resolved.unknown = None;
@@ -194,7 +206,7 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
     }
     let Some(gtin) = label.gtin() else { return Ok(resolved) };
     let products = code_claimants(workspace, &format!("gs1:01/{gtin}"))?;
-    let piece = match label.serial() {
+    let item = match label.serial() {
         Some(serial) => find_item(workspace, gtin, serial)?,
         None => None,
     };
@@ -203,10 +215,13 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
         let found = LotLabel { gtin, number, stored }.find_scanned(workspace, label.serial())?;
         unless_void(workspace, found)
     };
-    let lot = label.lot().map(find).transpose()?.flatten();
+    let lot = match label.lot() {
+        Some(number) => find(number)?,
+        None => None,
+    };
     // The most specific thing that the label names and no public code has found. `resolve_unit` may still find it.
     let missing = match (label.serial(), label.lot()) {
-        (Some(serial), _) if piece.is_none() => Some((SubjectType::Item, serial)),
+        (Some(serial), _) if item.is_none() => Some((SubjectType::Item, serial)),
         (_, Some(number)) if lot.is_none() => Some((SubjectType::Lot, number)),
         _ => None,
     };
@@ -218,7 +233,7 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
             product: Row::from_subject(product).number,
         });
     let product = products.into_iter().next();
-    resolved.known.extend([piece, lot, product].into_iter().flatten());
+    resolved.known.extend([item, lot, product].into_iter().flatten());
     Ok(resolved)
 }
 
@@ -264,16 +279,16 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
     let numbered = rows
         .iter()
         .filter(|row| row.is_a(SubjectType::Lot) && row.number == number);
-    let others: Vec<Subject> = numbered.map(|row| row.subject.clone()).collect();
+    let other_lots: Vec<Subject> = numbered.map(|row| row.subject.clone()).collect();
     for product in products {
         let numbers = [
             number.to_owned(),
             qualified_number(number, &Row::from_subject(product).number),
         ];
-        let own = numbers
+        let owners_lots = numbers
             .iter()
             .filter_map(|number| SubjectType::Lot.subject(&product.owner()?, number).ok());
-        for lot in own.chain(others.iter().cloned()) {
+        for lot in owners_lots.chain(other_lots.iter().cloned()) {
             if let Some(State::Lot(state)) = workspace.confirmed_state(&lot)?.as_deref()
                 && state.links.contains(product)
                 && unless_void(workspace, Some(lot.clone()))?.is_some()
@@ -395,8 +410,8 @@ pub fn recalls_of_unit(workspace: &Workspace, label: Option<&ScannedLabel>) -> R
         return Ok(Vec::new());
     };
     let all = publications::read::<FormerRecall>(workspace, lot)?.into_iter();
-    let own = all.filter(|(_, recall)| recall.serials.iter().any(|recalled| recalled == serial));
-    Ok(own
+    let of_unit = all.filter(|(_, recall)| recall.serials.iter().any(|recalled| recalled == serial));
+    Ok(of_unit
         .map(|(record, recall)| RecallView {
             record,
             hazard: recall.hazard,

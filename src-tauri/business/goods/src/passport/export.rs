@@ -42,13 +42,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
             return Err(error);
         }
     }
-    // The first publication saves the base URL. One that a colleague has saved may not have arrived here, which must
-    // not hold up a recall.
-    let has_no_base_url = if_on_this_device(labels::address::base_url(workspace))? == Some(None);
-    if has_no_base_url && !wanted.is_empty() {
-        let change = labels::address::base_url_change(workspace, &base_url)?;
-        sign_changes(workspace, Vec::from_iter(change))?;
-    }
+    save_first_base_url(workspace, &base_url, &wanted)?;
     let mut pages = Vec::new();
     let mut urls = Vec::new();
     let mut needs_error_page = false;
@@ -57,7 +51,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     for goods in wanted {
         settle(workspace, &goods)?;
         let address = Address::of(workspace, &goods)?;
-        check_case(workspace, &address, &base_url)?;
+        refuse_case_collision(workspace, &address, &base_url)?;
         // The existing page shows a recall that a restore has lost, so it stays and is reported.
         if !guard.allows_passport(&files, &address)? {
             kept.push(address.printed);
@@ -93,6 +87,17 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     })
 }
 
+/// The first publication saves the base URL. One that a colleague has saved may not have arrived here, which must not
+/// hold up a recall.
+fn save_first_base_url(workspace: &Workspace, base_url: &str, wanted: &[Subject]) -> Result<()> {
+    let has_no_base_url = if_on_this_device(labels::address::base_url(workspace))? == Some(None);
+    if has_no_base_url && !wanted.is_empty() {
+        let change = labels::address::base_url_change(workspace, base_url)?;
+        sign_changes(workspace, Vec::from_iter(change))?;
+    }
+    Ok(())
+}
+
 fn with_unconfirmed_recalls(workspace: &Workspace, wanted: Vec<Subject>) -> Result<Vec<Subject>> {
     let mut recalled = Vec::new();
     for goods in wanted {
@@ -105,9 +110,9 @@ fn with_unconfirmed_recalls(workspace: &Workspace, wanted: Vec<Subject>) -> Resu
 
 /// The goods that the request names and, if it asks for them, those whose pages on this site are out of date.
 fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: &str) -> Result<Vec<Subject>> {
-    let with_outdated = request.outdated == Some(true);
+    let with_outdated = request.outdated.unwrap_or(false);
     let mut wanted = Vec::new();
-    let mut elsewhere = Vec::new();
+    let mut migrated = Vec::new();
     // Only an update of outdated pages may leave out the subject. Otherwise the empty text is refused.
     if request.subject.is_some() || !with_outdated {
         let goods = our_goods(workspace, request.subject.as_deref().unwrap_or_default())?;
@@ -125,14 +130,14 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
         // A page is due if its lot was replaced, or if it lacks something. Migrated goods get theirs from the alliance.
         if !wanted.contains(&goods) && (goods != written || entry.change(workspace, &goods)?.is_some()) {
             match moved::answering_alliance(workspace, &goods)? {
-                Some(_) => elsewhere.push(goods),
+                Some(_) => migrated.push(goods),
                 None => wanted.push(goods),
             }
         }
     }
     // An update that can write nothing must not look like a success.
     if wanted.is_empty()
-        && let Some(goods) = elsewhere.first()
+        && let Some(goods) = migrated.first()
     {
         moved::require_here(workspace, goods)?;
     }
@@ -140,7 +145,7 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
 }
 
 /// Windows and macOS would write two lots whose numbers differ only in case into one directory.
-fn check_case(workspace: &Workspace, address: &Address, base_url: &str) -> Result<()> {
+fn refuse_case_collision(workspace: &Workspace, address: &Address, base_url: &str) -> Result<()> {
     let directory = address.directory();
     let collides = |taken: &BTreeSet<String>| taken.iter().any(|other| other.eq_ignore_ascii_case(&directory));
     for (other, entry) in published::all(workspace)? {

@@ -123,7 +123,9 @@ pub(crate) fn render(data: &PageData) -> Result<String> {
 
 /// The content of the first script element that begins so.
 fn script<'a>(html: &'a str, start: &str) -> Option<&'a str> {
-    Some(html.split_once(start)?.1.split_once(SCRIPT_END)?.0)
+    let (_, after_start) = html.split_once(start)?;
+    let (content, _) = after_start.split_once(SCRIPT_END)?;
+    Some(content)
 }
 
 /// Whether the evidence has the hashes of the picture and of the unit's values in a page's data.

@@ -181,7 +181,8 @@ fn holder(workspace: &Workspace, subject: &str) -> Result<(Subject, Subject)> {
 pub(super) fn read(workspace: &Workspace, subject: &str) -> Result<PassportTranslations> {
     let (goods, holder) = holder(workspace, subject)?;
     let tables = publications::read::<Translations>(workspace, &holder)?;
-    let phrases = phrases(&public_evidence(workspace, &goods)?.1, &tables);
+    let (_, facts) = public_evidence(workspace, &goods)?;
+    let phrases = phrases(&facts, &tables);
     Ok(PassportTranslations {
         untranslated: untranslated(&phrases, &tables),
         phrases,

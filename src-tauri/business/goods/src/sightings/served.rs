@@ -75,9 +75,17 @@ pub enum PassportReply {
     Unavailable,
 }
 
-/// For each unit, the time of the period's first wrong code and the number of wrong codes since.
+/// The wrong codes entered for each unit, by its goods and serial number.
 #[derive(Default)]
-struct Guesses(Mutex<BTreeMap<(Subject, String), (Instant, u32)>>);
+struct Guesses {
+    by_unit: Mutex<BTreeMap<(Subject, String), GuessPeriod>>,
+}
+
+/// Begins with a unit's first wrong code.
+struct GuessPeriod {
+    start: Instant,
+    wrong_codes: u32,
+}
 
 /// The value of a field in a query or a posted form.
 fn field(form: &str, name: &str) -> Option<String> {
@@ -90,8 +98,8 @@ pub struct ParsedRequest {
     pub label: LabelData,
     zone: Option<String>,
     code: Option<String>,
-    /// Whether the buyer states that the code was still covered.
-    is_new: bool,
+    /// As the buyer states.
+    was_code_covered: bool,
 }
 
 impl ParsedRequest {
@@ -105,7 +113,7 @@ impl ParsedRequest {
             label,
             zone: field(body, "zone").or_else(|| field(query, "zone")),
             code: field(body, "code"),
-            is_new: field(body, "new").is_some(),
+            was_code_covered: field(body, "new").is_some(),
         })
     }
 }
@@ -157,8 +165,9 @@ fn is_public(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     if goods.owner() != Some(workspace.party()) {
         return Ok(false);
     }
-    for one in void_predecessors(&workspace.pending(), goods)?.iter().chain([goods]) {
-        if passport::published::is_published(workspace, one)? || serial_numbers::is_labelled(workspace, one)? {
+    for labelled in void_predecessors(&workspace.pending(), goods)?.iter().chain([goods]) {
+        if passport::published::is_published(workspace, labelled)? || serial_numbers::is_labelled(workspace, labelled)?
+        {
             return Ok(true);
         }
     }
@@ -207,21 +216,31 @@ fn answer_label(
     if report.asks_code
         && let Some(code) = &request.code
     {
-        let refusal = check_code(unit, code)?;
+        let refusal = code_refusal(unit, code)?;
         let first_claim = unit.first(&[Act::Claim])?;
         if refusal.is_some() {
             report.code_result = refusal;
         } else {
             // A buyer may enter a code twice. That is a second claim only if the buyer has just uncovered the code.
-            if first_claim.is_none() || request.is_new {
-                unit.record(true, sighting(Act::Claim))?;
+            if first_claim.is_none() || request.was_code_covered {
+                unit.record(is_made, sighting(Act::Claim))?;
             }
             report.code_result = Some(if first_claim.is_some() { "again" } else { "first" });
             report.first_day = first_claim.map(|time| time.to_string().chars().take(10).collect());
         }
     }
+    add_proved_alarms(unit, &mut report)?;
+    if passport::lacks_suppliers_recall(workspace, goods)? {
+        report.alarms.push("suppliers-recall");
+    }
+    let mut data = page_data(workspace, goods, serial, made.as_ref())?;
+    data.server = Some(report);
+    passport::render(&data).map(PassportReply::Page)
+}
+
+/// Anybody can fake a scan, so buyers see only alarms that trusted sightings raise alone.
+fn add_proved_alarms(unit: Unit<'_>, report: &mut ServerReport) -> Result<()> {
     let open = unit.open_alarms()?;
-    // Anybody can fake a scan, so buyers see only alarms that trusted sightings raise alone.
     if open.is_proved {
         report.is_copied = true;
         report.alarms.extend(open.alarms.iter().map(|alarm| match alarm {
@@ -231,19 +250,18 @@ fn answer_label(
             SerialAlarm::NeverMade => "never-made",
         }));
     }
-    if passport::lacks_suppliers_recall(workspace, goods)? {
-        report.alarms.push("suppliers-recall");
-    }
+    Ok(())
+}
+
+fn page_data(workspace: &Workspace, goods: &Subject, serial: Option<&str>, made: Option<&Made>) -> Result<PageData> {
     let lot = || cached(workspace, goods, || PageData::of(workspace, goods));
-    let mut data = match (serial, &made) {
+    match (serial, made) {
         (Some(serial), Some(Made::AsItem(item))) => {
-            cached(workspace, item, || lot()?.for_serial(workspace, goods, serial))?
+            cached(workspace, item, || lot()?.for_serial(workspace, goods, serial))
         }
-        (Some(serial), _) => lot()?.for_serial(workspace, goods, serial)?,
-        (None, _) => lot()?,
-    };
-    data.server = Some(report);
-    passport::render(&data).map(PassportReply::Page)
+        (Some(serial), _) => lot()?.for_serial(workspace, goods, serial),
+        (None, _) => lot(),
+    }
 }
 
 /// Whether the lot's labels have hidden codes. If their secrets cannot be read, the answer is yes: entering a code then
@@ -253,17 +271,24 @@ fn has_codes(workspace: &Workspace, goods: &Subject) -> bool {
 }
 
 /// Why a hidden code is refused; `None` if it is right.
-fn check_code(unit: Unit<'_>, code: &str) -> Result<Option<&'static str>> {
+fn code_refusal(unit: Unit<'_>, code: &str) -> Result<Option<&'static str>> {
     let guesses = unit.workspace.extension::<Guesses>();
     let key = (unit.goods.clone(), unit.serial.to_owned());
-    let mut guesses = guesses.0.lock();
-    guesses.retain(|_, (since, _)| since.elapsed() < GUESS_PERIOD);
-    if guesses.get(&key).is_some_and(|(_, count)| *count >= MAX_GUESSES) {
+    let mut guesses = guesses.by_unit.lock();
+    guesses.retain(|_, period| period.start.elapsed() < GUESS_PERIOD);
+    if guesses
+        .get(&key)
+        .is_some_and(|period| period.wrong_codes >= MAX_GUESSES)
+    {
         return Ok(Some("too-many"));
     }
     if serial_numbers::is_hidden_code(unit.workspace, unit.goods, unit.serial, code)? {
         return Ok(None);
     }
-    guesses.entry(key).or_insert_with(|| (Instant::now(), 0)).1 += 1;
+    let period = guesses.entry(key).or_insert_with(|| GuessPeriod {
+        start: Instant::now(),
+        wrong_codes: 0,
+    });
+    period.wrong_codes += 1;
     Ok(Some("wrong"))
 }

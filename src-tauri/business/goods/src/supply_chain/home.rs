@@ -24,11 +24,13 @@ use workspace::read_model::{self, Derivation, Role};
 /// How long before its expiry a certificate is flagged, and how long after it unless the lot is in stock: 90 days.
 const EXPIRY_WARNING_MILLIS: i64 = 90 * DAY_MILLIS;
 
-/// Other firms' recalled products, all under the empty target.
+/// The target of a role that is one plain list.
+const NO_TARGET: &str = "";
+/// Other firms' recalled products.
 const RECALLED_PRODUCT: Role = Role::new("recalled-product", &[SubjectType::Product]);
 /// The recalled lots that we have handled, by product.
 const RECALLED_LOT: Role = Role::new("recalled-lot", &[SubjectType::Lot]);
-/// The lots that we have handled and of which a recall cannot be ruled out, all under the empty target.
+/// The lots that we have handled and of which a recall cannot be ruled out.
 const RECALL_UNKNOWN: Role = Role::new("recall-unknown", &[SubjectType::Lot]);
 
 /// Adds what no single subject decides: other firms' recalled products that we have traded or handled, and the number of
@@ -36,7 +38,7 @@ const RECALL_UNKNOWN: Role = Role::new("recall-unknown", &[SubjectType::Lot]);
 pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let model = read_model::current(workspace, &[SubjectType::Product, SubjectType::Lot, SubjectType::Order])?;
     let count = |role: Role, target: &str| model.related(role.name, target, 0, 0).map(|page| page.total);
-    for related in model.related(RECALLED_PRODUCT.name, "", 0, u32::MAX)?.rows {
+    for related in model.related(RECALLED_PRODUCT.name, NO_TARGET, 0, u32::MAX)?.rows {
         let product = &related.subject;
         if count(TRADED_PRODUCT, product.as_str())? > 0 || count(RECALLED_LOT, product.as_str())? > 0 {
             home.watch.push(HomeEntry {
@@ -51,7 +53,7 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         chip: "recall-unknown".to_owned(),
         ..RowQuery::default()
     };
-    let unknown = count(RECALL_UNKNOWN, "")? + workspace.node.rows(&items)?.total;
+    let unknown = count(RECALL_UNKNOWN, NO_TARGET)? + workspace.node.rows(&items)?.total;
     if unknown > 0 {
         let values = [("count", unknown.to_string())];
         home.watch.push(home_entry("recall-unknown", None, None, &values));
@@ -61,14 +63,17 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 
 /// Shows the recall of our product on Home. Another firm's is only listed, for [`add_entries`] to judge.
 pub(crate) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
-    let open = recalls::direct_recalls(derivation.workspace, derivation.subject)?;
-    if open.is_empty() {
+    let open_recalls = recalls::direct_recalls(derivation.workspace, derivation.subject)?;
+    if open_recalls.is_empty() {
         return Ok(());
     }
     if derivation.is_ours() {
-        derivation.add_news(HomeColumn::Watch, recall_entry("recall", derivation.subject, &open));
+        derivation.add_news(
+            HomeColumn::Watch,
+            recall_entry("recall", derivation.subject, &open_recalls),
+        );
     } else {
-        derivation.relate(RECALLED_PRODUCT, "");
+        derivation.relate(RECALLED_PRODUCT, NO_TARGET);
     }
     Ok(())
 }
@@ -86,17 +91,7 @@ pub(crate) fn derive_lot(
         ..
     } = *derivation;
     let product = lot.and_then(product_of);
-    let candidates = match product {
-        Some(product) => workspace.node.recalled_items(product, subject)?,
-        // The index is by product, which a disclosure may withhold.
-        None => workspace.node.derived_from(subject)?,
-    };
-    for item in candidates.iter().filter(|goods| goods.is_a(SubjectType::Item)) {
-        let open = recalls::direct_recalls(workspace, item)?;
-        if !open.is_empty() && is_handled(workspace, item)? {
-            derivation.add_news(HomeColumn::Watch, recall_entry("recall", item, &open));
-        }
-    }
+    add_item_recalls(derivation, product)?;
     let expiry = lot
         .zip(records)
         .and_then(|(lot, records)| flagged_expiry(derivation, lot, records));
@@ -115,7 +110,7 @@ pub(crate) fn derive_lot(
         derivation.add_task(HomeColumn::Watch, entry);
     }
     if is_unknown {
-        derivation.relate(RECALL_UNKNOWN, "");
+        derivation.relate(RECALL_UNKNOWN, NO_TARGET);
     }
     if row.recalled {
         if let Some(product) = product {
@@ -123,6 +118,23 @@ pub(crate) fn derive_lot(
         }
         if let Some(entry) = lot_recall(workspace, subject, product)? {
             derivation.add_news(HomeColumn::Watch, entry);
+        }
+    }
+    Ok(())
+}
+
+/// Shows the recalls of those items of a lot that we have handled.
+fn add_item_recalls(derivation: &Derivation<'_>, product: Option<&Subject>) -> Result<()> {
+    let Derivation { workspace, subject, .. } = *derivation;
+    let candidates = match product {
+        Some(product) => workspace.node.recalled_items(product, subject)?,
+        // The index is by product, which a disclosure may withhold.
+        None => workspace.node.derived_from(subject)?,
+    };
+    for item in candidates.iter().filter(|goods| goods.is_a(SubjectType::Item)) {
+        let open_recalls = recalls::direct_recalls(workspace, item)?;
+        if !open_recalls.is_empty() && is_handled(workspace, item)? {
+            derivation.add_news(HomeColumn::Watch, recall_entry("recall", item, &open_recalls));
         }
     }
     Ok(())
@@ -158,7 +170,7 @@ fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -
     {
         inherited.retain(|(source, _)| source.as_str() != product.as_str());
     }
-    let (sources, found): (Vec<_>, Vec<RecallView>) = inherited.into_iter().unzip();
+    let (sources, source_recalls): (Vec<_>, Vec<RecallView>) = inherited.into_iter().unzip();
     // A recall that neither names the lot nor has a visible source comes from goods that are withheld from us.
     let Some(source) = sources.first() else {
         return Ok((!direct.is_empty()).then(|| recall_entry("recall-hidden", lot, &direct)));
@@ -169,7 +181,7 @@ fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -
     } else {
         "recall-inherited"
     };
-    let mut entry = recall_entry(code, lot, &found);
+    let mut entry = recall_entry(code, lot, &source_recalls);
     let source = names::row(workspace, &source)?;
     entry.values.insert("source_number".to_owned(), source.number);
     entry.names.insert("source".to_owned(), source.name);
@@ -192,11 +204,11 @@ fn is_handled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     if goods.owner() == Some(workspace.party()) {
         return Ok(true);
     }
-    let mut users = workspace.node.derived_from(goods)?;
-    users.extend(workspace.node.shipments_of_items(goods)?);
-    for user in &users {
-        if user.owner() == Some(workspace.party())
-            || (user.is_a(SubjectType::Shipment) && is_involved_in(workspace, user)?)
+    let mut dependents = workspace.node.derived_from(goods)?;
+    dependents.extend(workspace.node.shipments_of_items(goods)?);
+    for dependent in &dependents {
+        if dependent.owner() == Some(workspace.party())
+            || (dependent.is_a(SubjectType::Shipment) && is_involved_in(workspace, dependent)?)
         {
             return Ok(true);
         }

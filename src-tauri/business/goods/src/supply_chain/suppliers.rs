@@ -34,9 +34,9 @@ impl Deliveries {
         let lot = as_first_known(workspace, lot)?;
         let key = foreign_key(workspace, &format!("{supplier} {lot}"))?;
         let mut standing = Self::default();
-        for (shipment, ours) in details::read::<Self>(workspace, &key)?.unwrap_or_default().0 {
-            if maker_of(workspace, &ours)?.is_some() {
-                standing.0.insert(shipment, ours);
+        for (shipment, our_lot) in details::read::<Self>(workspace, &key)?.unwrap_or_default().0 {
+            if maker_of(workspace, &our_lot)?.is_some() {
+                standing.0.insert(shipment, our_lot);
             }
         }
         Ok((key, standing))
@@ -99,6 +99,6 @@ pub fn delivered_lot(
     lot: &Subject,
     shipment: &Subject,
 ) -> Result<Option<Subject>> {
-    let (_, mut deliveries) = Deliveries::read(workspace, supplier, lot)?;
-    Ok(deliveries.0.remove(&as_first_known(workspace, shipment)?))
+    let (_, Deliveries(mut by_shipment)) = Deliveries::read(workspace, supplier, lot)?;
+    Ok(by_shipment.remove(&as_first_known(workspace, shipment)?))
 }

@@ -14,7 +14,9 @@ use systems::supply_chain::view::RecallView;
 pub const MAX_FILE_BYTES: usize = embedded::MAX_PDF_BYTES;
 
 /// A file to verify. Nothing in it is checked yet.
-pub struct EvidenceFile(Content);
+pub struct EvidenceFile {
+    content: Content,
+}
 
 enum Content {
     Plain(Vec<u8>),
@@ -29,13 +31,19 @@ impl EvidenceFile {
     /// The key of the message that says why a PDF has no evidence to check.
     pub fn read(bytes: Vec<u8>) -> Result<Self, &'static str> {
         if let Some(passport) = PassportFile::parse(&bytes) {
-            return Ok(Self(Content::Passport(passport)));
+            return Ok(Self {
+                content: Content::Passport(passport),
+            });
         }
         if !embedded::is_pdf(&bytes) {
-            return Ok(Self(Content::Plain(bytes)));
+            return Ok(Self {
+                content: Content::Plain(bytes),
+            });
         }
         match embedded::evidence(&bytes) {
-            Ok(evidence) => Ok(Self(Content::Pdf(evidence))),
+            Ok(evidence) => Ok(Self {
+                content: Content::Pdf(evidence),
+            }),
             Err(PdfProblem::None) => Err("check.pdf.none"),
             Err(PdfProblem::Several) => Err("check.pdf.several"),
             Err(PdfProblem::Damaged) => Err("check.pdf.damaged"),
@@ -46,7 +54,7 @@ impl EvidenceFile {
     /// The bytes of the evidence.
     #[must_use]
     pub fn evidence(&self) -> &[u8] {
-        match &self.0 {
+        match &self.content {
             Content::Plain(bytes) | Content::Pdf(bytes) => bytes,
             Content::Passport(passport) => passport.evidence.as_bytes(),
         }
@@ -55,7 +63,7 @@ impl EvidenceFile {
     /// `passport` or `pdf`, if the evidence is only a part of the file.
     #[must_use]
     pub fn container(&self) -> Option<&'static str> {
-        match self.0 {
+        match self.content {
             Content::Plain(_) => None,
             Content::Passport(_) => Some("passport"),
             Content::Pdf(_) => Some("pdf"),
@@ -66,7 +74,7 @@ impl EvidenceFile {
     #[must_use]
     pub fn recalls(&self, evidence: &Disclosure) -> Vec<(RecallView, Vec<Subject>)> {
         let mut recalls = attested::recalls(evidence);
-        if let Content::Passport(passport) = &self.0 {
+        if let Content::Passport(passport) = &self.content {
             recalls.extend(notices::recalls(evidence, &passport.notices));
         }
         recalls
@@ -75,7 +83,7 @@ impl EvidenceFile {
     /// For a passport: whether its page is the one that would be generated from its evidence.
     #[must_use]
     pub fn page_match(&self) -> Option<PageMatch> {
-        match &self.0 {
+        match &self.content {
             Content::Passport(passport) => Some(passport.page_match()),
             Content::Plain(_) | Content::Pdf(_) => None,
         }
@@ -84,7 +92,7 @@ impl EvidenceFile {
     /// For the passport of a lot or unit: what a scan of its label answers. The evidence must have passed every check.
     #[must_use]
     pub fn label(&self, is_recalled: bool) -> Option<LabelAnswer> {
-        match &self.0 {
+        match &self.content {
             Content::Passport(passport) => passport.answer(is_recalled),
             Content::Plain(_) | Content::Pdf(_) => None,
         }

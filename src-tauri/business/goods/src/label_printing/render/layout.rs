@@ -85,7 +85,7 @@ fn place_symbol(drawing: &mut LabelDrawing, stock: &Stock, symbol: &Symbol, shar
     let edge = margin.max(gap);
     let centred = (width - side) / 2.0;
     // The text goes below bars, beside a square symbol on a wide label, and otherwise below the symbol.
-    let (corner, row, area) = if symbol.is_linear {
+    let (corner, row_height, area) = if symbol.is_linear {
         let bars = (height * (share - 0.15)).clamp(6.0, 32.0);
         let below = margin + bars + 0.5;
         let area = [[margin, below], [width - 2.0 * margin, height - margin - below]];
@@ -102,7 +102,7 @@ fn place_symbol(drawing: &mut LabelDrawing, stock: &Stock, symbol: &Symbol, shar
     let [left, top] = corner.map(snap);
     drawing.bars.extend(symbol.runs.iter().map(|run| {
         let [x, y, length] = run.map(|count| count as f32);
-        [[left + x * module, top + y * row], [length * module, row]]
+        [[left + x * module, top + y * row_height], [length * module, row_height]]
     }));
     Some(area)
 }
@@ -119,6 +119,7 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
     {
         let text = TextBlock {
             fonts,
+            half_points,
             points: f32::from(half_points) / 2.0,
             width,
         };
@@ -130,37 +131,19 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
         let step = text.points / MM * LEADING;
         let hidden = label.hidden.as_ref();
         // The frame has a line of its own, below its caption.
-        let reserved = hidden.map_or(0.0, |_| step * 2.4);
+        let reserved = if hidden.is_some() { step * 2.4 } else { 0.0 };
         let spare = height - reserved - lines.len() as f32 * step;
         if spare < 0.0 || hidden.is_some_and(|(caption, _)| !text.fits(caption) || width < CODE_EMS * em) {
             continue;
         }
-        let mut write = |at, bold, text: String| {
-            drawing.lines.push(LabelDrawingLine {
-                at,
-                half_points,
-                bold,
-                text,
-            });
-        };
         let first = top + em + if linear { 0.0 } else { spare / 2.0 };
-        for (row, (bold, line)) in lines.into_iter().enumerate() {
-            write([left, first + row as f32 * step], bold, line);
+        for (row, (weight, line)) in lines.into_iter().enumerate() {
+            drawing
+                .lines
+                .push(text.line_at([left, first + row as f32 * step], weight, line));
         }
         if let Some((caption, code)) = hidden {
-            let wide = CODE_EMS * em;
-            let high = 1.3 * step;
-            let x = left;
-            let y = top + height - high;
-            write([x, y - 0.35 * em], false, (*caption).to_owned());
-            let inset = (wide - fonts.unshaped_width(code, em)) / 2.0;
-            write([x + inset, y + high / 2.0 + 0.36 * em], true, code.clone());
-            drawing
-                .bars
-                .extend([y, y + high - FRAME_WIDTH].map(|y| [[x, y], [wide, FRAME_WIDTH]]));
-            drawing
-                .bars
-                .extend([x, x + wide - FRAME_WIDTH].map(|x| [[x, y], [FRAME_WIDTH, high]]));
+            text.draw_hidden_code(drawing, [left, top + height], caption, code);
         }
         return true;
     }
@@ -177,9 +160,16 @@ enum Detail {
     Numbers,
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum Weight {
+    Regular,
+    Bold,
+}
+
 /// Text of one size in a column.
 struct TextBlock<'a> {
     fonts: &'a FontSet,
+    half_points: u8,
     points: f32,
     width: f32,
 }
@@ -189,20 +179,56 @@ impl TextBlock<'_> {
         self.fonts.unshaped_width(text, self.points) <= self.width * MM
     }
 
+    fn line_at(&self, at: [f32; 2], weight: Weight, text: String) -> LabelDrawingLine {
+        LabelDrawingLine {
+            at,
+            half_points: self.half_points,
+            bold: weight == Weight::Bold,
+            text,
+        }
+    }
+
+    /// Draws the code in its frame, with the caption above it.
+    fn draw_hidden_code(&self, drawing: &mut LabelDrawing, bottom_left: [f32; 2], caption: &str, code: &str) {
+        let em = self.points / MM;
+        let step = em * LEADING;
+        let wide = CODE_EMS * em;
+        let high = 1.3 * step;
+        let [x, bottom] = bottom_left;
+        let y = bottom - high;
+        let inset = (wide - self.fonts.unshaped_width(code, em)) / 2.0;
+        drawing.lines.extend([
+            self.line_at([x, y - 0.35 * em], Weight::Regular, caption.to_owned()),
+            self.line_at([x + inset, y + high / 2.0 + 0.36 * em], Weight::Bold, code.to_owned()),
+        ]);
+        drawing
+            .bars
+            .extend([y, y + high - FRAME_WIDTH].map(|y| [[x, y], [wide, FRAME_WIDTH]]));
+        drawing
+            .bars
+            .extend([x, x + wide - FRAME_WIDTH].map(|x| [[x, y], [FRAME_WIDTH, high]]));
+    }
+
     /// At most so many lines of a text, and whether they hold all of it.
     fn wrap(&self, text: &str, most: usize) -> (Vec<String>, bool) {
         let text = self.fonts.sanitize(text);
         let all = self.fonts.wrap(&text, self.points, self.width * MM);
         let mut lines: Vec<String> = all.iter().take(most).map(|line| line.trim_end().to_owned()).collect();
-        if let Some(last) = lines.last_mut().filter(|_| all.len() > most) {
+        let is_whole = all.len() <= most;
+        if !is_whole && let Some(last) = lines.last_mut() {
             while !self.fits(&format!("{last}…")) && last.pop().is_some() {}
             last.push('…');
         }
-        (lines, all.len() <= most)
+        (lines, is_whole)
     }
 
-    /// Each line and whether it is bold; `None` if a smaller size would show more.
-    fn lines(&self, label: &ProductLabel<'_>, below_bars: Option<&str>, detail: Detail) -> Option<Vec<(bool, String)>> {
+    /// The lines of a label; `None` if a smaller size would show more.
+    fn lines(
+        &self,
+        label: &ProductLabel<'_>,
+        below_bars: Option<&str>,
+        detail: Detail,
+    ) -> Option<Vec<(Weight, String)>> {
         let (name_lines, numbers) = match detail {
             Detail::Full => (2, usize::MAX),
             Detail::Name => (1, 2),
@@ -210,24 +236,25 @@ impl TextBlock<'_> {
         };
         let is_smallest = |least: u8| self.points <= f32::from(least) / 2.0;
         let mut lines = Vec::new();
-        let mut add = |bold: bool, more: Vec<String>| lines.extend(more.into_iter().map(|line| (bold, line)));
+        let mut add = |weight: Weight, more: Vec<String>| lines.extend(more.into_iter().map(|line| (weight, line)));
         if let Some(content) = below_bars {
             if !self.fits(content) {
                 return None;
             }
-            add(false, vec![content.to_owned()]);
+            add(Weight::Regular, vec![content.to_owned()]);
         }
         let (name, is_whole) = self.wrap(label.name, name_lines);
         if !is_whole && name_lines > 0 && !is_smallest(CUT_NAME_SIZE) {
             return None;
         }
-        add(true, name);
+        add(Weight::Bold, name);
         for (caption, number) in label.numbers.iter().skip(label.numbers.len().saturating_sub(numbers)) {
             let (together, is_whole) = self.wrap(&format!("{caption} {number}"), 1);
             if is_whole {
-                add(false, together);
+                add(Weight::Regular, together);
             } else if detail != Detail::Full && is_smallest(SMALLEST_SIZE) {
-                add(false, self.wrap(&format!("{caption} {number}"), usize::MAX).0);
+                let (wrapped, _) = self.wrap(&format!("{caption} {number}"), usize::MAX);
+                add(Weight::Regular, wrapped);
             } else {
                 return None;
             }
@@ -237,7 +264,7 @@ impl TextBlock<'_> {
             if !is_whole && !is_smallest(MIN_FULL_SIZE) {
                 return None;
             }
-            add(false, maker);
+            add(Weight::Regular, maker);
         }
         Some(lines)
     }

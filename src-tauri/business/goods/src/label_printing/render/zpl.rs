@@ -19,7 +19,9 @@ pub(crate) fn write_zpl(stock: &Stock, drawing: &LabelDrawing) -> Result<String>
     let fonts = FontSet::bundled().ok_or(ErrorCode::PapersNoLetters)?;
     let dots = |length: f32| (length / stock.dot).round() as usize;
     let [width, height] = drawing.size.map(dots);
-    let mut bitmap = Bitmap(vec![vec![0; width.div_ceil(8)]; height]);
+    let mut bitmap = Bitmap {
+        rows: vec![vec![0; width.div_ceil(8)]; height],
+    };
     for [[x, y], [wide, high]] in &drawing.bars {
         for row in dots(*y)..dots(y + high) {
             bitmap.fill(row, dots(*x), dots(x + wide));
@@ -33,7 +35,7 @@ pub(crate) fn write_zpl(stock: &Stock, drawing: &LabelDrawing) -> Result<String>
     let mut text = format!("^XA\n^FX {comment}^FS\n^PW{width}^LL{height}^LH0,0\n");
     let row_bytes = width.div_ceil(8);
     let band = MAX_FIELD_BYTES / row_bytes;
-    for (at, rows) in bitmap.0.chunks(band).enumerate() {
+    for (at, rows) in bitmap.rows.chunks(band).enumerate() {
         let bytes = rows.len() * row_bytes;
         text += &format!(
             "^FO0,{}^GFA,{bytes},{bytes},{row_bytes},{}^FS\n",
@@ -72,11 +74,13 @@ fn compress(rows: &[Vec<u8>]) -> String {
 }
 
 /// Rows of dots, the leftmost in the highest bit.
-struct Bitmap(Vec<Vec<u8>>);
+struct Bitmap {
+    rows: Vec<Vec<u8>>,
+}
 
 impl Bitmap {
     fn fill(&mut self, row: usize, from: usize, to: usize) {
-        let Some(row) = self.0.get_mut(row) else { return };
+        let Some(row) = self.rows.get_mut(row) else { return };
         for x in from..to.min(row.len() * 8) {
             row[x / 8] |= 0x80 >> (x % 8);
         }
@@ -103,22 +107,30 @@ impl Bitmap {
                 let crossing = edges.iter().filter(|[from, to]| (from[1] <= y) != (to[1] <= y));
                 let cross = |[from, to]: &[[f32; 2]; 2]| {
                     let x = from[0] + (y - from[1]) * (to[0] - from[0]) / (to[1] - from[1]);
-                    (x, if to[1] > from[1] { 1 } else { -1 })
+                    let winding = if to[1] > from[1] { 1 } else { -1 };
+                    Crossing { x, winding }
                 };
-                let mut crossings: Vec<(f32, i32)> = crossing.map(cross).collect();
-                crossings.order_by(|one, other| one.0.total_cmp(&other.0));
+                let mut crossings: Vec<Crossing> = crossing.map(cross).collect();
+                crossings.order_by(|one, other| one.x.total_cmp(&other.x));
                 let mut winding = 0;
                 for pair in crossings.windows(2) {
-                    winding += pair[0].1;
+                    winding += pair[0].winding;
                     if winding != 0 {
-                        let from = (pair[0].0 - widen).round() as usize;
-                        let to = (pair[1].0 + widen).round();
+                        let from = (pair[0].x - widen).round() as usize;
+                        let to = (pair[1].x + widen).round();
                         self.fill(row, from, (to as usize).max(from + 1));
                     }
                 }
             }
         }
     }
+}
+
+/// Where an edge crosses a row of dots.
+struct Crossing {
+    x: f32,
+    /// 1 for an edge that runs down, −1 for one that runs up.
+    winding: i32,
 }
 
 /// A glyph's contours as straight edges, in font units.

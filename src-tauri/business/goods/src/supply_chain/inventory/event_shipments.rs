@@ -52,7 +52,7 @@ fn repeated_packings(pending: &PendingView<'_>, events: &EventLinks, lot: &Subje
 
 /// What transformation events have used of a lot since its last count, less what processing records have deducted. An
 /// input that is reported late has an event but no such record.
-fn unprocessed(
+fn used_without_processing(
     workspace: &Workspace,
     events: &EventLinks,
     stock: &StockBalance,
@@ -74,6 +74,16 @@ fn unprocessed(
     Ok(used.max(0))
 }
 
+/// When a stock was last counted, up to the end of `day`.
+fn last_count(pending: &PendingView<'_>, stock: &StockBalance, day: NaiveDate) -> Result<Option<Time>> {
+    let entries = Stock::new(&stock.lot, stock.received_in.as_ref()).entries(pending)?;
+    let counts = entries.iter().filter(|(_, entry)| entry.counted.is_some());
+    Ok(counts
+        .map(|(_, entry)| entry.at.time)
+        .filter(|time| day_of(*time) <= day)
+        .max())
+}
+
 /// The bounds for one lot at the end of `day`. `loose` is the lot's balance then, without its serialised items. Only
 /// what left since the last count matters, because the count has already missed the rest.
 fn of_lot(
@@ -85,12 +95,7 @@ fn of_lot(
 ) -> Result<ShippedByEvents> {
     let lot = &stock.lot;
     let model = stock_model(pending.workspace)?;
-    let entries = Stock::new(lot, stock.received_in.as_ref()).entries(pending)?;
-    let counts = entries.iter().filter(|(_, entry)| entry.counted.is_some());
-    let counted: Option<Time> = counts
-        .map(|(_, entry)| entry.at.time)
-        .filter(|time| day_of(*time) <= day)
-        .max();
+    let counted = last_count(pending, stock, day)?;
     let mut shipped_before = 0_i64;
     let mut shipped_since = 0_i64;
     let changes = events.changes.get(lot).into_iter().flatten();
@@ -104,13 +109,14 @@ fn of_lot(
             *sum = sum.saturating_add(amount * change.sign);
         }
     }
-    let (items_held, mut packed_since) = items::held_and_sent(model, lot, day)?;
-    let held = loose.saturating_add(items_held);
+    let item_balance = items::held_and_sent(model, lot, day)?;
+    let mut packed_since = item_balance.sent;
+    let held = loose.saturating_add(item_balance.held);
     let mut packed_before = 0_i64;
     // Packings matter only if there is something to explain. A packing of the count's own day counts as later.
     if shipped_since > 0 && held > 0 {
         if let Some(eve) = counted.and_then(|time| day_of(time).pred_opt()) {
-            packed_before = items::held_and_sent(model, lot, eve)?.1.min(packed_since);
+            packed_before = items::held_and_sent(model, lot, eve)?.sent.min(packed_since);
             packed_since -= packed_before;
         }
         for (packed_on, amount) in repeated_packings(pending, events, lot)? {
@@ -124,19 +130,19 @@ fn of_lot(
     // A count leaves out packed goods, which an event may ship later.
     let explained = packed_since + (packed_before - shipped_before).max(0);
     let used = if held > 0 {
-        unprocessed(pending.workspace, events, stock, counted, day)?
+        used_without_processing(pending.workspace, events, stock, counted, day)?
     } else {
         0
     };
-    let gone = (shipped_since - explained).max(0) + used;
+    let unexplained = (shipped_since - explained).max(0) + used;
     let quantity = |amount: i64| Quantity::from_millionths(amount.min(held).max(0), stock.unit);
     Ok(ShippedByEvents {
         lot: lot.clone(),
         product: stock.product.clone(),
         at_most: quantity(shipped_since.max(0) + used),
-        at_least: quantity(gone),
+        at_least: quantity(unexplained),
         used: used.min(held),
-        left: (held - gone).max(0),
+        left: (held - unexplained).max(0),
     })
 }
 

@@ -3,6 +3,7 @@
 //! - Goods on hand come before goods in transit. Then the earliest expiry date goes first, and then the oldest lot.
 //! - A stock with an [`Obstacle`] is listed, but never picked automatically.
 //! - For a backdated movement, what matters first is where the goods were on that day: see `Source`.
+//!
 //! A stock is our own lot, or one delivery of a lot to us (`received_in`). A "named" stock is one that the user chose.
 
 use crate::supply_chain::expiry;

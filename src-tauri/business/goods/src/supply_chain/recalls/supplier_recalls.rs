@@ -17,9 +17,9 @@ use workspace::query::names::{self, number_of};
 
 /// Our product for a supplier's article number: the one that is tied to it, or else ours of that number.
 fn product_for(workspace: &Workspace, supplier: &Subject, article: &str) -> Result<Option<Subject>> {
-    let articles = Articles::read(workspace, supplier)?.0;
-    let tied = articles.iter().find(|(theirs, _)| theirs == article);
-    let number = tied.map_or(article, |(_, ours)| ours.as_str());
+    let Articles(articles) = Articles::read(workspace, supplier)?;
+    let tied = articles.iter().find(|(their_article, _)| their_article == article);
+    let number = tied.map_or(article, |(_, our_article)| our_article.as_str());
     let Ok(product) = SubjectType::Product.subject(&workspace.party(), number) else {
         return Ok(None);
     };
@@ -47,21 +47,21 @@ fn stated_identity(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject
     })
 }
 
-/// Whether any of these notices may mean our lot `ours`, which may be only planned.
-pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subject) -> Result<bool> {
-    let Some(ours) = Identity::read(&workspace.pending(), ours)? else {
+/// Whether any of these notices may mean `our_lot`, which may be only planned.
+pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], our_lot: &Subject) -> Result<bool> {
+    let Some(our_identity) = Identity::read(&workspace.pending(), our_lot)? else {
         return Ok(false);
     };
     for notice in notices {
         for lot in &notice.recall.lots {
             let mut identity = stated_identity(workspace, notice, lot)?;
             // Our lot came without a number, so only the product can rule it out.
-            if ours.is_unnumbered
+            if our_identity.is_unnumbered
                 && let Some(stated) = notice.recall.cartons.iter().find(|carton| carton.lot == *lot)
             {
                 identity.product = product_for(workspace, &notice.supplier, &stated.article)?;
             }
-            if identity.may_be_in(&ours) {
+            if identity.may_be_in(&our_identity) {
                 return Ok(true);
             }
         }
@@ -73,8 +73,8 @@ pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subjec
 /// by hand are found by supplier, product and carton number.
 pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Matches> {
     let mut index = LotIndex::open(workspace)?;
-    let (_, filed) = Deliveries::read(workspace, &notice.supplier, lot)?;
-    let mut matches = index.matches(filed.0.values())?;
+    let (_, Deliveries(by_file)) = Deliveries::read(workspace, &notice.supplier, lot)?;
+    let mut matches = index.matches(by_file.values())?;
     let stated = notice.recall.cartons.iter().find(|carton| carton.lot == *lot);
     let mut identity = stated_identity(workspace, notice, lot)?;
     // Two products can share a lot number, so the product is settled first: by the deliveries that came by file, or
@@ -84,8 +84,11 @@ pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subje
         let mut by_number = Matches::default();
         index.extend(&mut by_number, vec![identity.clone()])?;
         products = products_of(&mut index, &by_number.same)?;
-        let named = stated.map(|stated| product_for(workspace, &notice.supplier, &stated.article));
-        match named.transpose()?.flatten() {
+        let stated_product = match stated {
+            Some(stated) => product_for(workspace, &notice.supplier, &stated.article)?,
+            None => None,
+        };
+        match stated_product {
             // The notice's article and the number agree.
             Some(product) if products.contains(&product) => products = BTreeSet::from([product]),
             // The article is unknown to us, but only one product has a lot of this number.

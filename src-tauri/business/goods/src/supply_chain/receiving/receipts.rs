@@ -166,8 +166,8 @@ impl Receipts {
 
 /// The receipts of a shipment, one for each purchase.
 pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Receipt>> {
-    let all = Receipts::read(pending, shipment)?.0.into_values();
-    Ok(all.map(|stored| stored.receipt).collect())
+    let Receipts(by_order) = Receipts::read(pending, shipment)?;
+    Ok(by_order.into_values().map(|stored| stored.receipt).collect())
 }
 
 /// The records that replace what a shipment brought for `receipt.order`. A receipt without lines takes that back.
@@ -220,7 +220,9 @@ pub fn delivery_of(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Su
     {
         return Ok(Some(shipment));
     }
-    Ok(reader.read::<ArrivesIn>(&stock.lot)?.map(|advised| advised.0))
+    Ok(reader
+        .read::<ArrivesIn>(&stock.lot)?
+        .map(|ArrivesIn(shipment)| shipment))
 }
 
 /// The part of the ledger's balance that cannot be used.

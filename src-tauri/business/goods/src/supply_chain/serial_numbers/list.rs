@@ -29,9 +29,14 @@ pub(crate) struct LeafProof {
     pub(crate) path: Vec<Hash>,
 }
 
-/// The root above `level`, and the inclusion path of the node `at`. An unpaired node moves up, which gives RFC 6962's
-/// tree.
-fn climb(mut level: Vec<Hash>, mut at: usize) -> (Hash, Vec<Hash>) {
+/// The root above a level of nodes, and the inclusion path of one of them.
+struct Ascent {
+    root: Hash,
+    path: Vec<Hash>,
+}
+
+/// Hashes from the node `at` of `level` up to the root. An unpaired node moves up, which gives RFC 6962's tree.
+fn climb(mut level: Vec<Hash>, mut at: usize) -> Ascent {
     let mut path = Vec::new();
     while level.len() > 1 {
         let sibling = at ^ 1;
@@ -43,7 +48,8 @@ fn climb(mut level: Vec<Hash>, mut at: usize) -> (Hash, Vec<Hash>) {
         level = level.chunks(2).map(parent).collect();
         at /= 2;
     }
-    (level.first().copied().unwrap_or_else(|| Hash::of(b"")), path)
+    let root = level.first().copied().unwrap_or_else(|| Hash::of(b""));
+    Ascent { root, path }
 }
 
 impl SerialList {
@@ -54,7 +60,7 @@ impl SerialList {
         let blocks: Vec<Hash> = ids.chunks(BLOCK).map(history::root).collect();
         Self {
             lot: lot.clone(),
-            root: climb(blocks.clone(), 0).0,
+            root: climb(blocks.clone(), 0).root,
             text,
             ids,
             blocks,
@@ -96,8 +102,8 @@ impl SerialList {
     pub(crate) fn prove_leaf(&self, index: usize) -> LeafProof {
         let block = self.ids.iter().skip(index - index % BLOCK).take(BLOCK);
         let leaves = block.map(|id| ledger::merkle::leaf(id.as_bytes())).collect();
-        let mut path = climb(leaves, index % BLOCK).1;
-        path.extend(climb(self.blocks.clone(), index / BLOCK).1);
+        let mut path = climb(leaves, index % BLOCK).path;
+        path.extend(climb(self.blocks.clone(), index / BLOCK).path);
         LeafProof {
             id: self.ids[index],
             index: index as u64,

@@ -64,15 +64,18 @@ impl<'a> Delivery<'a> {
         let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
         for decoded in &found.records {
             let record = &decoded.stored.record;
-            let day = |place, at| booking_day(&corrections.place_and_time(&record.id(), place, at).1);
+            let day = |place, at| {
+                let (_, corrected_at) = corrections.place_and_time(&record.id(), place, at);
+                booking_day(&corrected_at)
+            };
             match &decoded.payload {
                 Payload::Departed(departed) if delivery.departed.is_none() => {
                     delivery.departed = Some(day(&departed.place, &departed.at));
                 }
                 Payload::Delivered(delivered) => {
-                    delivery.hand_over(record, day(&delivered.place, &delivered.at));
+                    delivery.note_hand_over(record, day(&delivered.place, &delivered.at));
                 }
-                Payload::ShipmentReceived(_) => delivery.hand_over(record, day_of(signed_at(&decoded.stored))),
+                Payload::ShipmentReceived(_) => delivery.note_hand_over(record, day_of(signed_at(&decoded.stored))),
                 _ => {}
             }
         }
@@ -83,7 +86,7 @@ impl<'a> Delivery<'a> {
         // A member's shipment may repeat a goods receipt that we have already booked, and must not add the goods twice.
         if delivery.handed_over.is_some() && shipment.owner() != Some(workspace.party()) {
             let may_repeat = (workspace.systems.questions.may_repeat_receipt)(workspace, shipment);
-            if derivation.or_mark_unreadable(may_repeat)? == Some(true) {
+            if derivation.or_mark_unreadable(may_repeat)?.unwrap_or(false) {
                 delivery.handed_over = None;
             }
         }
@@ -91,7 +94,7 @@ impl<'a> Delivery<'a> {
     }
 
     /// A shipment may be both received by us and delivered; the earlier counts.
-    fn hand_over(&mut self, record: &Record, day: NaiveDate) {
+    fn note_hand_over(&mut self, record: &Record, day: NaiveDate) {
         if self.handed_over.is_none_or(|known| day < known.day) {
             self.handed_over = Some(Event {
                 record: Some(record.id()),
@@ -110,6 +113,15 @@ impl<'a> Delivery<'a> {
         });
         let events = self.handed_over.into_iter().chain(received);
         events.min_by_key(|event| (event.day, event.signed))
+    }
+
+    fn place_of(&self, stock: &Stock, arrival: Option<Event>) -> StockPlace {
+        match arrival {
+            None => StockPlace::InTransit,
+            // A member's lot is here by our receipt, but the rules let us take it only after the hand-over.
+            Some(_) if stock.received_in.is_some() && self.handed_over.is_none() => StockPlace::AwaitingDelivery,
+            Some(_) => StockPlace::OnHand,
+        }
     }
 
     /// Adds the moves of a stock. `opening` are the moves with which the ledger opens it; they get their place and day
@@ -134,19 +146,18 @@ impl<'a> Delivery<'a> {
         if arrival.is_none() && self.is_cancelled {
             return Ok(None);
         }
-        let place = match arrival {
-            None => StockPlace::InTransit,
-            // A member's lot is here by our receipt, but the rules let us take it only after the hand-over.
-            Some(_) if stock.received_in.is_some() && self.handed_over.is_none() => StockPlace::AwaitingDelivery,
-            Some(_) => StockPlace::OnHand,
-        };
+        let place = self.place_of(&stock, arrival);
         let sent_on = self.departed.unwrap_or(first.day);
         // Goods that were not under way overnight are booked straight to their place, without a move in transit.
         let direct_arrival = arrival.filter(|arrival| self.departed.is_none_or(|day| day >= arrival.day));
         let day = direct_arrival.map_or(sent_on, |arrival| arrival.day);
         for moved in opening {
             let mut moved = StockMove {
-                place: direct_arrival.map_or(StockPlace::InTransit, |_| place),
+                place: if direct_arrival.is_some() {
+                    place
+                } else {
+                    StockPlace::InTransit
+                },
                 day,
                 ..moved.clone()
             };
@@ -239,9 +250,9 @@ impl<'a> Delivery<'a> {
         if finding.rejected > 0 {
             derivation.add_stock(new_move("rejected", StockPlace::Blocked, -finding.rejected));
         }
-        let gone = rejected::departures(derivation.pending, self.shipment, stock, finding.rejected);
+        let departures = rejected::departures(derivation.pending, self.shipment, stock, finding.rejected);
         // A return or scrapping takes goods from those on hand, so rejected goods are unblocked for it first.
-        for departure in derivation.or_mark_unreadable(gone)?.unwrap_or_default() {
+        for departure in derivation.or_mark_unreadable(departures)?.unwrap_or_default() {
             derivation.add_stock(StockMove {
                 day: booking_day(&departure.at),
                 signed: departure.signed,

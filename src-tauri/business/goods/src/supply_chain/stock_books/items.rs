@@ -80,8 +80,14 @@ pub(crate) fn held(
     Ok(totals.collect())
 }
 
-/// The millionths of a lot that are with us as items at the end of a day, and those that have left as items.
-pub(crate) fn held_and_sent(model: ReadModel<'_>, lot: &Subject, day: NaiveDate) -> Result<(i64, i64)> {
+/// The millionths of a lot that are with us as items, and those that have left as items.
+pub(crate) struct ItemBalance {
+    pub held: i64,
+    pub sent: i64,
+}
+
+/// The balance at the end of a day.
+pub(crate) fn held_and_sent(model: ReadModel<'_>, lot: &Subject, day: NaiveDate) -> Result<ItemBalance> {
     let mut held = 0;
     let mut sent = 0;
     for StoredMove { moved, .. } in model.moves_of_items(Some(lot))? {
@@ -90,7 +96,10 @@ pub(crate) fn held_and_sent(model: ReadModel<'_>, lot: &Subject, day: NaiveDate)
             sent += moved.change_at(Consignee);
         }
     }
-    Ok((held.max(0), sent.max(0)))
+    Ok(ItemBalance {
+        held: held.max(0),
+        sent: sent.max(0),
+    })
 }
 
 fn items_of(workspace: &Workspace, lot: &Subject) -> Result<Vec<Subject>> {
@@ -137,10 +146,12 @@ pub(crate) fn recalled(workspace: &Workspace, product: &Subject) -> Result<i64> 
     let blocked = blocked_now(workspace, lots.iter())?;
     let mut sum = 0;
     for lot in &lots {
-        sum += match held_and_sent(model, lot, NaiveDate::MAX)? {
-            // The recall of a whole lot covers all its items, so they need not be read.
-            (held, _) if held == 0 || blocked.contains(lot) => held,
-            _ => recalled_by_name(workspace, model, product, lot)?,
+        let held = held_and_sent(model, lot, NaiveDate::MAX)?.held;
+        // The recall of a whole lot covers all its items, so they need not be read.
+        sum += if held == 0 || blocked.contains(lot) {
+            held
+        } else {
+            recalled_by_name(workspace, model, product, lot)?
         };
     }
     Ok(sum)
@@ -154,7 +165,7 @@ pub fn are_held(workspace: &Workspace, product: &Subject) -> Result<bool> {
 /// A lot of this product of which we hold single items.
 pub fn lot_with_items(pending: &PendingView<'_>, product: &Subject) -> Result<Option<Subject>> {
     for lot in WITH_ITEMS.subjects(pending.workspace, product.as_str())? {
-        if held_and_sent(stock_model(pending.workspace)?, &lot, NaiveDate::MAX)?.0 > 0 {
+        if held_and_sent(stock_model(pending.workspace)?, &lot, NaiveDate::MAX)?.held > 0 {
             return Ok(Some(lot));
         }
     }

@@ -48,6 +48,12 @@ struct Amount {
     is_from_our_stock: bool,
 }
 
+/// All packings into one shipment.
+struct Packings {
+    moves: Vec<StockMove>,
+    is_any_signed_by_us: bool,
+}
+
 /// The shipment that is being derived.
 struct Cargo<'a> {
     derivation: &'a Derivation<'a>,
@@ -85,12 +91,12 @@ impl Cargo<'_> {
         let link = |subject_type| links.iter().flatten().find(|link| link.is_a(subject_type));
         part.lot = link(SubjectType::Lot).cloned();
         // Our article for an item is decided by the shipment that brings it to us: this one, or an earlier one.
-        let delivery = content
-            .received_in
-            .as_ref()
-            .filter(|_| !self.is_for_us)
-            .unwrap_or(subject);
-        let product = link(SubjectType::Product).map(|named| stock_product(pending, delivery, goods, named));
+        let delivery = if self.is_for_us {
+            subject
+        } else {
+            content.received_in.as_ref().unwrap_or(subject)
+        };
+        let product = link(SubjectType::Product).map(|linked| stock_product(pending, delivery, goods, linked));
         part.product = product.transpose()?;
         Ok(part)
     }
@@ -119,20 +125,20 @@ impl Cargo<'_> {
 
     /// The kind of the move that takes a part, and the place that it leaves.
     fn source(&self, part: &Part, amount: &Amount) -> Result<(&'static str, StockPlace)> {
-        let ours = if part.are_items { Items } else { OnHand };
+        let our_place = if part.are_items { Items } else { OnHand };
         let Some(delivery) = &part.received_in else {
-            return Ok(("packed", if amount.is_from_our_stock { ours } else { Origin }));
+            return Ok(("packed", if amount.is_from_our_stock { our_place } else { Origin }));
         };
         // The usual sale of loose goods does not read the delivery, whose state may change with each packing from it.
         if amount.is_from_our_stock && !part.are_items && !self.is_for_us {
-            return Ok(("packed", ours));
+            return Ok(("packed", our_place));
         }
         let us = PartyRef::Party(self.derivation.workspace.party());
         Ok(match self.derivation.pending.state(delivery)?.as_deref() {
-            Some(State::Shipment(came)) if came.consignee == us => {
+            Some(State::Shipment(inbound)) if inbound.consignee == us => {
                 // Items that return to their sender are told apart, so that rejected ones are not deducted twice.
-                let goes_back = part.are_items && came.consignor == self.state.consignee;
-                (if goes_back { "sent-back" } else { "packed" }, ours)
+                let is_return = part.are_items && inbound.consignor == self.state.consignee;
+                (if is_return { "sent-back" } else { "packed" }, our_place)
             }
             // The goods were delivered to another firm, which ships them on or returns them.
             _ => ("packed", Consignee),
@@ -140,8 +146,12 @@ impl Cargo<'_> {
     }
 
     /// The moves of one packing to the consignee.
-    fn packing(&mut self, record: &Record, packed: &Packed, day: NaiveDate) -> Result<Vec<StockMove>> {
-        let has_order = self.state.tells.iter().any(|one| one.is_a(SubjectType::Order));
+    fn packing_moves(&mut self, record: &Record, packed: &Packed, day: NaiveDate) -> Result<Vec<StockMove>> {
+        let has_order = self
+            .state
+            .tells
+            .iter()
+            .any(|follower| follower.is_a(SubjectType::Order));
         // The move names a customer only for a sale without an order.
         let is_sale = !has_order && !self.is_for_us;
         let mut moves = Vec::new();
@@ -161,27 +171,70 @@ impl Cargo<'_> {
         Ok(moves)
     }
 
+    fn read_packings(&mut self, found: &PendingSubject) -> Result<Packings> {
+        let Derivation { workspace, subject, .. } = *self.derivation;
+        let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
+        let mut is_any_signed_by_us = false;
+        let mut moves = Vec::new();
+        for decoded in &found.records {
+            let record = &decoded.stored.record;
+            // A large packing is spread over several records.
+            let joined = if bound_by(&decoded.payload).is_empty() {
+                None
+            } else {
+                Some(parts::join(workspace, decoded.payload.clone(), &[])?)
+            };
+            // The history also has the packings that took from this shipment.
+            if let Payload::Packed(packed) = joined.as_ref().unwrap_or(&decoded.payload)
+                && packed.shipment == *subject
+            {
+                // The contents are listed in further records, which could not be joined to this one.
+                if packed.reserved.is_some() {
+                    stock::mark_incomplete(self.derivation);
+                }
+                is_any_signed_by_us |= *record.party() == workspace.party();
+                let (_, packed_at) = corrections.place_and_time(&record.id(), &packed.place, &packed.at);
+                let day = booking_day(&packed_at);
+                moves.extend(self.packing_moves(record, packed, day)?);
+            }
+        }
+        Ok(Packings {
+            moves,
+            is_any_signed_by_us,
+        })
+    }
+
     /// Adds the moves of packed goods that are lost, or that reach us as items. Loose goods for us are left to
     /// [`Delivery`].
     fn add_outcome(&self, packed: &[StockMove]) -> Result<()> {
         let Derivation { pending, subject, .. } = *self.derivation;
         let lost = or_incomplete(self.derivation, lost_on(pending, subject))?.flatten();
         let has_arrived = self.is_for_us && self.state.is_with_consignee();
-        for taken in packed.iter().filter(|taken| taken.items.is_some() || !self.is_for_us) {
+        for packed_move in packed
+            .iter()
+            .filter(|packed_move| packed_move.items.is_some() || !self.is_for_us)
+        {
             let outcome = match lost {
-                Some(day) => StockMove::new("lost", Consignee, Lost, day, taken.signed, taken.millionths),
+                Some(day) => StockMove::new("lost", Consignee, Lost, day, packed_move.signed, packed_move.millionths),
                 None if has_arrived => {
-                    let day = self.state.last.map_or(taken.day, day_of);
-                    StockMove::new("received", Items, Consignee, day, taken.signed, -taken.millionths)
+                    let day = self.state.last.map_or(packed_move.day, day_of);
+                    StockMove::new(
+                        "received",
+                        Items,
+                        Consignee,
+                        day,
+                        packed_move.signed,
+                        -packed_move.millionths,
+                    )
                 }
                 None => continue,
             };
             self.derivation.add_stock(StockMove {
-                lot: taken.lot.clone(),
+                lot: packed_move.lot.clone(),
                 received_in: Some(subject.clone()),
-                product: taken.product.clone(),
-                unit: taken.unit,
-                items: taken.items.clone(),
+                product: packed_move.product.clone(),
+                unit: packed_move.unit,
+                items: packed_move.items.clone(),
                 ..outcome
             });
         }
@@ -217,30 +270,11 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
         is_for_us,
         item_lots: None,
     };
-    let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
-    let mut is_involved = is_for_us || derivation.is_ours() || shipment.consignor == us;
-    let mut moves = Vec::new();
-    for decoded in &found.records {
-        let record = &decoded.stored.record;
-        // A large packing is spread over several records.
-        let joined = if bound_by(&decoded.payload).is_empty() {
-            None
-        } else {
-            Some(parts::join(workspace, decoded.payload.clone(), &[])?)
-        };
-        // The history also has the packings that took from this shipment.
-        if let Payload::Packed(packed) = joined.as_ref().unwrap_or(&decoded.payload)
-            && packed.shipment == *subject
-        {
-            // The contents are listed in further records, which could not be joined to this one.
-            if packed.reserved.is_some() {
-                stock::mark_incomplete(derivation);
-            }
-            is_involved |= *record.party() == workspace.party();
-            let day = booking_day(&corrections.place_and_time(&record.id(), &packed.place, &packed.at).1);
-            moves.extend(cargo.packing(record, packed, day)?);
-        }
-    }
+    let Packings {
+        mut moves,
+        is_any_signed_by_us,
+    } = cargo.read_packings(found)?;
+    let is_involved = is_for_us || derivation.is_ours() || shipment.consignor == us || is_any_signed_by_us;
     // Of other firms' shipments, only what leaves our stock is kept.
     if !is_involved {
         moves.retain(|moved| moved.place.is_of_stock() || moved.place == Items);
@@ -262,15 +296,15 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
 fn received_lots(packed: &[StockMove]) -> BTreeMap<Subject, StockMove> {
     let mut lots = BTreeMap::new();
     let Some(first) = packed.first() else { return lots };
-    for taken in packed.iter().filter(|taken| taken.items.is_none()) {
-        let Some(lot) = &taken.lot else { continue };
+    for packed_move in packed.iter().filter(|packed_move| packed_move.items.is_none()) {
+        let Some(lot) = &packed_move.lot else { continue };
         let opening = lots.entry(lot.clone()).or_insert_with(|| StockMove {
             record: first.record,
             lot: Some(lot.clone()),
-            unit: taken.unit,
+            unit: packed_move.unit,
             ..StockMove::new("sent", InTransit, Consignee, first.day, first.signed, 0)
         });
-        opening.millionths = opening.millionths.saturating_sub(taken.millionths);
+        opening.millionths = opening.millionths.saturating_sub(packed_move.millionths);
     }
     lots
 }
@@ -283,22 +317,23 @@ fn open_received(
 ) -> Result<()> {
     let delivery = Delivery::read(derivation, derivation.subject, found)?;
     for (lot, sent) in received {
-        let named = match derivation.pending.state(&lot)?.as_deref() {
+        let lots_product = match derivation.pending.state(&lot)?.as_deref() {
             Some(State::Lot(lot)) => lot_records::product_of(lot).cloned(),
             _ => None,
         };
-        let product = named
+        let product = lots_product
             .as_ref()
-            .map(|named| stock_product(derivation.pending, derivation.subject, &lot, named));
+            .map(|lots_product| stock_product(derivation.pending, derivation.subject, &lot, lots_product));
         let product = product.transpose()?;
         let opening = StockMove {
             received_in: Some(derivation.subject.clone()),
             // If the product is withheld from us, the lot stands in for it.
             product: Some(product.clone().unwrap_or_else(|| lot.clone())),
-            supplier_product: named.filter(|named| Some(named) != product.as_ref()),
+            supplier_product: lots_product.filter(|lots_product| Some(lots_product) != product.as_ref()),
             ..sent
         };
-        let entered = delivery.enter(derivation, &[opening], 0)?;
+        let sold_afloat = 0;
+        let entered = delivery.enter(derivation, &[opening], sold_afloat)?;
         // Goods in transit are not received yet, and cannot have been counted.
         let Some(entered) = entered.filter(|entered| entered.place != InTransit) else {
             continue;
