@@ -28,8 +28,9 @@ use workspace::query::{names, rows};
 use workspace::read_model::{Derivation, Role};
 use workspace::records::private::find_record;
 
-/// Namespace and key of the last list number given out, and of the numbers of the listed decisions.
-const NUMBERS_KEY: (&str, &str) = ("alliance", "decision-numbers");
+const NAMESPACE: &str = "alliance";
+/// The key of the last list number given out, and of the numbers of the listed decisions.
+const NUMBERS_KEY: &str = "decision-numbers";
 /// Indexes the members on which a vote is open. They form one list, under the target `""`.
 pub(super) const VOTED_ON: Role = Role::new("open-member-vote", &[SubjectType::Alliance]);
 
@@ -114,7 +115,9 @@ impl Governance<'_> {
             Some(State::Validators(state)) => state.clone(),
             _ => ValidatorsState::default(),
         };
-        state.proposals.retain(|one| one.is_open(self.workspace.clock.now()));
+        state
+            .proposals
+            .retain(|proposal| proposal.is_open(self.workspace.clock.now()));
         Ok(state)
     }
 
@@ -166,7 +169,10 @@ impl Governance<'_> {
         if application.purpose == Purpose::Device {
             line.kind = DecisionKind::Device;
             let own = self.pending.state(&Subject::party(&party))?;
-            let is_granted = matches!(own.as_deref(), Some(State::Party(own)) if own.keys.iter().any(|one| one.key == applicant.key));
+            let is_granted = match own.as_deref() {
+                Some(State::Party(firm)) => firm.keys.iter().any(|granted| granted.key == applicant.key),
+                _ => false,
+            };
             return Ok((party == self.workspace.party() && !is_granted).then_some(decision));
         }
         let member = self.member(&party)?;
@@ -178,7 +184,7 @@ impl Governance<'_> {
             decision.codes.push(vote_id(&party, MemberVote::Admitted));
         }
         let is_proposed = |key: &PublicKey| {
-            let mut changes = validators.proposals.iter().flat_map(|one| &one.changes);
+            let mut changes = validators.proposals.iter().flat_map(|proposal| &proposal.changes);
             changes.any(|change| change.key == *key)
                 || validators.set.as_ref().is_some_and(|set| set.get(key).is_some())
         };
@@ -231,10 +237,11 @@ impl Governance<'_> {
         for change in &changes {
             let is_new = self.set.get(&change.key).is_none();
             if let Some(candidate) = descriptor_from_change(change).filter(|_| is_new) {
-                let offers =
-                    |one: &&Applicant| one.party == change.party && one.application.validator() == Some(&candidate);
+                let offers = |applicant: &&Applicant| {
+                    applicant.party == change.party && applicant.application.validator() == Some(&candidate)
+                };
                 let applicant = applicants.iter().find(offers);
-                codes.extend(applicant.map(|one| one.code(&self.workspace.node.network())));
+                codes.extend(applicant.map(|applicant| applicant.code(&self.workspace.node.network())));
                 decision.add_candidate(candidate);
             }
         }
@@ -250,7 +257,8 @@ impl Governance<'_> {
         let approval = approval.filter(|_| approves);
         line.unrecorded = (approves && approval.is_none()).then_some(true);
         line.own_approval = approval.map(|record| record.to_string());
-        line.votes = saturating_u32(proposal.tally(&self.set).0);
+        let (yes_weight, _) = proposal.tally(&self.set);
+        line.votes = saturating_u32(yes_weight);
         line.needed = saturating_u32(quorum_weight(&self.set));
         line.voted = proposal.vote_of(&self.workspace.party()).is_some();
         decision.proposal = Some(proposal.id);
@@ -297,7 +305,7 @@ fn pending_among(workspace: &Workspace, members: impl FnOnce() -> Result<Vec<Sub
         for decision in governance.on_member(party)? {
             let id = &decision.line.id;
             // The votes on an applicant are shown with its application.
-            if !declined.contains(id) && decisions.iter().all(|one| !one.codes.contains(id)) {
+            if !declined.contains(id) && decisions.iter().all(|listed| !listed.codes.contains(id)) {
                 decisions.push(decision);
             }
         }
@@ -317,20 +325,20 @@ struct Numbering(Mutex<()>);
 fn number(workspace: &Workspace, lines: &mut [PendingDecision]) -> Result<()> {
     let numbering = workspace.extension::<Numbering>();
     let _exclusive = numbering.0.lock();
-    let stored = workspace.local_store.get(NUMBERS_KEY.0, NUMBERS_KEY.1)?;
+    let stored = workspace.local_store.get(NAMESPACE, NUMBERS_KEY)?;
     let stored = stored.and_then(|value| base::json::from_value::<(u32, BTreeMap<String, u32>)>(value).ok());
-    let (before, known) = stored.unwrap_or_default();
-    let mut last = before;
+    let (stored_last, known) = stored.unwrap_or_default();
+    let mut last = stored_last;
     for line in lines.iter_mut() {
         line.number = known.get(&line.id).copied().unwrap_or_else(|| {
             last = last.saturating_add(1);
             last
         });
     }
-    if last != before {
+    if last != stored_last {
         let listed: BTreeMap<&str, u32> = lines.iter().map(|line| (line.id.as_str(), line.number)).collect();
         let value = json!([last, listed]);
-        workspace.local_store.put(NUMBERS_KEY.0, NUMBERS_KEY.1, &value)?;
+        workspace.local_store.put(NAMESPACE, NUMBERS_KEY, &value)?;
     }
     Ok(())
 }

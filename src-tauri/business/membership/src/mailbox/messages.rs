@@ -205,13 +205,13 @@ fn add_tasks(derivation: &Derivation<'_>, subject: &Subject, messages: &[Message
         && let Some((topic, parties)) = participants(workspace, &view)?
     {
         for party in parties {
-            let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;
-            let theirs: Vec<&Message> = messages.iter().filter(is_theirs).collect();
-            let Some(newest) = theirs.last() else { continue };
+            let is_from_party = |message: &&Message| message.other == party && message.mail.topic == topic;
+            let from_party: Vec<&Message> = messages.iter().filter(is_from_party).collect();
+            let Some(newest) = from_party.last() else { continue };
             let row = names::row(workspace, subject)?;
             let name = correspondent(workspace, &party)?.name;
             let mut entry = entry_with_party("message-unread", &row, Some(newest.mail.sent.to_string()), name);
-            entry.values.insert("count".to_owned(), theirs.len().to_string());
+            entry.values.insert("count".to_owned(), from_party.len().to_string());
             derivation.add_news(HomeColumn::Now, entry);
         }
     }

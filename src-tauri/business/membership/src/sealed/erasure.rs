@@ -67,7 +67,7 @@ fn likeness(a: &ContactPerson, b: &ContactPerson) -> Likeness {
 /// known to be different persons. Every other entry belongs to the one that it is most like.
 fn namesakes_of(meant: &ContactPerson, entries: &[(FieldId, ContactPerson)]) -> Vec<FieldId> {
     let mut others = Vec::new();
-    for version in entries.chunk_by(|a, b| a.0.record == b.0.record) {
+    for version in entries.chunk_by(|(field, _), (next, _)| field.record == next.record) {
         let persons = version.iter().map(|(_, person)| person);
         let best = persons.clone().map(|person| likeness(person, meant)).max();
         others.extend(persons.filter(|person| Some(likeness(person, meant)) < best));
@@ -78,6 +78,12 @@ fn namesakes_of(meant: &ContactPerson, entries: &[(FieldId, ContactPerson)]) -> 
             .any(|other| likeness(person, other) > likeness(person, meant))
     });
     spared.map(|(field, _)| field.clone()).collect()
+}
+
+/// Names match however they are spelled. One that has no spelling key must match exactly.
+fn name_key(name: &str) -> String {
+    let key = spelling_key(name);
+    if key.is_empty() { name.to_owned() } else { key }
 }
 
 /// Finds the private fields that hold a partner, or its contact person of this name. `meant` chooses among contact
@@ -96,12 +102,6 @@ fn find_person(
     if subject.owner() != Some(workspace.party()) || !names_a_person {
         return Err(ErrorCode::ErasureNoPerson.at("subject").with("value", subject));
     }
-    // Names match however they are spelled. One that has no spelling key must match exactly.
-    let key = |name: &str| {
-        Some(spelling_key(name))
-            .filter(|key| !key.is_empty())
-            .unwrap_or(name.to_owned())
-    };
     let mut fields = Vec::new();
     let mut entries = Vec::new();
     for (record, _) in &versions {
@@ -110,7 +110,7 @@ fn find_person(
             None => is_sealed_field(name),
             Some(contact) => {
                 let held = values.get(*name).and_then(|value| value["name"].as_str());
-                name.starts_with(CONTACT_PREFIX) && held.is_some_and(|held| key(held) == key(contact))
+                name.starts_with(CONTACT_PREFIX) && held.is_some_and(|held| name_key(held) == name_key(contact))
             }
         };
         let names = record.commits().iter().map(|commitment| &commitment.name);
@@ -140,14 +140,7 @@ fn find_person(
         return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
     }
     if contact.is_none() {
-        // Other systems hold private fields about the partner too.
-        for system in workspace.systems.storage {
-            let held = system.personal_fields(workspace, subject)?.into_iter();
-            fields.extend(held.map(|(record, name)| FieldId {
-                name: name.to_owned(),
-                record,
-            }));
-        }
+        fields.extend(fields_of_other_systems(workspace, subject)?);
     }
     let values = destroy::personal_values(workspace, subject, contact.is_some(), &fields)?;
     Ok(Person {
@@ -157,6 +150,18 @@ fn find_person(
         namesakes,
         values,
     })
+}
+
+fn fields_of_other_systems(workspace: &Workspace, subject: &Subject) -> Result<Vec<FieldId>> {
+    let mut fields = Vec::new();
+    for system in workspace.systems.storage {
+        let held = system.personal_fields(workspace, subject)?.into_iter();
+        fields.extend(held.map(|(record, name)| FieldId {
+            name: name.to_owned(),
+            record,
+        }));
+    }
+    Ok(fields)
 }
 
 fn party_names(workspace: &Workspace, parties: impl IntoIterator<Item = Party>) -> Result<Vec<LocalText>> {
@@ -174,8 +179,15 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
     };
     let mut found = workspace.private.find_own(&us, mentioning)?;
     let documents = workspace.attachments().into_iter().flat_map(|index| index.all());
-    let documents = documents.filter(|one| one.author == us && person.values.occur_in(&one.document.name));
-    found.extend(documents.map(|one| (one.opening, one.document.name, one.document.readers)));
+    let documents =
+        documents.filter(|attachment| attachment.author == us && person.values.occur_in(&attachment.document.name));
+    found.extend(documents.map(|attachment| {
+        (
+            attachment.opening,
+            attachment.document.name,
+            attachment.document.readers,
+        )
+    }));
     let mut mentions = Vec::new();
     for (opening, text, readers) in found {
         let field = FieldId {
@@ -303,7 +315,7 @@ pub(crate) fn erase(
     let person = find_person(workspace, subject, contact, meant)?;
     let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person)?
         .into_iter()
-        .map(|one| one.field)
+        .map(|mention| mention.field)
         .collect();
     if let Some(other) = chosen.iter().find(|field| !mentions.contains(field)) {
         let error = ErrorCode::ErasureUnknownMention.at("mentions");

@@ -29,6 +29,13 @@ fn normalise(text: &str) -> String {
     format!(" {} ", tokenize(text).join(" "))
 }
 
+/// An entry of the local store.
+pub(super) struct LocalEntry {
+    namespace: &'static str,
+    key: String,
+    value: Value,
+}
+
 impl PersonalValues {
     /// Adds the texts of a profile or contact person.
     pub(super) fn add(&mut self, value: &Value) {
@@ -116,8 +123,8 @@ impl PersonalValues {
     }
 
     /// The drafts, saved views, remembered customs particulars, notes on sanctions hits and entries of the import history
-    /// that mention the person: namespace, key and value.
-    pub(super) fn local_entries(&self, workspace: &Workspace) -> Result<Vec<(&'static str, String, Value)>> {
+    /// that mention the person.
+    pub(super) fn local_entries(&self, workspace: &Workspace) -> Result<Vec<LocalEntry>> {
         let mut found = Vec::new();
         let namespaces = [drafts::NAMESPACE, saved_views::NAMESPACE].into_iter();
         for namespace in namespaces.chain(import_history::NAMESPACES).chain(
@@ -129,7 +136,7 @@ impl PersonalValues {
         ) {
             let entries = workspace.local_store.list(namespace)?.into_iter();
             let entries = entries.filter(|(_, value, _)| self.find(value).is_some());
-            found.extend(entries.map(|(key, value, _)| (namespace, key, value)));
+            found.extend(entries.map(|(key, value, _)| LocalEntry { namespace, key, value }));
         }
         Ok(found)
     }
@@ -138,10 +145,12 @@ impl PersonalValues {
     pub(super) fn redact_local_entries(&self, workspace: &Workspace) -> Result<()> {
         self.delete_consumer_views(workspace)?;
         let mut found = self.local_entries(workspace)?;
-        found.iter_mut().for_each(|(_, _, value)| self.redact(value));
-        for entries in found.chunk_by(|one, next| one.0 == next.0) {
-            let redacted = entries.iter().map(|(_, key, value)| (key.clone(), value.clone()));
-            workspace.local_store.put_all(entries[0].0, redacted)?;
+        for entry in &mut found {
+            self.redact(&mut entry.value);
+        }
+        for entries in found.chunk_by(|entry, next| entry.namespace == next.namespace) {
+            let redacted = entries.iter().map(|entry| (entry.key.clone(), entry.value.clone()));
+            workspace.local_store.put_all(entries[0].namespace, redacted)?;
         }
         Ok(())
     }
