@@ -30,8 +30,8 @@ pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction
 
 /// Our actions on a contract. One that the rules would refuse at present comes with the code of that refusal.
 pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<AvailableAction> {
-    let named = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
-    let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(named);
+    let names_us_as_inspector = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
+    let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(names_us_as_inspector);
     let mut actions: Vec<AvailableAction> = Vec::new();
     if inspects {
         actions.push((KindId::Inspected, None));
@@ -54,9 +54,9 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
         actions.push((KindId::ClaimReferred, None));
     }
     for (kind, refused) in binding_clauses(view).flat_map(|clause| clause_actions(clause, &us)) {
-        match actions.iter_mut().find(|known| known.0 == kind) {
+        match actions.iter_mut().find(|(known_kind, _)| *known_kind == kind) {
             // An action is allowed if any clause allows it.
-            Some(known) => known.1 = known.1.and(refused),
+            Some((_, refusal)) => *refusal = refusal.and(refused),
             None => actions.push((kind, refused)),
         }
     }
@@ -114,8 +114,8 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
     let open = open_claim(clause);
     let mut actions = Vec::new();
     if let Some(offer) = open.and_then(|claim| claim.offer.as_ref()) {
-        let own = (offer.by == us).then_some("contracts.own-offer");
-        actions.push((KindId::SettlementAccepted, own));
+        let refusal = (offer.by == us).then_some("contracts.own-offer");
+        actions.push((KindId::SettlementAccepted, refusal));
     }
     if owes {
         // A claim that is due by a settlement was agreed, so no dispute is offered for it at all.
@@ -125,14 +125,14 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
             _ => {}
         }
         // No penalty and no running deadline: there is no certificate left to present.
-        let shown = clause.now.outcome.share == Bps(0) && open_deadline(clause).is_none();
-        if matches!(clause.clause.when, Condition::Uncertified { .. }) && !shown {
-            let late = open_deadline(clause).is_none().then_some("contracts.shown-late");
-            actions.push((KindId::CertificateShown, late));
+        let has_nothing_to_show = clause.now.outcome.share == Bps(0) && open_deadline(clause).is_none();
+        if matches!(clause.clause.when, Condition::Uncertified { .. }) && !has_nothing_to_show {
+            let refusal = open_deadline(clause).is_none().then_some("contracts.shown-late");
+            actions.push((KindId::CertificateShown, refusal));
         }
     } else {
-        let nothing = claimable_outcome(clause).is_none().then_some("contracts.nothing-due");
-        actions.push((KindId::ContractClaimed, nothing));
+        let refusal = claimable_outcome(clause).is_none().then_some("contracts.nothing-due");
+        actions.push((KindId::ContractClaimed, refusal));
         // An agreed payment can be confirmed without a claim, unless an amendment ended it before anything accrued.
         let obligation = matches!(clause.clause.when, Condition::Due { .. })
             && clause.met == Bps(0)
@@ -177,8 +177,30 @@ pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
     pending.into_iter().flatten().collect()
 }
 
-/// An entry on Home about a clause: its message code, its column, the share of the contract's value, and a deadline.
-pub(super) type ClauseNote = (&'static str, HomeColumn, Bps, Option<String>);
+/// An entry on Home about a clause.
+pub(super) struct ClauseNote {
+    pub code: &'static str,
+    pub column: HomeColumn,
+    /// Of the contract's value.
+    pub share: Bps,
+    pub until: Option<String>,
+}
+
+impl ClauseNote {
+    const fn new(code: &'static str, column: HomeColumn, share: Bps) -> Self {
+        Self {
+            code,
+            column,
+            share,
+            until: None,
+        }
+    }
+
+    fn with_deadline(mut self, until: String) -> Self {
+        self.until = Some(until);
+        self
+    }
+}
 
 /// The note about what stays due while the rest of a higher claim is open or disputed.
 pub(super) fn due_part_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
@@ -188,9 +210,9 @@ pub(super) fn due_part_note(clause: &ClauseView, owes: bool) -> Option<ClauseNot
 
 const fn due_note(outstanding: Bps, owes: bool) -> ClauseNote {
     if owes {
-        ("claim-due", HomeColumn::Now, outstanding, None)
+        ClauseNote::new("claim-due", HomeColumn::Now, outstanding)
     } else {
-        ("claim-unmet", HomeColumn::Waiting, outstanding, None)
+        ClauseNote::new("claim-unmet", HomeColumn::Waiting, outstanding)
     }
 }
 
@@ -198,28 +220,33 @@ const fn due_note(outstanding: Bps, owes: bool) -> ClauseNote {
 /// period.
 pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
     // Never suggest a claim that would be disputed from the start.
-    let more = clause.now.claim_as_of.is_some().then_some(&clause.now.outcome);
-    if let Some(stopped) = more.filter(|outcome| !owes && !outcome.grows) {
-        return Some(("claim-possible", HomeColumn::Now, stopped.share, None));
+    let claimable = clause.now.claim_as_of.is_some().then_some(&clause.now.outcome);
+    if let Some(stopped) = claimable.filter(|outcome| !owes && !outcome.grows) {
+        return Some(ClauseNote::new("claim-possible", HomeColumn::Now, stopped.share));
     }
     if let Some(claim) = open_claim(clause) {
         let outstanding = Bps(claim.share.0.saturating_sub(claim.due_before.unwrap_or(clause.met).0));
-        let until = Some(claim.until.clone());
+        let until = claim.until.clone();
         return Some(match (claim.stage, owes) {
-            (ClaimStage::Disputed, _) => ("claim-disputed", HomeColumn::Watch, outstanding, None),
-            (ClaimStage::Open, true) => ("claim-received", HomeColumn::Now, outstanding, until),
-            (ClaimStage::Open, false) => ("claim-made", HomeColumn::Waiting, outstanding, until),
+            (ClaimStage::Disputed, _) => ClauseNote::new("claim-disputed", HomeColumn::Watch, outstanding),
+            (ClaimStage::Open, true) => {
+                ClauseNote::new("claim-received", HomeColumn::Now, outstanding).with_deadline(until)
+            }
+            (ClaimStage::Open, false) => {
+                ClauseNote::new("claim-made", HomeColumn::Waiting, outstanding).with_deadline(until)
+            }
             _ => due_note(outstanding, owes),
         });
     }
-    match (&clause.clause.owes, open_deadline(clause), more) {
+    match (&clause.clause.owes, open_deadline(clause), claimable) {
         // An agreed payment is announced before its deadline, although nothing can be claimed yet.
         (ClauseAmount::Once { share }, Some(by), _) if matches!(clause.clause.when, Condition::Due { .. }) => {
-            let (code, column, share, _) = due_note(*share, owes);
-            Some((code, column, share, Some(by)))
+            Some(due_note(*share, owes).with_deadline(by))
         }
-        (.., Some(outcome)) if outcome.grows => Some(("claim-growing", HomeColumn::Watch, outcome.share, None)),
-        (.., Some(outcome)) => Some(("claim-ahead", HomeColumn::Watch, outcome.share, None)),
+        (.., Some(outcome)) if outcome.grows => {
+            Some(ClauseNote::new("claim-growing", HomeColumn::Watch, outcome.share))
+        }
+        (.., Some(outcome)) => Some(ClauseNote::new("claim-ahead", HomeColumn::Watch, outcome.share)),
         _ => None,
     }
 }

@@ -91,7 +91,13 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
         let penalty = claimed.iter().find(|penalty| penalty.source.clause == index);
         // A set-off covers the part that is due first.
         let mut covered = penalty.map_or(0, Penalty::covered);
-        for (code, column, share, until) in clause_notes {
+        for note in clause_notes {
+            let actions::ClauseNote {
+                code,
+                column,
+                share,
+                until,
+            } = note;
             let mut amount = values::share_of_value(share, value.as_ref());
             if let Some(penalty) = penalty
                 && covered > 0

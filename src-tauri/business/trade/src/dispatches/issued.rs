@@ -40,16 +40,20 @@ impl Details for Issues {
 }
 
 pub(super) fn answered(pending: &PendingView<'_>, sale: &Subject) -> Result<Goods> {
-    let stored = DetailsReader::sharing(pending)?.read::<Answered>(sale)?;
-    Ok(stored.unwrap_or_default().0)
+    let Answered(goods) = DetailsReader::sharing(pending)?
+        .read::<Answered>(sale)?
+        .unwrap_or_default();
+    Ok(goods)
 }
 
 impl Issues {
     /// The goods issues of an invoice, without those whose packing is void.
     pub(super) fn of(pending: &PendingView<'_>, invoice: &Subject) -> Result<Self> {
-        let stored = DetailsReader::sharing(pending)?.read::<Self>(invoice)?;
+        let Self(stored) = DetailsReader::sharing(pending)?
+            .read::<Self>(invoice)?
+            .unwrap_or_default();
         let mut standing = BTreeMap::new();
-        for (shipment, goods) in stored.unwrap_or_default().0 {
+        for (shipment, goods) in stored {
             let state = pending.state(&shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(state)) if state.packages > 0) {
                 standing.insert(shipment, goods);
@@ -60,15 +64,15 @@ impl Issues {
 }
 
 /// The records that add goods issues to those of an invoice.
-pub(super) fn link(workspace: &Workspace, invoice: &Subject, added: Issues) -> Result<Vec<Change>> {
-    let mut all = details::read::<Issues>(workspace, invoice)?.unwrap_or_default();
+pub(super) fn link(workspace: &Workspace, invoice: &Subject, Issues(added): Issues) -> Result<Vec<Change>> {
+    let Issues(mut all) = details::read::<Issues>(workspace, invoice)?.unwrap_or_default();
     let mut changes = Vec::new();
-    for (shipment, goods) in added.0 {
+    for (shipment, goods) in added {
         changes.push(details::change(workspace, &shipment, &IssuedFor(invoice.clone()))?);
-        all.0.insert(shipment, goods);
+        all.insert(shipment, goods);
     }
     if !changes.is_empty() {
-        changes.push(details::change(workspace, invoice, &all)?);
+        changes.push(details::change(workspace, invoice, &Issues(all))?);
     }
     Ok(changes)
 }
@@ -76,7 +80,8 @@ pub(super) fn link(workspace: &Workspace, invoice: &Subject, added: Issues) -> R
 /// What the goods issues of an invoice hold now.
 pub(super) fn issued_goods(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<(Subject, Quantity)>> {
     let mut all = Vec::new();
-    for (shipment, booked) in Issues::of(pending, invoice)?.0 {
+    let Issues(issues) = Issues::of(pending, invoice)?;
+    for (shipment, booked) in issues {
         // With a single packing the stored goods are still right. The packing list is avoided, because it reads the
         // lots, and the invoice would then be derived again whenever one of them moves.
         if packings(pending, &shipment)? == 1 {

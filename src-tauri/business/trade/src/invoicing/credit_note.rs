@@ -41,12 +41,16 @@ impl Creditable {
         let parts = sheet.billed.as_ref().unwrap_or(&amount_only).parts().into_owned();
         let creditable = parts.into_iter().map(|billed| {
             let order = sheet.order_of(&billed).to_owned();
-            let earlier = sheet
+            let earlier_notes = sheet
                 .credit_notes
                 .iter()
                 .filter_map(|note| Some((1, note.credited.part_named(&order)?)))
                 .collect();
-            Self { order, billed, earlier }
+            Self {
+                order,
+                billed,
+                earlier_notes,
+            }
         });
         creditable.collect()
     }
@@ -56,17 +60,17 @@ impl Creditable {
         Whole {
             order: &self.order,
             calculation,
-            covered: calculation.covered(&calculations(&self.earlier)),
+            covered: calculation.covered(&calculations(&self.earlier_notes)),
         }
     }
 
     /// The invoice's `sum`, such as its total, less the same sum of the earlier credit notes.
     fn left(&self, sum: impl Fn(&BilledPart) -> i64) -> i64 {
-        sum(&self.billed) - self.earlier.iter().map(|(_, part)| sum(part)).sum::<i64>()
+        sum(&self.billed) - self.earlier_notes.iter().map(|(_, part)| sum(part)).sum::<i64>()
     }
 
     fn fees_left(&self) -> Vec<i64> {
-        let left = self.billed.calculation.fees_left(&calculations(&self.earlier));
+        let left = self.billed.calculation.fees_left(&calculations(&self.earlier_notes));
         left.into_iter().map(|left| left.max(0)).collect()
     }
 
@@ -80,7 +84,7 @@ impl Creditable {
         let fees: Vec<Option<i64>> = fees.iter().copied().map(Some).collect();
         let calculation = self.billed.calculation.part(Part {
             quantities,
-            earlier: &calculations(&self.earlier),
+            earlier: &calculations(&self.earlier_notes),
             is_last: false,
             fees: &fees,
         })?;
@@ -95,7 +99,9 @@ impl Creditable {
             add_goods(
                 &mut left,
                 -1,
-                self.earlier.iter().flat_map(|(_, note)| note.goods_in(&share.shipment)),
+                self.earlier_notes
+                    .iter()
+                    .flat_map(|(_, note)| note.goods_in(&share.shipment)),
             );
             (share.shipment.clone(), left)
         });
@@ -104,7 +110,7 @@ impl Creditable {
     }
 
     /// Lists the invoice's lines in the draft, with a problem for each line that is credited beyond what is left.
-    fn list(
+    fn list_lines(
         &self,
         workspace: &Workspace,
         quantities: &[i64],
@@ -134,7 +140,7 @@ impl Creditable {
 
     /// Adds a lump sum to the note's part. Its VAT is in the same proportion as in all that stays uncredited. Then sets
     /// the deposit that the part frees: whatever it credits beyond the payable amount.
-    fn add_amount(&self, part: &mut BilledPart, amount: i64) {
+    fn add_lump_sum(&self, part: &mut BilledPart, amount: i64) {
         let available = self.left(BilledPart::total);
         let mut taxes = Vec::new();
         let rest = available - part.total();
@@ -159,7 +165,7 @@ impl Creditable {
                 taxes.push(TaxGroup { rate, net, tax });
             }
         }
-        part.adjust(1, amount, &taxes);
+        part.add_adjustment(amount, &taxes);
         part.deposit = (part.total().min(available) - self.left(|part| part.total() - part.deposit)).max(0);
     }
 }
@@ -178,7 +184,7 @@ fn entered_fees(
     currency: &str,
     draft: &mut BillingDraft,
 ) -> Result<Vec<Vec<i64>>> {
-    let mut unseen: Vec<(usize, &BillingFee)> = input.fees.iter().flatten().enumerate().collect();
+    let mut unmatched: Vec<(usize, &BillingFee)> = input.fees.iter().flatten().enumerate().collect();
     let freight = check_amount(input.freight, "freight")?.unwrap_or_default();
     let mut all = Vec::new();
     let mut freight_left = freight;
@@ -186,8 +192,8 @@ fn entered_fees(
         let mut amounts = Vec::new();
         for (fee, left) in order.billed.calculation.fees.iter().zip(order.fees_left()) {
             let key = Some(fee_key(&order.order, fee));
-            if let Some(at) = unseen.iter().position(|(_, entry)| entry.key == key) {
-                let (index, entry) = unseen.remove(at);
+            if let Some(at) = unmatched.iter().position(|(_, entry)| entry.key == key) {
+                let (index, entry) = unmatched.remove(at);
                 if entry.amount > left {
                     draft.problems.push(too_much(&format!("fees.{index}"), left, currency));
                 }
@@ -209,7 +215,7 @@ fn entered_fees(
             .problems
             .push(too_much("freight", freight - freight_left, currency));
     }
-    match unseen.first() {
+    match unmatched.first() {
         Some((index, entry)) => Err(ErrorCode::BillingLine
             .at(&format!("fees.{index}"))
             .with("value", money_text(entry.amount, currency))),
@@ -218,7 +224,7 @@ fn entered_fees(
 }
 
 /// Fills in what the note credits. Without lines, prices, fees or an amount it cancels all that is left.
-fn credit(
+fn fill_credit(
     workspace: &Workspace,
     orders: &[Creditable],
     input: &BillingInput,
@@ -240,17 +246,17 @@ fn credit(
         .map(|lines| lines.quantities)
         .zip(entered_fees(orders, input, currency, draft)?);
     let mut parts = Vec::new();
-    // For each order: what stays uncredited after the goods and fees, and whether this note takes that rest too.
+    // For each order, what stays uncredited after the goods and fees.
     let mut rests = Vec::new();
-    let mut closes = Vec::new();
+    let mut takes_rest = Vec::new();
     for (order, entered) in orders.iter().zip(entered) {
-        let all = (order.quantities_left(), order.fees_left());
-        let (quantities, fees) = if cancels { &all } else { &entered };
+        let all_left = (order.quantities_left(), order.fees_left());
+        let (quantities, fees) = if cancels { &all_left } else { &entered };
         let mut part = order.credit(quantities, fees)?;
-        order.list(workspace, quantities, &part, draft)?;
+        order.list_lines(workspace, quantities, &part, draft)?;
         order.apply_prices(&mut part, new_prices)?;
         // With the last goods, all earlier reductions are taken back anyway.
-        let is_last = cancels || (entered == all && part.total() > 0 && amount == 0);
+        let is_last = cancels || (entered == all_left && part.total() > 0 && amount == 0);
         // A lump sum that was granted earlier has credited a share of these goods already. That share is deducted,
         // unless the seller lets the customer keep it.
         let (share, taxes) = order.share_of_reductions(&part)?;
@@ -258,16 +264,16 @@ fn credit(
             *draft.deductible.get_or_insert(0) += share;
         }
         if share > 0 && input.keeps_reductions != Some(true) {
-            part.adjust(-1, share, &taxes);
+            part.subtract_adjustment(share, &taxes);
             part.deducted = Some(share);
         }
         draft.available += order.left(BilledPart::total);
         rests.push(order.left(BilledPart::total) - part.total());
-        closes.push(is_last);
+        takes_rest.push(is_last);
         parts.push(part);
     }
     for (at, share) in apportion(amount, &rests).into_iter().enumerate() {
-        orders[at].add_amount(&mut parts[at], if closes[at] { rests[at] } else { share });
+        orders[at].add_lump_sum(&mut parts[at], if takes_rest[at] { rests[at] } else { share });
     }
     // A note that credits nothing keeps its parts, so that the form still gets a draft.
     if !parts.iter().all(BilledPart::is_empty) {
@@ -286,7 +292,7 @@ fn credit(
 }
 
 /// Fills in what the input leaves out from the credit note that it replaces.
-fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced) -> Result<BillingInput> {
+fn fill_from_replaced(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced) -> Result<BillingInput> {
     if let Some(former) = &replaced.billed {
         input.day.get_or_insert_with(|| former.day.clone());
         input.reason.get_or_insert_with(|| former.reason.clone());
@@ -331,14 +337,14 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
 }
 
 /// The input with what the replaced note or the returned goods add to it.
-fn completed(
+fn completed_input(
     pending: &PendingView<'_>,
     sheet: &InvoiceSheet,
     mut input: BillingInput,
     replaced: Option<&Replaced>,
 ) -> Result<BillingInput> {
     if let Some(replaced) = replaced {
-        return as_before(pending.workspace, input, replaced);
+        return fill_from_replaced(pending.workspace, input, replaced);
     }
     if input.returned == Some(true) {
         input.lines = Some(lines_to_credit(pending, sheet)?);
@@ -394,14 +400,14 @@ pub(super) fn prepare(
     } else if sheet.void {
         return Err(UserError::relayed("marketplace.invoice-void"));
     }
-    let input = &completed(&pending, &sheet, input.clone(), replaced)?;
+    let input = &completed_input(&pending, &sheet, input.clone(), replaced)?;
     let no_amount = || ErrorCode::BillingNoPrices.with("value", &sheet.number);
     let balance = sheet.balance.as_ref().ok_or_else(no_amount)?;
     let mut draft = BillingDraft::new(
         names::row(workspace, invoice)?,
         names::display_name(workspace, &sheet.buyer)?,
     );
-    credit(
+    fill_credit(
         workspace,
         &Creditable::all_of(&sheet, balance),
         input,

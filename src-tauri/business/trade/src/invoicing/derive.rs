@@ -16,7 +16,7 @@ use crate::billing::roles::{
     IN_CREDIT, INCOMPLETE_SALE, INVOICE_CHIP, INVOICED_TO, MONEY_HOLDERS, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY,
     PAYABLE_BY, PLEDGED_AGAINST, RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
 };
-use crate::billing::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
+use crate::billing::types::{InvoiceBalance, InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use crate::consumers::derive::is_consumer_order;
 use crate::dispatches::unpacked;
 use crate::orders::rest::Outstanding;
@@ -97,15 +97,16 @@ fn facts_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<TradeFact
         .and_then(|billed| billed.shipment.as_ref()?.parse().ok());
     let shipment = shipment.map(|shipment| names::row(workspace, &shipment)).transpose()?;
     let balance = sheet.balance.as_ref();
-    let complete = balance.filter(|_| sheet.is_incomplete.is_none());
+    let complete_balance = balance.filter(|_| sheet.is_incomplete.is_none());
     let orders = sheet.orders().map(|order| Ok(names::row(workspace, order)?.number));
     let orders = orders.collect::<Result<Vec<String>>>()?;
-    let is_paid_unconfirmed = owed.is_some_and(|owed| owed <= 0) && complete.is_some_and(|balance| balance.open > 0);
+    let is_paid_unconfirmed =
+        owed.is_some_and(|owed| owed <= 0) && complete_balance.is_some_and(|balance| balance.open > 0);
     Ok(TradeFacts {
         amount: balance.map(|balance| money(balance.total, &balance.currency)),
         unreadable: sheet.is_incomplete.map(|_| ErrorCode::DetailsNotHere.into()),
-        balance: complete.map(|balance| money(owed.unwrap_or(balance.open), &balance.currency)),
-        days_late: complete
+        balance: complete_balance.map(|balance| money(owed.unwrap_or(balance.open), &balance.currency)),
+        days_late: complete_balance
             .map(|balance| balance.days_late)
             .filter(|days| *days > 0 && !is_paid_unconfirmed),
         order: (!orders.is_empty()).then(|| orders.join(", ")),
@@ -240,6 +241,13 @@ impl Sale<'_> {
         if balance.open < 0 {
             derivation.relate_ranked(IN_CREDIT, buyer, -balance.open, Some(currency.to_owned()));
         }
+        self.note_punctuality(view, sheet, balance);
+    }
+
+    /// Files how late an invoice was paid, or reminds of it if it is overdue.
+    fn note_punctuality(&self, view: &InvoiceView, sheet: &InvoiceSheet, balance: &InvoiceBalance) {
+        let derivation = self.derivation;
+        let buyer = self.buyer.as_str();
         if balance.paid_on.is_some() {
             // An imported payment whose day is unknown bears that of its invoice.
             let is_opening = sheet.billed.as_ref().is_some_and(|billed| billed.opening);
@@ -249,11 +257,15 @@ impl Sale<'_> {
         } else if balance.days_late > 0 {
             derivation.relate_ranked(OVERDUE_FROM, buyer, sheet.late_after.num_days_from_ce().into(), None);
             if sheet.is_incomplete.is_none() {
-                let open = money(balance.open, currency);
+                let open = money(balance.open, &balance.currency);
                 // Goods that left later than planned move the due date, and the reminder counts from the later day.
                 let is_moved = sheet.late_after > days::day_of_text(&view.due);
-                let moved = days::end_of(sheet.late_after).ok().filter(|_| is_moved);
-                let since = moved.map_or_else(|| view.due.clone(), |time| time.to_string());
+                let moved_due = if is_moved {
+                    days::end_of(sheet.late_after).ok()
+                } else {
+                    None
+                };
+                let since = moved_due.map_or_else(|| view.due.clone(), |time| time.to_string());
                 let entry = self.reminder("invoice-overdue", Some(since), &open);
                 derivation.add_task(HomeColumn::Now, entry.with_cost(&open));
             }
@@ -278,15 +290,16 @@ impl Sale<'_> {
         }
         let (mut lines, _) = account_payments(self.derivation.pending, &self.buyer)?;
         lines.retain(|(currency, line)| *currency == balance.currency && line.transfer.day >= sheet.day);
-        let held: i64 = lines.iter().map(|(_, line)| line.gross()).sum();
+        let on_account: i64 = lines.iter().map(|(_, line)| line.gross()).sum();
         let confirmed = sheet
             .payments
             .iter()
             .filter(|line| line.confirmed)
             .map(PaymentLine::gross);
-        let is_held = |amount: &i64| *amount <= held && lines.iter().any(|(_, line)| line.gross() == *amount);
+        let is_on_account =
+            |amount: &i64| *amount <= on_account && lines.iter().any(|(_, line)| line.gross() == *amount);
         // The money may be on the account as one payment, as all payments together, or as the invoice's amount.
-        if let Some(amount) = confirmed.chain([balance.paid, balance.amount]).find(is_held) {
+        if let Some(amount) = confirmed.chain([balance.paid, balance.amount]).find(is_on_account) {
             self.warn_of_excess("pledged-paid-twice", amount, &balance.currency);
         }
         Ok(())
@@ -385,7 +398,9 @@ fn remind_of_credit(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()>
 
 /// An invoice whose balance cannot be read is late by its signed due date.
 fn list_invoice(derivation: &Derivation<'_>) -> Result<()> {
-    let is_in_time = derivation.or_mark_unreadable(derive_invoice(derivation))? == Some(true);
+    let is_in_time = derivation
+        .or_mark_unreadable(derive_invoice(derivation))?
+        .unwrap_or(false);
     if derivation.is_late_by_row() && !is_in_time {
         derivation.relate_ranked(INVOICE_CHIP, "late", 0, None);
     }
@@ -471,7 +486,8 @@ fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     let sale = Sale { derivation, buyer };
-    if derivation.or_mark_unreadable(sale.add_order())? != Some(true) {
+    let has_all_amounts = derivation.or_mark_unreadable(sale.add_order())?.unwrap_or(false);
+    if !has_all_amounts {
         derivation.relate(INCOMPLETE_SALE, sale.buyer.as_str());
     }
     Ok(())

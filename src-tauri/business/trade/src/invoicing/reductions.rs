@@ -31,8 +31,16 @@ impl ReducedPrice {
 }
 
 impl BilledPart {
-    /// Adds an amount and the VAT in it to the adjustment, or with the sign −1 takes them off.
-    pub(super) fn adjust(&mut self, sign: i64, amount: i64, taxes: &[TaxGroup]) {
+    /// `taxes` are the VAT within `amount`.
+    pub(super) fn add_adjustment(&mut self, amount: i64, taxes: &[TaxGroup]) {
+        self.adjust(1, amount, taxes);
+    }
+
+    pub(super) fn subtract_adjustment(&mut self, amount: i64, taxes: &[TaxGroup]) {
+        self.adjust(-1, amount, taxes);
+    }
+
+    fn adjust(&mut self, sign: i64, amount: i64, taxes: &[TaxGroup]) {
         self.adjustment += sign * amount;
         for group in taxes {
             let rate = group.rate;
@@ -52,8 +60,8 @@ impl BilledPart {
     fn as_stated(&self) -> Self {
         let mut part = self.clone();
         if let Some(stated) = part.stated.take() {
-            part.adjust(1, self.calculation.total, &self.calculation.taxes);
-            part.adjust(-1, stated.total, &stated.taxes);
+            part.add_adjustment(self.calculation.total, &self.calculation.taxes);
+            part.subtract_adjustment(stated.total, &stated.taxes);
             part.calculation = stated;
         }
         part
@@ -109,7 +117,7 @@ impl Billed {
 pub(super) struct Creditable {
     pub order: String,
     pub billed: BilledPart,
-    pub earlier: Vec<(i64, BilledPart)>,
+    pub earlier_notes: Vec<(i64, BilledPart)>,
 }
 
 /// Refuses a new price that matches no charged line, or only lines for which an earlier entry has a price.
@@ -131,7 +139,7 @@ pub(super) fn check_prices(orders: &[Creditable], entered: &[BillingPrice]) -> R
 impl Creditable {
     /// A line's agreed price after the earlier credit notes.
     pub(super) fn price_of(&self, line: &PricedLine) -> UnitPrice {
-        let mut reduced = self.earlier.iter().flat_map(|(_, note)| &note.new_prices);
+        let mut reduced = self.earlier_notes.iter().flat_map(|(_, note)| &note.new_prices);
         reduced
             .rfind(|price| price.is_of(line))
             .map_or(line.agreed_price(), ReducedPrice::agreed_price)
@@ -145,9 +153,9 @@ impl Creditable {
     }
 
     /// What the earlier notes and this one leave of some lines, at the invoice's prices and without fees.
-    fn kept_goods(&self, note: &BilledPart, is_wanted: impl Fn(&PricedLine) -> bool) -> Result<Calculation> {
+    fn goods_still_billed(&self, note: &BilledPart, is_wanted: impl Fn(&PricedLine) -> bool) -> Result<Calculation> {
         let whole = &self.billed.calculation;
-        let mut earlier = calculations(&self.earlier);
+        let mut earlier = calculations(&self.earlier_notes);
         earlier.push((1, &note.calculation));
         let mut quantities = Vec::new();
         for (line, covered) in whole.lines.iter().zip(whole.covered(&earlier)) {
@@ -165,24 +173,24 @@ impl Creditable {
 
     /// Notes the new prices, and returns the goods that stay billed at the difference in price.
     fn price_differences(&self, note: &mut BilledPart, entered: &[BillingPrice]) -> Result<Calculation> {
-        let kept = self.kept_goods(note, |line| self.entry_for(line, entered).is_some())?;
-        for line in &kept.lines {
+        let still_billed = self.goods_still_billed(note, |line| self.entry_for(line, entered).is_some())?;
+        for line in &still_billed.lines {
             let Some((index, entry)) = self.entry_for(line, entered) else {
                 continue;
             };
-            let present = self.price_of(line);
+            let current_price = self.price_of(line);
             let new = entry.agreed_price(line);
             // A credit note can only lower a price, and not to zero.
-            if !(1..present.0).contains(&new.0) {
+            if !(1..current_price.0).contains(&new.0) {
                 let limit = if entry.per_selling_unit == Some(true) {
-                    present
+                    current_price
                 } else {
-                    line.stock_price(present)
+                    line.stock_price(current_price)
                 };
                 let field = format!("new_prices.{index}");
                 return Err(ErrorCode::BillingCreditPrice
                     .at(&field)
-                    .with("expected", limit.to_text(&kept.currency)));
+                    .with("expected", limit.to_text(&still_billed.currency)));
             }
             note.new_prices.push(ReducedPrice {
                 product: line.product.to_string(),
@@ -191,7 +199,7 @@ impl Creditable {
                 selling_price: line.selling_unit.is_some().then_some(new),
             });
         }
-        kept.at_prices(|line| {
+        still_billed.at_prices(|line| {
             let new = self
                 .entry_for(line, entered)
                 .map_or(0, |(_, entry)| entry.agreed_price(line).0);
@@ -209,8 +217,8 @@ impl Creditable {
             stated = joined.ok_or_else(|| ErrorCode::BillingAmount.at("total"))?;
         }
         if stated != invoiced {
-            note.adjust(1, stated.total, &stated.taxes);
-            note.adjust(-1, invoiced.total, &invoiced.taxes);
+            note.add_adjustment(stated.total, &stated.taxes);
+            note.subtract_adjustment(invoiced.total, &invoiced.taxes);
             note.stated = Some(stated);
         }
         Ok(())
@@ -220,17 +228,19 @@ impl Creditable {
     pub(super) fn share_of_reductions(&self, note: &BilledPart) -> Result<(i64, Vec<TaxGroup>)> {
         // The lump sums so far: the invoice's own reduction, which is a negative adjustment, and those of its notes.
         let mut granted = BilledPart::default();
-        granted.adjust(-1, self.billed.adjustment.min(0), &[]);
-        for (_, earlier) in &self.earlier {
-            let stated = earlier.as_stated();
-            granted.adjust(1, stated.adjustment, &stated.adjustment_taxes);
+        granted.subtract_adjustment(self.billed.adjustment.min(0), &[]);
+        for (_, earlier_note) in &self.earlier_notes {
+            let stated = earlier_note.as_stated();
+            granted.add_adjustment(stated.adjustment, &stated.adjustment_taxes);
         }
         if granted.adjustment <= 0 {
             return Ok((0, Vec::new()));
         }
         let credited = note.calculation.at_prices(|line| self.price_of(line))?.subtotal;
-        let kept = self.kept_goods(note, |_| true)?.at_prices(|line| self.price_of(line))?;
-        let share = |amount: i64| pro_rata(amount, credited, credited + kept.subtotal);
+        let still_billed = self
+            .goods_still_billed(note, |_| true)?
+            .at_prices(|line| self.price_of(line))?;
+        let share = |amount: i64| pro_rata(amount, credited, credited + still_billed.subtotal);
         let taxes = granted.adjustment_taxes.iter().map(|group| TaxGroup {
             rate: group.rate,
             net: share(group.net + group.tax) - share(group.tax),

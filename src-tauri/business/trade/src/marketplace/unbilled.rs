@@ -112,12 +112,9 @@ pub(super) fn awaits_invoice(
 pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
     let pending = workspace.pending();
     let order = &view.subject;
-    match awaits_invoice(
-        &pending,
-        view,
-        || OrderBook::read(&pending, order).map(Rc::new),
-        || false,
-    ) {
+    let read_book = || OrderBook::read(&pending, order).map(Rc::new);
+    let is_dormant = || false;
+    match awaits_invoice(&pending, view, read_book, is_dormant) {
         // The page's billing section reports the unreadable invoice.
         Err(error) if is_unreadable(&error) => {}
         found => view.unbilled = found?,
@@ -149,6 +146,41 @@ fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
     })
 }
 
+/// What the invoices of an order bill.
+#[derive(Default)]
+struct Coverage {
+    /// Includes those that only a withdrawn invoice names.
+    named_shipments: BTreeSet<String>,
+    /// An invoice that names no shipment may be for any of them.
+    covers_any_shipment: bool,
+    /// By product.
+    quantities: BTreeMap<Subject, i64>,
+}
+
+impl Coverage {
+    /// `None` if an invoice states no lines, and so may cover anything.
+    fn of(book: &OrderBook) -> Option<Self> {
+        let mut coverage = Self::default();
+        for sheet in &book.invoices {
+            let Some(part) = sheet.billed.as_ref()?.part_of(&book.view.subject) else {
+                continue;
+            };
+            coverage
+                .named_shipments
+                .extend(part.shipments.iter().map(|share| share.shipment.clone()));
+            coverage.covers_any_shipment |= part.shipments.is_empty();
+            if sheet.is_withdrawn() {
+                continue;
+            }
+            for line in &part.calculation.lines {
+                let sum = coverage.quantities.entry(line.product.clone()).or_default();
+                *sum = sum.saturating_add(millionths(&line.quantity));
+            }
+        }
+        Some(coverage)
+    }
+}
+
 /// Whether the invoices of an order leave out delivered goods. The checks that need no packing list come first.
 fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: impl FnOnce() -> bool) -> Result<bool> {
     let view = &book.view;
@@ -162,30 +194,13 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
     } else if view.invoices.is_empty() {
         return Ok(true);
     }
-    // The shipments that some invoice names, even a withdrawn one.
-    let mut named = BTreeSet::new();
-    // An invoice that names no shipment may be for any of them.
-    let mut covers_any_shipment = false;
-    let mut quantities = BTreeMap::<Subject, i64>::new();
-    for sheet in &book.invoices {
-        // An invoice that states no lines may cover anything.
-        let Some(billed) = &sheet.billed else { return Ok(false) };
-        let Some(part) = billed.part_of(&view.subject) else {
-            continue;
-        };
-        named.extend(part.shipments.iter().map(|share| share.shipment.clone()));
-        covers_any_shipment |= part.shipments.is_empty();
-        if sheet.is_withdrawn() {
-            continue;
-        }
-        for line in &part.calculation.lines {
-            let sum = quantities.entry(line.product.clone()).or_default();
-            *sum = sum.saturating_add(millionths(&line.quantity));
-        }
-    }
-    let invoiced = |line: &OrderLineView| quantities.get(&line.product).copied().unwrap_or_default();
+    let Some(coverage) = Coverage::of(book) else {
+        return Ok(false);
+    };
+    let invoiced = |line: &OrderLineView| coverage.quantities.get(&line.product).copied().unwrap_or_default();
     let is_left_out = |shipment: &OrderShipmentView| {
-        (shipment.counted || is_delivered_uncounted(shipment)) && !named.contains(shipment.subject.as_str())
+        (shipment.counted || is_delivered_uncounted(shipment))
+            && !coverage.named_shipments.contains(shipment.subject.as_str())
     };
     // Finished business ends here, before any lot is read.
     if view
@@ -210,7 +225,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         .zip(shipped_of(pending.workspace, view)?.shipments);
     for (shipment, part) in parts.filter(|(shipment, _)| is_delivered_uncounted(shipment)) {
         // A goods issue follows its invoice, which therefore cannot name it.
-        if is_left_out(shipment) && !covers_any_shipment && !is_issue_number(&number_of(&part.shipment)) {
+        if is_left_out(shipment) && !coverage.covers_any_shipment && !is_issue_number(&number_of(&part.shipment)) {
             return Ok(true);
         }
         for (sum, quantity) in delivered.iter_mut().zip(&part.quantities) {

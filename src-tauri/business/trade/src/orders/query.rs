@@ -84,18 +84,7 @@ pub fn order_sheet(workspace: &Workspace, order: &Subject) -> Result<OrderSheet>
 /// The sheet of a view and of the records that it was built from, which may be those up to an earlier time.
 pub fn sheet_of(workspace: &Workspace, view: OrderView, records: &[DecodedRecord]) -> Result<OrderSheet> {
     // The latest enquiry, quotation or order gives the date and note, unless the terms' own record does.
-    let mut newest_first = records.iter().rev();
-    let dated = newest_first.find(|record| {
-        matches!(
-            record.payload,
-            Payload::Enquired(_)
-                | Payload::Quoted(_)
-                | Payload::QuotationIssued(_)
-                | Payload::Ordered(_)
-                | Payload::OrderEntered(_)
-        )
-    });
-    let dated = &dated.ok_or(ErrorCode::PaperTooEarly)?.stored;
+    let dated = &latest_document(records).ok_or(ErrorCode::PaperTooEarly)?.stored;
     let record = terms_record(&view, records).unwrap_or(dated.record.id());
     let (prices, mut terms) = prices_and_terms(workspace, &record, view.lines.len())?;
     let calculation = prices.as_ref().map(|prices| calculation_of(&view, prices, &terms));
@@ -118,15 +107,7 @@ pub fn sheet_of(workspace: &Workspace, view: OrderView, records: &[DecodedRecord
     });
     let text = terms.payment_text.as_deref();
     let worded = payment_terms::wording(terms.schedule.as_deref(), text);
-    let mut schedule = scheduled_payments(&instalments, total.as_ref().map(|total| total.amount));
-    if text
-        .and_then(PaymentTerms::parse)
-        .is_some_and(|read| read.counts_from_bl_date())
-    {
-        for part in &mut schedule {
-            part.wording = instalments_wording(&[part.instalment], true);
-        }
-    }
+    let schedule = worded_payments(&instalments, total.as_ref(), text);
     let note = match printed_note(workspace, &record)? {
         None => printed_note(workspace, &dated.record.id())?,
         // A change removes a note with an empty one.
@@ -147,6 +128,33 @@ pub fn sheet_of(workspace: &Workspace, view: OrderView, records: &[DecodedRecord
         terms,
         note,
     })
+}
+
+fn latest_document(records: &[DecodedRecord]) -> Option<&DecodedRecord> {
+    records.iter().rfind(|record| {
+        matches!(
+            record.payload,
+            Payload::Enquired(_)
+                | Payload::Quoted(_)
+                | Payload::QuotationIssued(_)
+                | Payload::Ordered(_)
+                | Payload::OrderEntered(_)
+        )
+    })
+}
+
+/// The scheduled payments, worded from the date of the bill of lading if the terms in `text` count from it.
+fn worded_payments(instalments: &[Instalment], total: Option<&Money>, text: Option<&str>) -> Vec<ScheduledPayment> {
+    let mut schedule = scheduled_payments(instalments, total.map(|total| total.amount));
+    let counts_from_bl_date = text
+        .and_then(PaymentTerms::parse)
+        .is_some_and(|terms| terms.counts_from_bl_date());
+    if counts_from_bl_date {
+        for part in &mut schedule {
+            part.wording = instalments_wording(&[part.instalment], counts_from_bl_date);
+        }
+    }
+    schedule
 }
 
 /// The record with an order's prices or, if it has none, its last agreed change of lines.

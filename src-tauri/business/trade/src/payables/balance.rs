@@ -4,13 +4,14 @@
 //! - A booking does not count here if we have recorded that payment on another item (see `reconcile`).
 //! - A waiver lapses as far as the invoice would otherwise be overpaid.
 //! - Marking an invoice as paid covers its rest, but not what the supplier adds later.
+//!
 //! A *line* is a payment, credit note or waiver that we have recorded, and a *booking* one that the supplier states. An
 //! *entry* is the invoice as we typed it; a *document* is the invoice as the supplier's file or record gives it.
 
 use super::bookings::{Booking, BookingKind};
 use super::documents::Document;
 use super::journal::{Entered, InvoiceRef, Mark, OwnLine};
-use super::numbers::{is_same, split_revision};
+use super::numbers::{is_same, revision_of};
 use super::reader::Reader;
 use super::reconcile;
 use super::tally::{self, Tally, is_near};
@@ -256,7 +257,7 @@ impl Invoice {
             // Without a document of the supplier, a mark covers all that is open.
             if self.documents.is_empty() {
                 // A corrected typing error stays paid, but not what a revision adds.
-                let is_revised = split_revision(&self.heading.number).1 > split_revision(&mark.invoice.number).1;
+                let is_revised = revision_of(&self.heading.number) > revision_of(&mark.invoice.number);
                 let raised = match mark.total {
                     Some(marked_total) if is_revised => self.total() - marked_total,
                     _ => 0,

@@ -5,7 +5,7 @@
 
 use super::balance::Invoice;
 use super::journal::{self, Entered, Fact, InvoiceRef, Mark, OwnLine, new_id};
-use super::numbers::{invoice_of_instalment, is_same, split_revision, stem_key};
+use super::numbers::{invoice_of_instalment, is_same, revision_of, split_revision, stem_key};
 use super::paying::new_line;
 use super::query::{Located, find, locate};
 use super::reader::Reader;
@@ -126,7 +126,7 @@ fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoi
             && known.credited() < known.total()
             && known.heading.currency == new.total.currency
             && stem_key(&known.heading.number) == stem_key(&new.number)
-            && split_revision(&known.heading.number).1 < revision
+            && revision_of(&known.heading.number) < revision
     }))
 }
 

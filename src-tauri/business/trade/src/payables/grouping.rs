@@ -7,7 +7,7 @@ use super::balance::Invoice;
 use super::bookings::BookingKind;
 use super::documents::Document;
 use super::journal::{self, Entered, Fact, InvoiceRef, Mark, OwnLine};
-use super::numbers::{invoice_of_instalment, is_same, split_revision, stem_key};
+use super::numbers::{invoice_of_instalment, is_same, revision_of, split_revision, stem_key};
 use super::reader::Facts;
 use super::tally::day_number;
 use super::types::{PayableSource, StatedInvoice};
@@ -114,7 +114,7 @@ fn add_reports(facts: &mut Facts) {
 }
 
 /// Whether a document names `number` as one of its credit notes or replaced invoices, according to `kind`.
-fn names(document: &Document, kind: BookingKind, number: &str) -> bool {
+fn refers_to(document: &Document, kind: BookingKind, number: &str) -> bool {
     kind.among(&document.bookings)
         .any(|booking| is_same(&booking.number, number))
 }
@@ -155,40 +155,46 @@ impl Groups {
             let is_replaced = best.source == PayableSource::File
                 && documents
                     .iter()
-                    .any(|other| other.invoice.number != number && names(other, BookingKind::Replaces, number));
+                    .any(|other| other.invoice.number != number && refers_to(other, BookingKind::Replaces, number));
             invoice.is_cancelled = best.is_void || is_replaced;
             invoice.documents = stated;
             self.push(invoice);
         }
     }
 
-    fn stated_where(&self, is_cancelled: bool, test: impl Fn(&Document) -> bool) -> Option<usize> {
+    fn find_standing(&self, test: impl Fn(&Document) -> bool) -> Option<usize> {
         self.invoices
             .iter()
-            .position(|invoice| invoice.is_cancelled == is_cancelled && invoice.documents.iter().any(&test))
+            .position(|invoice| !invoice.is_cancelled && invoice.documents.iter().any(&test))
+    }
+
+    fn find_cancelled(&self, test: impl Fn(&Document) -> bool) -> Option<usize> {
+        self.invoices
+            .iter()
+            .position(|invoice| invoice.is_cancelled && invoice.documents.iter().any(&test))
     }
 
     /// The position of the supplier's invoice for a number: by that number, as its replacement or revision, or else a
     /// cancelled one.
-    fn stated(&self, number: &str) -> Option<usize> {
+    fn find_stated(&self, number: &str) -> Option<usize> {
         let has_number = |document: &Document| is_same(&document.invoice.number, number);
         let is_revised = |document: &Document| {
             let stated = &document.invoice.number;
+            let (stem, revision) = split_revision(number);
             // `2026-R7` and `2026-R8` may be a series. They are revisions only if a plain `2026` is known.
-            let has_original = split_revision(stated).1 == 1
-                || split_revision(number).1 == 1
-                || names(document, BookingKind::Replaces, split_revision(number).0);
+            let has_original =
+                revision_of(stated) == 1 || revision == 1 || refers_to(document, BookingKind::Replaces, stem);
             has_original && stem_key(stated) == stem_key(number)
         };
-        self.stated_where(false, |document| document.invoice.number == number)
-            .or_else(|| self.stated_where(false, has_number))
-            .or_else(|| self.stated_where(false, |document| names(document, BookingKind::Replaces, number)))
-            .or_else(|| self.stated_where(false, is_revised))
-            .or_else(|| self.stated_where(true, has_number))
+        self.find_standing(|document| document.invoice.number == number)
+            .or_else(|| self.find_standing(has_number))
+            .or_else(|| self.find_standing(|document| refers_to(document, BookingKind::Replaces, number)))
+            .or_else(|| self.find_standing(is_revised))
+            .or_else(|| self.find_cancelled(has_number))
     }
 
     /// The position of the holder's invoice with this number that only we have entered.
-    fn unstated(&self, holder: &Subject, number: &str) -> Option<usize> {
+    fn find_unstated(&self, holder: &Subject, number: &str) -> Option<usize> {
         self.invoices.iter().position(|invoice| {
             !invoice.is_cancelled
                 && invoice.documents.is_empty()
@@ -198,7 +204,7 @@ impl Groups {
     }
 
     /// The same invoice without a purchase, entered under another of the supplier's merged partners.
-    fn of_duplicate(&self, holder: &Subject, heading: &StatedInvoice) -> Option<usize> {
+    fn find_under_merged_partner(&self, holder: &Subject, heading: &StatedInvoice) -> Option<usize> {
         let is_firm = |subject: &Subject| matches!(subject.subject_type(), SubjectType::Partner | SubjectType::Party);
         self.invoices.iter().position(|known| {
             is_firm(holder)
@@ -214,8 +220,8 @@ impl Groups {
     fn position(&self, holder: &Subject, invoice: &InvoiceRef) -> Option<usize> {
         let entered = invoice.entered.as_ref().and_then(|id| self.entered.get(id).copied());
         entered
-            .or_else(|| self.stated(&invoice.number))
-            .or_else(|| self.unstated(holder, &invoice.number))
+            .or_else(|| self.find_stated(&invoice.number))
+            .or_else(|| self.find_unstated(holder, &invoice.number))
     }
 
     /// Attaches the newest version of an entry to the invoice that it is about, or else starts an invoice with it.
@@ -228,15 +234,14 @@ impl Groups {
         let number = &heading.number;
         // A credit note that the supplier states on an invoice counts there, and must not count twice.
         if heading.total < 0
-            && let Some(credited) =
-                self.stated_where(false, |document| names(document, BookingKind::CreditNote, number))
+            && let Some(credited) = self.find_standing(|document| refers_to(document, BookingKind::CreditNote, number))
         {
             self.entered.insert(entered.id.clone(), credited);
             return;
         }
         let stated = self
-            .stated(number)
-            .or_else(|| self.stated(invoice_of_instalment(number)?));
+            .find_stated(number)
+            .or_else(|| self.find_stated(invoice_of_instalment(number)?));
         // An equal number on another purchase and far apart in time is another invoice (see `SAME_SERIES_DAYS`).
         let stated = stated.filter(|position| {
             let known = &self.invoices[*position];
@@ -247,15 +252,15 @@ impl Groups {
                 || days_apart <= SAME_SERIES_DAYS
         });
         let known = stated
-            .or_else(|| self.unstated(holder, number))
-            .or_else(|| self.of_duplicate(holder, &heading));
+            .or_else(|| self.find_unstated(holder, number))
+            .or_else(|| self.find_under_merged_partner(holder, &heading));
         let position =
             known.unwrap_or_else(|| self.push(Invoice::new(holder, PayableSource::Entered, heading.clone())));
         self.entered.insert(entered.id.clone(), position);
         let invoice = &mut self.invoices[position];
         // A revision may come on paper before its file.
         if invoice.source == PayableSource::File
-            && split_revision(number).1 > split_revision(&invoice.heading.number).1
+            && revision_of(number) > revision_of(&invoice.heading.number)
             && stem_key(number) == stem_key(&invoice.heading.number)
         {
             invoice.source = PayableSource::Entered;

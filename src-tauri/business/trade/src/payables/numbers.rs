@@ -14,6 +14,11 @@ pub fn split_revision(number: &str) -> (&str, u32) {
     revised.unwrap_or((number, 1))
 }
 
+pub(super) fn revision_of(number: &str) -> u32 {
+    let (_, revision) = split_revision(number);
+    revision
+}
+
 /// The number under which a later instalment is entered by itself.
 pub fn instalment_number(invoice: &str, due: NaiveDate) -> String {
     format!("{invoice} ({due})")
@@ -27,7 +32,8 @@ pub(super) fn invoice_of_instalment(number: &str) -> Option<&str> {
 
 /// What all spellings and revisions of a number share.
 pub(super) fn stem_key(number: &str) -> String {
-    spelling_key(split_revision(number).0)
+    let (stem, _) = split_revision(number);
+    spelling_key(stem)
 }
 
 pub(super) fn is_same(one: &str, other: &str) -> bool {

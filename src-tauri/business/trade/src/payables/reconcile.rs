@@ -79,20 +79,20 @@ impl Unmatched {
         }
     }
 
-    /// Reports the amount `left`, which the supplier has not booked, as parts of our payments, the latest first.
-    pub fn report_unconfirmed(&self, derivation: &Derivation<'_>, account: &str, lines: &[OwnLine], mut left: i64) {
+    /// Reports what the supplier has not booked as parts of our payments, the latest first.
+    pub fn report_unconfirmed(&self, derivation: &Derivation<'_>, account: &str, lines: &[OwnLine], mut unbooked: i64) {
         // Waivers and cash discounts are no money that the supplier could have booked elsewhere.
-        left -= lines.iter().map(|own| own.line.waived()).sum::<i64>();
+        unbooked -= lines.iter().map(|own| own.line.waived()).sum::<i64>();
         for own in lines.iter().rev() {
             let transfer = &own.line.transfer;
             let sent = own.line.gross();
-            let amount = sent.min(left);
+            let amount = sent.min(unbooked);
             let is_money = own.line.kind == SupplierLineKind::Payment && transfer.set_off.is_none();
             // A small rest is what banks have kept.
             if !is_money || transfer.returned.is_some() || amount <= 0 || is_near(sent, sent - amount) {
                 continue;
             }
-            left -= amount;
+            unbooked -= amount;
             let is_moved = transfer.moved.is_some();
             let foreign = transfer.foreign.as_ref();
             let part = Self {
@@ -115,7 +115,7 @@ impl Unmatched {
     }
 
     /// Our amount and the supplier's in one currency: that of both items, or else that of the transfer.
-    fn comparable(&self, surplus: &Self) -> Option<(i64, i64)> {
+    fn amounts_in_one_currency(&self, surplus: &Self) -> Option<(i64, i64)> {
         if self.currency == surplus.currency {
             return Some((self.amount, surplus.amount));
         }
@@ -123,20 +123,20 @@ impl Unmatched {
     }
 
     /// Takes off the share `part ÷ whole`, and returns its amount.
-    fn take(&mut self, part: i64, whole: i64) -> i64 {
-        let taken = pro_rata(self.amount, part, whole);
-        self.amount -= taken;
+    fn deduct_share(&mut self, part: i64, whole: i64) -> i64 {
+        let deducted = pro_rata(self.amount, part, whole);
+        self.amount -= deducted;
         self.sent -= pro_rata(self.sent, part, whole);
-        taken
+        deducted
     }
 
-    /// Whether our payment of the day `paid` can be what the supplier has booked on the day `booked`.
-    fn explains(&self, paid: i64, surplus: &Self, booked: i64) -> bool {
+    /// Whether our payment can be what the supplier has booked.
+    fn explains(&self, paid_on: i64, surplus: &Self, booked_on: i64) -> bool {
         let is_equal = self
-            .comparable(surplus)
-            .is_some_and(|(ours, theirs)| is_near(ours, theirs));
+            .amounts_in_one_currency(surplus)
+            .is_some_and(|(our_amount, their_amount)| is_near(our_amount, their_amount));
         // Our payment must precede the booking, by its day or by when we recorded it, unless the amounts agree.
-        let is_earlier = paid < booked || self.time <= surplus.time || is_equal;
+        let is_earlier = paid_on < booked_on || self.time <= surplus.time || is_equal;
         // Of all items, only an invoice has an id of several lines.
         let is_invoice = surplus.item.contains('\n');
         // Within one purchase, a payment on top of the bookings is other money. So is one on an invoice that only we
@@ -192,14 +192,15 @@ fn list_holders(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
 
 /// A supplier's unmatched amounts from the day `from` on, each with its day, in an order that all computers share.
 fn read_unmatched(model: ReadModel<'_>, role: Role, account: &str, from: i64) -> Result<Vec<(i64, Unmatched)>> {
-    let earlier = model.count_below(role.name, account, from)?;
+    let skipped = model.count_below(role.name, account, from)?;
     let mut found = Vec::<(i64, Unmatched)>::new();
-    for row in model.related(role.name, account, earlier, u32::MAX)?.rows {
+    for row in model.related(role.name, account, skipped, u32::MAX)?.rows {
         let unmatched = serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
         found.push((row.rank, unmatched));
     }
-    found
-        .order_by(|one, other| (one.0, &one.1.item, &one.1.currency).cmp(&(other.0, &other.1.item, &other.1.currency)));
+    found.order_by(|(day, unmatched), (other_day, other)| {
+        (day, &unmatched.item, &unmatched.currency).cmp(&(other_day, &other.item, &other.currency))
+    });
     Ok(found)
 }
 
@@ -212,46 +213,48 @@ struct Matches {
 
 /// Matches our unconfirmed payments to one supplier with what it has booked on other items, the oldest first.
 fn match_account(model: ReadModel<'_>, account: &str, found: &mut Matches) -> Result<()> {
-    let mut ours = read_unmatched(model, UNCONFIRMED, account, 0)?;
-    let Some(&(first, _)) = ours.first() else { return Ok(()) };
-    let mut theirs = read_unmatched(model, SURPLUS, account, first)?;
+    let mut payments = read_unmatched(model, UNCONFIRMED, account, 0)?;
+    let Some(&(first_day, _)) = payments.first() else {
+        return Ok(());
+    };
+    let mut surpluses = read_unmatched(model, SURPLUS, account, first_day)?;
     // An item in the payment's own currency is the likelier place.
     for is_same_currency in [true, false] {
-        for (paid, payment) in &mut ours {
-            let start = theirs.partition_point(|(booked, _)| *booked < *paid);
-            for (booked, surplus) in theirs.iter_mut().skip(start) {
-                if payment.amount == 0 || *booked > payment.unbooked_on {
+        for (paid_on, payment) in &mut payments {
+            let start = surpluses.partition_point(|(booked_on, _)| *booked_on < *paid_on);
+            for (booked_on, surplus) in surpluses.iter_mut().skip(start) {
+                if payment.amount == 0 || *booked_on > payment.unbooked_on {
                     break;
                 }
                 if (payment.currency == surplus.currency) == is_same_currency
-                    && let Some((own, stated)) = payment.comparable(surplus)
+                    && let Some((own, stated)) = payment.amounts_in_one_currency(surplus)
                     && own.min(stated) > 0
-                    && payment.explains(*paid, surplus, *booked)
+                    && payment.explains(*paid_on, surplus, *booked_on)
                 {
                     let common = own.min(stated);
-                    payment.take(common, own);
-                    let amount = surplus.take(common, stated);
+                    payment.deduct_share(common, own);
+                    let amount = surplus.deduct_share(common, stated);
                     *found.elsewhere.entry(surplus.item.clone()).or_default() += amount;
                 }
             }
         }
     }
-    match_without_rate(&ours, &mut theirs, found);
+    match_without_rate(&payments, &mut surpluses, found);
     Ok(())
 }
 
 /// Matches each payment that is still unexplained with the supplier's next day of bookings in another currency, as
 /// doubtful. A debt that stays listed is noticed, whereas money that has counted twice is not.
-fn match_without_rate(ours: &[(i64, Unmatched)], theirs: &mut [(i64, Unmatched)], found: &mut Matches) {
-    for (paid, payment) in ours.iter().filter(|(_, payment)| payment.amount > 0) {
-        let start = theirs.partition_point(|(booked, _)| booked < paid);
-        let mut last_day = paid + BOOKING_DAYS;
-        for (booked, surplus) in theirs.iter_mut().skip(start) {
-            if *booked > last_day {
+fn match_without_rate(payments: &[(i64, Unmatched)], surpluses: &mut [(i64, Unmatched)], found: &mut Matches) {
+    for (paid_on, payment) in payments.iter().filter(|(_, payment)| payment.amount > 0) {
+        let start = surpluses.partition_point(|(booked_on, _)| booked_on < paid_on);
+        let mut last_day = paid_on + BOOKING_DAYS;
+        for (booked_on, surplus) in surpluses.iter_mut().skip(start) {
+            if *booked_on > last_day {
                 break;
             }
-            if surplus.amount > 0 && payment.comparable(surplus).is_none() {
-                last_day = *booked;
+            if surplus.amount > 0 && payment.amounts_in_one_currency(surplus).is_none() {
+                last_day = *booked_on;
                 let amount = std::mem::take(&mut surplus.amount);
                 *found.elsewhere.entry(surplus.item.clone()).or_default() += amount;
                 *found.doubtful.entry(surplus.item.clone()).or_default() += amount;

@@ -13,6 +13,13 @@ use systems::shared::goods::Quantity;
 /// One unit in millionths.
 const ONE: i64 = 1_000_000;
 
+impl UnitPrice {
+    /// The nearest price of `new_size`, if this is the price of `size`.
+    fn rescaled(self, size: i64, new_size: i64) -> Self {
+        Self(fraction(self.0, new_size, size))
+    }
+}
+
 impl SellingUnitKind {
     /// The kind that a written unit names. The package codes are those of UN/ECE Recommendation 21.
     #[must_use]
@@ -68,7 +75,7 @@ impl SellingUnit {
     /// The nearest price of a unit of the stock; `None` if the selling unit has no price.
     #[must_use]
     pub fn stock_price(&self) -> Option<UnitPrice> {
-        Some(UnitPrice(fraction(self.price?.0, ONE, self.size())))
+        Some(self.price?.rescaled(self.size(), ONE))
     }
 
     /// The price of a quantity in minor units.
@@ -96,10 +103,10 @@ impl CommercialLine {
             return;
         }
         match (&mut self.selling_unit, entry.valid_selling_unit()) {
-            (Some(own), Some(listed)) => {
-                own.price = listed
+            (Some(line_unit), Some(list_unit)) => {
+                line_unit.price = list_unit
                     .price
-                    .map(|price| UnitPrice(fraction(price.0, own.size(), listed.size())));
+                    .map(|price| price.rescaled(list_unit.size(), line_unit.size()));
             }
             _ => self.price = Some(entry.price),
         }
@@ -124,7 +131,7 @@ impl CommercialLine {
     pub(super) fn priced_selling_unit(&self, value: i64, currency: &str) -> Option<SellingUnit> {
         let mut unit = self.selling_unit.clone()?;
         let derived = match self.price {
-            Some(price) => Some(UnitPrice(fraction(price.0, unit.size(), ONE))),
+            Some(price) => Some(price.rescaled(ONE, unit.size())),
             None => UnitPrice::from_amount_per(value, &self.quantity, unit.size(), currency),
         };
         unit.price = unit.price.or(derived);
@@ -157,7 +164,7 @@ impl PricedLine {
 
     /// The nearest price of a unit of the stock for an agreed price.
     pub(crate) fn stock_price(&self, agreed: UnitPrice) -> UnitPrice {
-        UnitPrice(fraction(agreed.0, ONE, self.price_basis()))
+        agreed.rescaled(self.price_basis(), ONE)
     }
 
     /// Converts an entered price to an agreed price. Entering the line's rounded stock price again keeps the exact
@@ -170,13 +177,13 @@ impl PricedLine {
         } else if price == self.price {
             self.agreed_price()
         } else {
-            UnitPrice(fraction(price.0, self.price_basis(), ONE))
+            price.rescaled(ONE, self.price_basis())
         }
     }
 
     /// Its agreed price scaled to another line's selling unit: 12.00 for a carton of 12 is 6.00 for a box of 6.
     pub(crate) fn price_in_unit_of(&self, other: &Self) -> UnitPrice {
-        UnitPrice(fraction(self.agreed_price().0, other.price_basis(), self.price_basis()))
+        self.agreed_price().rescaled(self.price_basis(), other.price_basis())
     }
 
     /// The value of a quantity at its agreed price, in minor units.

@@ -32,22 +32,22 @@ use workspace::records::details;
 fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i64>>> {
     let order = &view.subject;
     let mut cargo = Vec::new();
-    for part in shipped_of(workspace, view)?.shipments {
-        if !part.is_expected {
+    for shipped in shipped_of(workspace, view)?.shipments {
+        if !shipped.is_expected {
             continue;
         }
-        let mut held: Vec<i64> = part.quantities.iter().map(millionths).collect();
+        let mut quantities: Vec<i64> = shipped.quantities.iter().map(millionths).collect();
         // A supplier's file advises goods without packing them.
         if matches!(view.seller, PartyRef::Partner(_)) {
-            let mut advised = goods_of(workspace, &part.shipment)?;
+            let mut advised = goods_of(workspace, &shipped.shipment)?;
             advised.retain(|goods| goods.order.as_ref() == Some(order));
-            for (sum, line) in held.iter_mut().zip(&view.lines) {
-                let own = advised.iter().filter(|goods| goods.product == line.product);
-                let amounts = own.map(|goods| goods.sent.millionths_in(line.ordered.unit));
+            for (sum, line) in quantities.iter_mut().zip(&view.lines) {
+                let of_product = advised.iter().filter(|goods| goods.product == line.product);
+                let amounts = of_product.map(|goods| goods.sent.millionths_in(line.ordered.unit));
                 *sum = amounts.fold(0, i64::saturating_add);
             }
         }
-        cargo.push(held);
+        cargo.push(quantities);
     }
     Ok(cargo)
 }
@@ -56,13 +56,15 @@ fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i6
 fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let cargo = uncounted_cargo(workspace, view)?;
     let opening = OpeningQuantities::of(workspace, view)?;
-    let is_known = cargo.iter().all(|held| held.iter().any(|amount| *amount > 0));
+    let are_contents_known = cargo
+        .iter()
+        .all(|quantities| quantities.iter().any(|amount| *amount > 0));
     let lacks_goods = view.lines.iter().enumerate().any(|(at, line)| {
-        let amounts = cargo.iter().filter_map(|held| held.get(at).copied());
+        let amounts = cargo.iter().filter_map(|quantities| quantities.get(at).copied());
         let delivered = millionths(&line.received).saturating_add(opening.delivered(&line.product));
         amounts.fold(delivered, i64::saturating_add) < millionths(&line.ordered)
     });
-    Ok(is_known && lacks_goods)
+    Ok(are_contents_known && lacks_goods)
 }
 
 fn is_delivered(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
@@ -125,8 +127,8 @@ fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<RowS
             return Ok(Some(RowStatus::Received));
         }
         let has_arrived = !opening.lines.is_empty() && row.due.is_none() && !has_open_shipment(pending, order)?;
-        let is_whole = has_arrived && if_on_this_device(is_short(pending.workspace, &view))? == Some(false);
-        return Ok(is_whole.then_some(RowStatus::Delivered));
+        let is_fully_delivered = has_arrived && if_on_this_device(is_short(pending.workspace, &view))? == Some(false);
+        return Ok(is_fully_delivered.then_some(RowStatus::Delivered));
     }
     Ok(None)
 }
@@ -151,8 +153,10 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
 /// read is judged by its row.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
-    // The outer `None` is an unreadable order, the inner one an order whose row has the right status already.
-    if let Some(Some(status)) = derivation.or_mark_unreadable(status_after_rest(derivation.pending, row))? {
+    let corrected_status = derivation
+        .or_mark_unreadable(status_after_rest(derivation.pending, row))?
+        .flatten();
+    if let Some(status) = corrected_status {
         derivation.relate_ranked(ORDER_KIND, &status.status_name(), 0, None);
         return Ok(None);
     }

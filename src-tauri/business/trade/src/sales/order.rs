@@ -49,7 +49,7 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
             line.share = Some(share);
         }
     }
-    let payload = document(workspace, &input, order.as_ref(), lines)?;
+    let payload = document_payload(workspace, &input, order.as_ref(), lines)?;
     changes.push((payload, private_fields(input, priced.as_ref(), commercial)?));
     Ok(changes)
 }
@@ -110,11 +110,13 @@ pub(crate) fn lines_and_products(
                 let written = access.map_err(|error| UserError::from(error).at(&field))?.subjects();
                 let product = written.into_iter().next().ok_or(ErrorCode::BadRecord)?;
                 // Several lines may introduce one product, but only under one name, and it is defined once.
-                let earlier = new_names.insert(number, name);
-                if workspace.pending().state(&product)?.is_some() || earlier.is_some_and(|earlier| earlier != name) {
+                let earlier_name = new_names.insert(number, name);
+                if workspace.pending().state(&product)?.is_some()
+                    || earlier_name.is_some_and(|earlier_name| earlier_name != name)
+                {
                     return Err(ErrorCode::SalesNumberTaken.at(&field).with("value", number));
                 }
-                if earlier.is_none() {
+                if earlier_name.is_none() {
                     products.push((defined, PrivateValues::new()));
                 }
                 product
@@ -140,7 +142,8 @@ pub(crate) fn lines_and_products(
 /// The commercial lines of an input and their amounts, for a form that is being filled in.
 pub(super) fn preview(workspace: &Workspace, input: &OrderInput) -> Result<Option<Calculation>> {
     let input = with_domestic_vat(workspace, input.clone())?;
-    calculate(&input, lines_and_products(workspace, &input)?.0)
+    let (lines, _new_products) = lines_and_products(workspace, &input)?;
+    calculate(&input, lines)
 }
 
 /// One line for each product, with the sum of its quantities.
@@ -204,7 +207,10 @@ fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Ca
 pub(crate) fn with_domestic_vat(workspace: &Workspace, mut input: OrderInput) -> Result<OrderInput> {
     let sells = matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation);
     let is_stated = input.vat.is_some() || input.lines.iter().any(|line| line.vat_rate.is_some());
-    let Some(delivery) = input.delivery.as_ref().filter(|_| sells && !is_stated) else {
+    if !sells || is_stated {
+        return Ok(input);
+    }
+    let Some(delivery) = &input.delivery else {
         return Ok(input);
     };
     let buyer = match &input.order {
@@ -287,7 +293,12 @@ fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
 
 /// Chooses the record by the purpose and by whether the other firm has a key. A member signs its own side, so we can
 /// send it a quotation, enquiry or purchase order; an order with a partner is entered by us alone.
-fn document(workspace: &Workspace, input: &OrderInput, order: Option<&OrderView>, lines: Vec<Line>) -> Result<Payload> {
+fn document_payload(
+    workspace: &Workspace,
+    input: &OrderInput,
+    order: Option<&OrderView>,
+    lines: Vec<Line>,
+) -> Result<Payload> {
     if input.purpose == OrderPurpose::Change {
         return Ok(Payload::ChangeOffered(ChangeOffered {
             order: input.order.clone().ok_or_else(|| missing("order"))?,
@@ -386,7 +397,8 @@ fn private_fields(
         None => unpriced_details(lines),
     };
     terms.unit_prices = plain.map(|plain| plain.lines.iter().map(|line| line.price).collect());
-    terms.pricing = pricing.filter(|_| plain.is_none() || terms.line_details.is_some());
+    let needs_whole_pricing = plain.is_none() || terms.line_details.is_some();
+    terms.pricing = if needs_whole_pricing { pricing } else { None };
     let has_terms = terms != OrderTerms::default();
     let fields = [
         ("prices", prices.map(|prices| json!(prices))),

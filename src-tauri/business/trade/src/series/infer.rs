@@ -154,7 +154,10 @@ fn fit(pattern: &Pattern, others: &[Example], spans_two_years: bool) -> Fit {
     let affixes = pattern.on_any_day();
     // A few misdated documents must not hide an evident year.
     // So each match weighs 3 instead of 2, unless two digits directly before the counter may be a part of it.
-    let is_year_in_doubt = pattern.0.windows(2).any(|pair| matches!(pair, [ShortYear, Counter(_)]));
+    let is_year_in_doubt = pattern
+        .parts
+        .windows(2)
+        .any(|pair| matches!(pair, [ShortYear, Counter(_)]));
     let has_evident_date = is_plausible && date_digits > 0 && !is_year_in_doubt;
     Fit {
         explained: explained.count() * if has_evident_date { 3 } else { 2 },
@@ -181,7 +184,7 @@ pub fn infer(last: &Example, others: &[Example]) -> Option<Pattern> {
     if !affixes.digits(&last.number)?.starts_with('0') {
         let widths = others.iter().filter_map(|other| affixes.digits(&other.number));
         let width = widths.map(str::len).fold(affixes.width, usize::min);
-        *best.0.iter_mut().find(|part| part.is_counter())? = Counter(width);
+        *best.parts.iter_mut().find(|part| part.is_counter())? = Counter(width);
     }
     Some(best)
 }

@@ -71,7 +71,9 @@ impl Part {
 
 /// Texts and parts of a date around exactly one counter.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pattern(pub(super) Vec<Part>);
+pub struct Pattern {
+    pub(super) parts: Vec<Part>,
+}
 
 impl Pattern {
     pub fn parse(text: &str) -> Result<Self> {
@@ -104,7 +106,7 @@ impl Pattern {
         if years > 1 || months > years || count(|part| part == Part::Day) > months {
             return Err(ErrorCode::SeriesDate);
         }
-        let pattern = Self(parts);
+        let pattern = Self { parts };
         if pattern.on(NaiveDate::default(), "").number(1).chars().count() > MAX_LENGTH {
             return Err(ErrorCode::SeriesLength);
         }
@@ -112,11 +114,11 @@ impl Pattern {
     }
 
     pub(super) fn has(&self, part: Part) -> bool {
-        self.0.contains(&part)
+        self.parts.contains(&part)
     }
 
     pub(super) fn date_digits(&self) -> usize {
-        self.0.iter().map(|part| part.date_digits()).sum()
+        self.parts.iter().map(|part| part.date_digits()).sum()
     }
 
     /// The text around the counter on a day. `invoice` is the number of a credited invoice, and otherwise empty.
@@ -128,7 +130,7 @@ impl Pattern {
     /// on becomes a wildcard.
     pub(super) fn sharing_counter(&self, day: NaiveDate, invoice: &str, restart: CounterRestart) -> Affixes {
         let mut affixes = Affixes::default();
-        for part in self.0.iter().copied() {
+        for part in self.parts.iter().copied() {
             let restarts = restart == CounterRestart::Period || (restart == CounterRestart::Year && part.is_year());
             let text = if restarts || part.date_digits() == 0 {
                 part.text(day, invoice)
@@ -153,15 +155,16 @@ impl Pattern {
     /// Puts a computer's letter before the counter, as `numbering::own_stem` does.
     pub(super) fn with_letter(&self, letter: Option<&str>) -> Self {
         let Some(letter) = letter else { return self.clone() };
-        let at = self.0.iter().position(|part| part.is_counter()).unwrap_or_default();
-        let (before, rest) = self.0.split_at(at);
+        let at = self.parts.iter().position(|part| part.is_counter()).unwrap_or_default();
+        let (before, rest) = self.parts.split_at(at);
         // `learnt::letter_span` finds the letter again only between a separator and a hyphen.
         let inserted = match before.last() {
             None => format!("N-{letter}-"),
             Some(Part::Literal(last)) if !last.is_alphanumeric() => format!("{letter}-"),
             Some(_) => format!("-{letter}-"),
         };
-        Self([before, literal(&inserted).as_slice(), rest].concat())
+        let parts = [before, literal(&inserted).as_slice(), rest].concat();
+        Self { parts }
     }
 }
 
@@ -171,7 +174,7 @@ pub(super) fn literal(text: &str) -> Vec<Part> {
 
 impl fmt::Display for Pattern {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|part| match part {
+        self.parts.iter().try_for_each(|part| match part {
             Part::Literal(character) => write!(out, "{character}"),
             Part::Year => out.write_str("{YYYY}"),
             Part::ShortYear => out.write_str("{YY}"),

@@ -37,8 +37,8 @@ pub fn divide(
     if view.packages.is_empty() {
         return Ok(parts);
     }
-    let mut all = read_packing(workspace, shipment, view)?;
-    all.containers = current_containers(view, all.containers);
+    let mut whole_packing = read_packing(workspace, shipment, view)?;
+    whole_packing.containers = current_containers(view, whole_packing.containers);
     let is_chosen = |container: &Container| {
         container
             .number
@@ -46,16 +46,18 @@ pub fn divide(
             .is_some_and(|number| containers.contains(number))
     };
     // A run is a range of cartons that are alike. Each carton is assigned singly, since a split may cut a run.
-    for run in runs(&view.packages, &all) {
-        let container = run
-            .details
-            .and_then(|carton| all.containers.get((carton.container? as usize).checked_sub(1)?));
+    for run in runs(&view.packages, &whole_packing) {
+        let container = run.details.and_then(|carton| {
+            whole_packing
+                .containers
+                .get((carton.container? as usize).checked_sub(1)?)
+        });
         let range = Package {
             mark: run.first.clone(),
             count: Some(run.count),
             ..run.package.clone()
         };
-        let mut previous = None;
+        let mut previous_goes = None;
         for (number, mark) in (run.number..=u32::MAX).zip(range.marks()) {
             let goes = match cartons {
                 // A split by containers is refused if a carton's container is unknown.
@@ -63,8 +65,13 @@ pub fn divide(
                 _ => cartons.iter().any(|(from, to)| (*from..=*to).contains(&number)),
             };
             let part = &mut parts[usize::from(goes)];
-            let continues_range = previous == Some(goes);
-            match part.packages.last_mut().filter(|_| continues_range) {
+            let continues_range = previous_goes == Some(goes);
+            let continued = if continues_range {
+                part.packages.last_mut()
+            } else {
+                None
+            };
+            match continued {
                 Some(package) => package.count = Some(package.count() + 1),
                 None => {
                     part.packages.push(Package {
@@ -81,7 +88,7 @@ pub fn divide(
                     part.pallets.extend(run.pallet);
                 }
             }
-            previous = Some(goes);
+            previous_goes = Some(goes);
         }
     }
     let [staying, going] = &parts;
@@ -91,10 +98,10 @@ pub fn divide(
     }
     // If no containers were chosen, both sides keep all of them.
     for (part, goes) in parts.iter_mut().zip([false, true]) {
-        let own = (1..)
-            .zip(&all.containers)
+        let own_containers = (1..)
+            .zip(&whole_packing.containers)
             .filter(|(_, container)| containers.is_empty() || is_chosen(container) == goes);
-        part.renumber(&all, &Vec::from_iter(own));
+        part.renumber(&whole_packing, &Vec::from_iter(own_containers));
     }
     Ok(parts)
 }
@@ -102,20 +109,23 @@ pub fn divide(
 impl Part {
     /// Renumbers this part's cartons, pallets and containers, and gives it its share of the total masses. `containers`
     /// are the part's own, each with its position before the split.
-    fn renumber(&mut self, all: &PackingDetails, containers: &[(u32, &Container)]) {
+    fn renumber(&mut self, whole_packing: &PackingDetails, containers: &[(u32, &Container)]) {
         let numbered = first_numbers(&self.packages).into_iter().zip(&self.packages);
         for ((carton, (first, package)), start) in self.details.cartons.iter_mut().zip(numbered).zip(&self.starts) {
-            let own = *start..start.saturating_add(package.count());
+            let own_cartons = *start..start.saturating_add(package.count());
             let net = |(product, total): &(Subject, i64)| {
-                let each = carton
+                let grams_per_carton = carton
                     .net_grams
                     .iter()
                     .find(|(of, _)| of == product)
                     .map(|(_, grams)| *grams);
-                Some((product.clone(), carton.part_of(Some(*total), each, &own)?))
+                Some((
+                    product.clone(),
+                    carton.part_of(Some(*total), grams_per_carton, &own_cartons)?,
+                ))
             };
             carton.net_total_grams = carton.net_total_grams.iter().filter_map(net).collect();
-            carton.gross_total_grams = carton.part_of(carton.gross_total_grams, carton.gross_grams, &own);
+            carton.gross_total_grams = carton.part_of(carton.gross_total_grams, carton.gross_grams, &own_cartons);
             carton.mark = carton
                 .mark
                 .as_deref()
@@ -133,11 +143,11 @@ impl Part {
                 .map(|(new, _)| new);
         }
         let count = base::convert::saturating_u32(self.pallets.len() as u64);
-        self.details.pallets = all
+        self.details.pallets = whole_packing
             .pallets
             .filter(|_| count > 0)
             .map(|pallets| Pallets { count, ..pallets });
         self.details.containers = containers.iter().map(|(_, container)| (*container).clone()).collect();
-        self.details.marks.clone_from(&all.marks);
+        self.details.marks.clone_from(&whole_packing.marks);
     }
 }

@@ -196,12 +196,12 @@ impl<'a> Penalty<'a> {
     }
 
     /// Our step on this invoice, or else on the oldest that allows one.
-    pub(super) fn next(&self, only: Option<&Subject>) -> Option<Next<'a>> {
+    pub(super) fn next(&self, only_invoice: Option<&Subject>) -> Option<Next<'a>> {
         let book: &'a OrderBook = self.book;
         let invoices = Vec::from_iter(book.invoices.iter().filter(|sheet| {
             // The lender of a pledged invoice owes no penalty.
             let is_open = !sheet.void && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none();
-            is_open && only.is_none_or(|only| *only == sheet.subject)
+            is_open && only_invoice.is_none_or(|wanted| *wanted == sheet.subject)
         }));
         // The seller confirms no report that would set off more than was due.
         if self.is_seller && self.excess() == 0 {
@@ -227,8 +227,8 @@ impl<'a> Penalty<'a> {
         self.due > Bps(0) && self.covered() > 0 && self.open() == 0
     }
 
-    pub(crate) fn describe(&self, only: Option<&Subject>) -> SetOff {
-        let (step, invoice, amount) = match self.next(only) {
+    pub(crate) fn describe(&self, only_invoice: Option<&Subject>) -> SetOff {
+        let (step, invoice, amount) = match self.next(only_invoice) {
             Some(Next::Declare { invoice, amount }) => (Some(SetOffStep::Declare), Some(invoice), amount),
             Some(Next::Confirm { invoice, report }) => (Some(SetOffStep::Confirm), Some(invoice), report.amount),
             Some(Next::Acknowledge) => (Some(SetOffStep::Confirm), None, self.covered()),

@@ -32,14 +32,15 @@ pub(super) enum Due {
 
 /// The words about one instalment.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Clause(pub(super) Vec<Word>);
+pub(super) struct Clause {
+    pub(super) words: Vec<Word>,
+}
 
 const fn is_period(word: &Word) -> bool {
     matches!(word, DayCount(_) | MonthCount(_) | Number(_))
 }
 
-/// Whether a word names a part of the price.
-const fn is_part(word: &Word) -> bool {
+const fn names_part_of_price(word: &Word) -> bool {
     matches!(word, Share(_) | Balance)
 }
 
@@ -49,27 +50,27 @@ fn split_run(words: &[Word]) -> Vec<Clause> {
     let shares_trail = words
         .iter()
         .rfind(|word| !matches!(word, Method | Settle))
-        .is_some_and(is_part);
+        .is_some_and(names_part_of_price);
     let mut clauses = Vec::new();
-    let mut open = Clause::default();
+    let mut current = Clause::default();
     for (at, word) in words.iter().enumerate() {
         let begins = match word {
-            Share(_) => open.share().is_some(),
+            Share(_) => current.share().is_some(),
             Balance => {
                 // In `70% balance` the word only describes the share before it.
-                let describes_share =
-                    matches!(open.0[..], [.., Share(_)] | [.., Share(_), Method]) && !open.has_any(&[Deposit, Advance]);
-                open.share().is_some() && !describes_share
+                let describes_share = matches!(current.words[..], [.., Share(_)] | [.., Share(_), Method])
+                    && !current.has_any(&[Deposit, Advance]);
+                current.share().is_some() && !describes_share
             }
             Deposit | Method => false,
-            _ => shares_trail && open.share().is_some() && words[at..].iter().any(is_part),
+            _ => shares_trail && current.share().is_some() && words[at..].iter().any(names_part_of_price),
         };
         if begins {
-            clauses.push(std::mem::take(&mut open));
+            clauses.push(std::mem::take(&mut current));
         }
-        open.0.push(*word);
+        current.words.push(*word);
     }
-    clauses.push(open);
+    clauses.push(current);
     clauses
 }
 
@@ -87,11 +88,13 @@ pub(super) fn split(words: &[Word]) -> Vec<Clause> {
             && !run.has(Order)
             && matches!(&clauses[..], [first] if first.share().is_some_and(|share| share < 10_000))
         {
-            run.0.push(Balance);
+            run.words.push(Balance);
         }
         match clauses.last_mut() {
-            Some(last) if !run.0.iter().any(is_part) || last.0.iter().all(|word| *word == Method) => {
-                last.0.append(&mut run.0)
+            Some(last)
+                if !run.words.iter().any(names_part_of_price) || last.words.iter().all(|word| *word == Method) =>
+            {
+                last.words.append(&mut run.words)
             }
             _ => clauses.push(run),
         }
@@ -101,21 +104,22 @@ pub(super) fn split(words: &[Word]) -> Vec<Clause> {
 
 impl Clause {
     pub(super) fn has(&self, word: Word) -> bool {
-        self.0.contains(&word)
+        self.words.contains(&word)
     }
 
     fn has_any(&self, words: &[Word]) -> bool {
-        self.0.iter().any(|word| words.contains(word))
+        self.words.iter().any(|word| words.contains(word))
     }
 
     /// Whether it has no other words than these, besides its share, its period and the means of payment.
     fn has_only(&self, words: &[Word]) -> bool {
-        let is_neutral = |word: &Word| is_part(word) || is_period(word) || matches!(word, Method | Settle | Currency);
-        self.0.iter().all(|word| is_neutral(word) || words.contains(word))
+        let is_neutral =
+            |word: &Word| names_part_of_price(word) || is_period(word) || matches!(word, Method | Settle | Currency);
+        self.words.iter().all(|word| is_neutral(word) || words.contains(word))
     }
 
     fn shares(&self) -> impl Iterator<Item = u32> {
-        self.0
+        self.words
             .iter()
             .filter_map(|word| if let Share(share) = word { Some(*share) } else { None })
     }
@@ -132,7 +136,7 @@ impl Clause {
             Number(count) => (counts_days && count % 100 == 0).then_some(DayCount(count / 100)),
             _ => Some(*word),
         };
-        let periods: Option<Vec<Word>> = self.0.iter().filter(|word| is_period(word)).map(period).collect();
+        let periods: Option<Vec<Word>> = self.words.iter().filter(|word| is_period(word)).map(period).collect();
         // These words are left over only if they belong to no number, so the text is not understood.
         periods.filter(|_| !self.has_any(&[Percent, PercentOf, Tenths, Slash]))
     }
@@ -163,8 +167,8 @@ impl Clause {
         )
     }
 
-    /// When it is due; `None` if its words make no sense. `opens` marks the first of several instalments.
-    pub(super) fn due(&self, opens: bool) -> Option<Due> {
+    /// When it is due; `None` if its words make no sense.
+    pub(super) fn due(&self, is_first_of_several: bool) -> Option<Due> {
         let from_invoice = [Net, Within, After, At, Invoice, Date];
         let days = match self.periods()?[..] {
             [] => None,
@@ -174,7 +178,7 @@ impl Clause {
         };
         if self.has(MonthEnd) {
             // `30 days end of month` is counted in either order.
-            let mut before = self.0.iter().take_while(|word| **word != MonthEnd);
+            let mut before = self.words.iter().take_while(|word| **word != MonthEnd);
             let counts_from_end = before.clone().last() == Some(&After) || !before.any(is_period);
             let is_exact = counts_from_end && self.has_only(&[MonthEnd, Net, Within, After, At]);
             return Some(if is_exact {
@@ -187,9 +191,9 @@ impl Clause {
         }
         let trigger = match days {
             Some(_) if self.has_only(&from_invoice) => Some(PaymentTrigger::Net),
-            Some(_) => self.trigger_of_period(opens),
-            None if !opens && self.has_only(&[]) => return Some(Due::Unstated),
-            None => self.trigger_without_period(opens),
+            Some(_) => self.trigger_of_period(is_first_of_several),
+            None if !is_first_of_several && self.has_only(&[]) => return Some(Due::Unstated),
+            None => self.trigger_without_period(is_first_of_several),
         };
         let days = days.unwrap_or(0);
         Some(match trigger {
@@ -200,8 +204,9 @@ impl Clause {
 
     /// For a clause that counts from an event which a schedule cannot express, such as arrival or delivery.
     fn due_without_trigger(&self, days: u32) -> Due {
-        let follows =
-            |event: &[Word], more: &[Word]| self.is(event, &[&[Net, Within, After, At, Date, Now], more].concat());
+        let follows = |event: &[Word], more: &[Word]| {
+            self.consists_of(event, &[&[Net, Within, After, At, Date, Now], more].concat())
+        };
         let of_bank = [Sight, Receipt, Bl, Shipment];
         if follows(&[Arrival], &[Goods, Port]) {
             Due::DaysAfter(Milestone::Arrival, days)
@@ -219,46 +224,50 @@ impl Clause {
     }
 
     /// Whether it has all `required` words, and besides them only `optional` ones.
-    fn is(&self, required: &[Word], optional: &[Word]) -> bool {
+    fn consists_of(&self, required: &[Word], optional: &[Word]) -> bool {
         required.iter().all(|word| self.has(*word)) && self.has_only(&[required, optional].concat())
     }
 
     /// Whether it counts from the date of shipment, which is the date of the bill of lading (B/L).
     pub(super) fn follows_shipment(&self) -> bool {
-        self.is(&[Shipment], &[Net, Within, After, Date]) && self.has(After)
+        self.consists_of(&[Shipment], &[Net, Within, After, Date]) && self.has(After)
     }
 
     /// The trigger of a clause with days, such as `30 days after B/L`. `Credit` is a letter of credit. Days after the
-    /// order mean a deposit only if the clause says so or `opens` several instalments.
-    fn trigger_of_period(&self, opens: bool) -> Option<PaymentTrigger> {
-        let is_deposit = opens || self.has_any(&[Deposit, Advance]);
-        if self.is(&[Credit], &[At, After, Sight]) {
+    /// order mean a deposit only if the clause says so or is the first of several instalments.
+    fn trigger_of_period(&self, is_first_of_several: bool) -> Option<PaymentTrigger> {
+        let is_deposit = is_first_of_several || self.has_any(&[Deposit, Advance]);
+        if self.consists_of(&[Credit], &[At, After, Sight]) {
             Some(PaymentTrigger::LetterOfCredit)
-        } else if self.is(&[Bl], &[Net, Within, After, At, Duplicate, Date, Receipt]) || self.follows_shipment() {
+        } else if self.consists_of(&[Bl], &[Net, Within, After, At, Duplicate, Date, Receipt])
+            || self.follows_shipment()
+        {
             Some(PaymentTrigger::BlCopy)
-        } else if self.is(&[Before, Shipment], &[Advance, Date]) || self.is(&[Before, Dispatch], &[Advance, Date]) {
+        } else if self.consists_of(&[Before, Shipment], &[Advance, Date])
+            || self.consists_of(&[Before, Dispatch], &[Advance, Date])
+        {
             Some(PaymentTrigger::BeforeShipment)
         } else {
-            let follows_order =
-                self.is(&[Order], &[Deposit, Advance, Within, After, At, Date]) && self.has_any(&[Within, After]);
-            (is_deposit && (follows_order || self.is(&[Within], &[Deposit, Advance])))
+            let follows_order = self.consists_of(&[Order], &[Deposit, Advance, Within, After, At, Date])
+                && self.has_any(&[Within, After]);
+            (is_deposit && (follows_order || self.consists_of(&[Within], &[Deposit, Advance])))
                 .then_some(PaymentTrigger::Deposit)
         }
     }
 
     /// The trigger of a clause without days, such as `before shipment`. A balance is never a deposit.
-    fn trigger_without_period(&self, opens: bool) -> Option<PaymentTrigger> {
-        let precedes = |event: Word| self.is(&[Before, event], &[Deposit, Advance, Within, Net]);
-        let is_deposit = self.is(&[Order], &[Deposit, Advance, At, After, Now, Within, Net])
+    fn trigger_without_period(&self, is_first_of_several: bool) -> Option<PaymentTrigger> {
+        let precedes = |event: Word| self.consists_of(&[Before, event], &[Deposit, Advance, Within, Net]);
+        let is_deposit = self.consists_of(&[Order], &[Deposit, Advance, At, After, Now, Within, Net])
             || (self.has_any(&[Deposit, Advance]) && self.has_only(&[Deposit, Advance, At, Now, Within, Net]))
-            || (opens && (self.has_only(&[Now]) || precedes(Production)));
+            || (is_first_of_several && (self.has_only(&[Now]) || precedes(Production)));
         // A balance `on receipt` may wait for the goods.
         let is_at_once = self.has(Now)
-            || (self.has(Receipt) && !self.0.iter().any(is_part))
+            || (self.has(Receipt) && !self.words.iter().any(names_part_of_price))
             || (self.has(Invoice) && self.has_any(&[At, After, Receipt]));
-        if self.is(&[Credit, Sight], &[At]) {
+        if self.consists_of(&[Credit, Sight], &[At]) {
             Some(PaymentTrigger::LetterOfCredit)
-        } else if self.is(&[Bl], &[At, After, Duplicate, Receipt, Sight, Now]) {
+        } else if self.consists_of(&[Bl], &[At, After, Duplicate, Receipt, Sight, Now]) {
             Some(PaymentTrigger::BlCopy)
         } else if precedes(Shipment) || precedes(Dispatch) || precedes(Delivery) {
             Some(PaymentTrigger::BeforeShipment)

@@ -44,14 +44,14 @@ impl PaymentTerms {
             return None;
         }
         let (words, language) = words::read(text)?;
-        let whole = Clause(words);
+        let whole = Clause { words };
         // The percentages of a cash discount are no instalments. Nor can alternatives ("or") be scheduled.
         let parts = if whole.offers_discount() {
             vec![(Bps::WHOLE.0, whole.due_without_discount()?)]
         } else if whole.has(Word::Or) {
             vec![(Bps::WHOLE.0, Due::Other)]
         } else {
-            instalments(&clauses::split(&whole.0))?
+            instalments(&clauses::split(&whole.words))?
         };
         Some(Self { parts, whole, language })
     }
@@ -115,7 +115,7 @@ impl PaymentTerms {
 
     /// Whether a period counts from the date of the bill of lading, rather than from receiving its copy.
     pub fn counts_from_bl_date(&self) -> bool {
-        (self.whole.has(Word::Bl) || clauses::split(&self.whole.0).iter().any(Clause::follows_shipment))
+        (self.whole.has(Word::Bl) || clauses::split(&self.whole.words).iter().any(Clause::follows_shipment))
             && !self.whole.has(Word::Duplicate)
             && !self.whole.has(Word::Receipt)
     }
