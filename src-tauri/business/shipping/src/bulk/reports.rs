@@ -7,7 +7,7 @@ use super::{Step, time_at};
 use crate::journey::Journey;
 use crate::journey::log::Report;
 use crate::journey::types::ShipmentStatus;
-use crate::tracking::intake::{CLOCK_SLACK_MILLIS, Intake, Sink};
+use crate::tracking::intake::{CLOCK_SLACK_MILLIS, Intake, OnConflict, Sink};
 use crate::tracking::judge::Setting;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
@@ -41,7 +41,9 @@ pub(super) fn newest_report(journey: &Journey, kind: StatusKind, place: &Place, 
         text: None,
     };
     Report {
-        noted: logged.chain(journey.eta_changes.iter().map(|(_, noted)| *noted)).max(),
+        noted: logged
+            .chain(journey.eta_changes.iter().map(|change| change.noted))
+            .max(),
         by_hand: true,
         ..Report::of(status)
     }
@@ -62,7 +64,7 @@ pub(super) fn take_in(workspace: &Workspace, journey: &Journey, reports: Vec<Rep
     let setting = Setting::of(workspace)?;
     let before = journey.clone().with_origins(workspace)?;
     let own_records = std::mem::take(&mut step.payloads);
-    let mut intake = Intake::new(&setting, &mut *step, &before, false);
+    let mut intake = Intake::new(&setting, &mut *step, &before, OnConflict::Refuse);
     // A source may not repeat what was taken back, but a person may enter it again.
     intake.forget_taken_back();
     intake.journey.undone.clear();

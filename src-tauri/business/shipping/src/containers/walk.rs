@@ -446,11 +446,15 @@ impl<'a> Walk<'a> {
         let progress = &mut self.progress;
         progress.last_free_day = last_free_day.map(|report| report.status.at.clone());
         progress.last_free_day_noted = last_free_day.and_then(|report| report.noted);
-        if let [_, .., (assigned, noted)] = journey.conveyances.as_slice() {
+        if let [_, .., latest] = journey.conveyances.as_slice() {
+            let assigned = &latest.name;
             // A vessel that a person has since entered in the plan counts, unless the reports already know it.
             let is_past =
                 |report: &Report| report.is_actual() && report.is_on(assigned.as_ref()) || report.former == *assigned;
-            if assigned.is_some() && !is_apart && Some(*noted) > self.vessel_noted && !self.reports.iter().any(is_past)
+            if assigned.is_some()
+                && !is_apart
+                && Some(latest.noted) > self.vessel_noted
+                && !self.reports.iter().any(is_past)
             {
                 progress.conveyance.clone_from(assigned);
             }
@@ -493,7 +497,7 @@ impl<'a> Walk<'a> {
             self.newest(|report| report.kind() == StatusKind::Rolled && self.progress.status == CargoStatus::Rolled);
         let progress = &mut self.progress;
         let since = roll.and_then(|roll| roll.noted);
-        let is_plan_current = !is_apart && journey.eta_changes.last().map(|(_, noted)| *noted) >= since;
+        let is_plan_current = !is_apart && journey.eta_changes.last().map(|change| change.noted) >= since;
         let eta = |section| match journey.reported_eta(progress.container.as_ref(), section, is_apart) {
             Some(report) if report.noted >= since => Some(report.status.at.clone()),
             _ => journey.planned_eta(section).filter(|_| is_plan_current),

@@ -1,7 +1,7 @@
 //! When a departure is taken back, also takes back the shipment's first ETA if the two were entered together. That ETA
 //! was part of the same mistake, and later ETAs must not be measured against it.
 
-use crate::journey::Journey;
+use crate::journey::{EtaChange, Journey};
 use base::error::Result;
 use formats::gazetteer::days::day_at;
 use formats::status_words::StatusKind;
@@ -22,7 +22,7 @@ pub(crate) fn withdrawal(workspace: &Workspace, journey: &Journey, signed: Time)
         return Ok(None);
     };
     // The plan began without an ETA, and its only change since is this one.
-    let is_first = journey.etas.first() == Some(&None) && journey.eta_changes == [(eta, signed)];
+    let is_first = journey.etas.first() == Some(&None) && journey.eta_changes == [EtaChange { eta, noted: signed }];
     if !is_first || journey.logged().any(|report| report.kind() == StatusKind::Eta) {
         return Ok(None);
     }

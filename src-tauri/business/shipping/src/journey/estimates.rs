@@ -43,7 +43,7 @@ impl Journey {
             .iter()
             .filter(|_| !is_apart && section == self.eta_section());
         // A signed ETA that matches no report was entered by a person.
-        let edited = edits.rfind(|(eta, _)| !is_logged(*eta)).map(|(_, noted)| *noted);
+        let edited = edits.rfind(|change| !is_logged(change.eta)).map(|change| change.noted);
         let own = self.logged_etas(section).filter(|report| report.concerns(container));
         let own = own.filter(|report| report.noted >= edited && (!is_apart || report.container.is_some()));
         own.max_by_key(|report| report.noted)

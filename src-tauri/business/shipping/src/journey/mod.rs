@@ -61,6 +61,27 @@ pub(crate) struct Step {
     pub(crate) source: Option<String>,
 }
 
+/// A signed exception that holds the goods.
+#[derive(Clone)]
+pub(crate) struct Hold {
+    pub(crate) step: Step,
+    pub(crate) is_open: bool,
+}
+
+/// A new ETA, with when it was signed.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct EtaChange {
+    pub(crate) eta: Time,
+    pub(crate) noted: Time,
+}
+
+/// The conveyance of a version of the plan, with when it was signed.
+#[derive(Clone)]
+pub(crate) struct PlannedConveyance {
+    pub(crate) name: Option<String>,
+    pub(crate) noted: Time,
+}
+
 /// A shipment with its unconfirmed records.
 #[derive(Clone)]
 pub(crate) struct Journey {
@@ -71,18 +92,17 @@ pub(crate) struct Journey {
     pub(crate) movements: Vec<Step>,
     /// Movements that were corrected as not having occurred.
     pub(crate) undone: Vec<Step>,
-    /// Each hold with whether it is still open.
-    pub(crate) holds: Vec<(Step, bool)>,
+    pub(crate) holds: Vec<Hold>,
     /// Every ETA so far; the last is in force.
     pub(crate) etas: Vec<Option<Time>>,
     /// The packages of the latest count, else all.
     pub(crate) packages: u32,
-    /// Each ETA after the first, with when it was signed.
-    pub(crate) eta_changes: Vec<(Time, Time)>,
+    /// Each ETA after the first.
+    pub(crate) eta_changes: Vec<EtaChange>,
     /// The ETAs of its stored records with their places, oldest first.
     pub(crate) signed_etas: Vec<SignedEta>,
-    /// Each conveyance that the plan has named, with when it was signed.
-    pub(crate) conveyances: Vec<(Option<String>, Time)>,
+    /// Each conveyance that the plan has named.
+    pub(crate) conveyances: Vec<PlannedConveyance>,
     /// It was planned without containers, so its carrier names them.
     pub(crate) is_booking: bool,
     /// Our own log, with all its reports in `entries`.
@@ -318,12 +338,15 @@ impl Journey {
                 if body.code == ExceptionCode::Held {
                     let mut hold = step(StatusKind::Held, &body.place, &body.at, None);
                     hold.status.text = Some(body.note.clone());
-                    self.holds.push((hold, true));
+                    self.holds.push(Hold {
+                        step: hold,
+                        is_open: true,
+                    });
                 }
             }
             Payload::ExceptionResolved(body) => {
-                for (hold, is_open) in &mut self.holds {
-                    *is_open &= hold.record != body.exception;
+                for hold in &mut self.holds {
+                    hold.is_open &= hold.step.record != body.exception;
                 }
             }
             _ => {}
@@ -351,12 +374,15 @@ impl Journey {
             _ => plan_of(payload).and_then(|plan| plan.eta),
         };
         if let Some(changed) = eta.filter(|_| self.etas.last() != Some(&eta)) {
-            self.eta_changes.push((changed, noted));
+            self.eta_changes.push(EtaChange { eta: changed, noted });
         }
         if let Some(plan) = plan_of(payload)
-            && self.conveyances.last().is_none_or(|(last, _)| *last != plan.conveyance)
+            && self.conveyances.last().is_none_or(|last| last.name != plan.conveyance)
         {
-            self.conveyances.push((plan.conveyance.clone(), noted));
+            self.conveyances.push(PlannedConveyance {
+                name: plan.conveyance.clone(),
+                noted,
+            });
         }
     }
 
@@ -394,15 +420,19 @@ impl Journey {
             .find(|step| step.status.kind == StatusKind::Delivered)
     }
 
+    pub(crate) fn open_holds(&self) -> impl Iterator<Item = &Step> {
+        self.holds.iter().filter(|hold| hold.is_open).map(|hold| &hold.step)
+    }
+
     /// Whether a reported hold is still open. One signed exception stands for the holds of all containers, so resolving
     /// it ends all that were known by then.
     pub(crate) fn is_hold_open(&self, report: &Report) -> bool {
         let is_closed = self
             .holds
             .iter()
-            .any(|(hold, is_open)| !is_open && hold.report() == *report);
+            .any(|hold| !hold.is_open && hold.step.report() == *report);
         let covers = |hold: &Step| report.time() >= hold.status.at.time || report.noted >= Some(hold.noted);
-        !is_closed && self.holds.iter().any(|(hold, is_open)| *is_open && covers(hold))
+        !is_closed && self.holds.iter().any(|hold| hold.is_open && covers(&hold.step))
     }
 
     /// The place that an event without one must mean.

@@ -119,7 +119,7 @@ impl Report {
 impl Journey {
     /// Reads the origins of its movements and holds, which only corrections need.
     pub(crate) fn with_origins(mut self, workspace: &Workspace) -> Result<Self> {
-        let holds = self.holds.iter_mut().map(|(hold, _)| hold);
+        let holds = self.holds.iter_mut().map(|hold| &mut hold.step);
         for step in self.movements.iter_mut().chain(holds) {
             step.origin = read_private_field(workspace, &step.record, ORIGIN_FIELD)?;
         }
@@ -128,7 +128,7 @@ impl Journey {
 
     /// Reads the sources of its movements and holds, which only a history shows. Another firm is its own source.
     pub(crate) fn with_sources(mut self, workspace: &Workspace) -> Result<Self> {
-        let holds = self.holds.iter_mut().map(|(hold, _)| hold);
+        let holds = self.holds.iter_mut().map(|hold| &mut hold.step);
         for step in self.movements.iter_mut().chain(holds) {
             let author = workspace.node.known_record(&step.record)?.map(|record| *record.party());
             step.source = match author.filter(|firm| *firm != workspace.party()) {

@@ -99,7 +99,7 @@ impl Journey {
 
     /// All that is known of any container, oldest first.
     pub(crate) fn reports(&self) -> Vec<Report> {
-        let steps = self.movements.iter().chain(self.holds.iter().map(|(hold, _)| hold));
+        let steps = self.movements.iter().chain(self.holds.iter().map(|hold| &hold.step));
         let untold = steps.filter(|step| !self.is_logged(step));
         let logged = self.logged().filter(|report| !self.is_taken_back(report));
         let mut reports: Vec<Report> = logged.cloned().chain(untold.map(Step::report)).collect();

@@ -55,6 +55,26 @@ pub enum Likeness {
     Doubtful,
 }
 
+/// How a value compares between two jobs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Comparison {
+    Same,
+    Different,
+    /// At least one job lacks the value.
+    Unknown,
+}
+
+fn compare<T>(ours: Option<T>, theirs: Option<T>, is_same: impl FnOnce(T, T) -> bool) -> Comparison {
+    let (Some(ours), Some(theirs)) = (ours, theirs) else {
+        return Comparison::Unknown;
+    };
+    if is_same(ours, theirs) {
+        Comparison::Same
+    } else {
+        Comparison::Different
+    }
+}
+
 impl Job {
     pub fn of(plan: &ShipmentPlanned, is_lcl: bool) -> Self {
         Self {
@@ -69,35 +89,46 @@ impl Job {
         }
     }
 
+    fn stated_containers(&self) -> Option<&BTreeSet<String>> {
+        (!self.containers.is_empty()).then_some(&self.containers)
+    }
+
     /// Compares this job of ours with a customer's `shared` shipment. None if they are different transports.
     pub(super) fn likeness(&self, shared: &Self) -> Option<Likeness> {
-        // Each comparison is `None` unless both sides state the value.
-        let same_bill = self.bill_of_lading.as_ref().zip(shared.bill_of_lading.as_ref());
-        let same_bill = same_bill.map(|(ours, theirs)| ours == theirs);
-        let same_count = self.packages.zip(shared.packages).map(|(ours, theirs)| ours == theirs);
-        let same_vessel = self.conveyance.as_ref().zip(shared.conveyance.as_ref());
-        let same_vessel = same_vessel.map(|(ours, theirs)| is_same_conveyance(ours, theirs));
-        let have_containers = !self.containers.is_empty() && !shared.containers.is_empty();
-        let same_container = have_containers.then(|| !self.containers.is_disjoint(&shared.containers));
+        use Comparison::{Different, Same, Unknown};
+        let bill = compare(
+            self.bill_of_lading.as_ref(),
+            shared.bill_of_lading.as_ref(),
+            |ours, theirs| ours == theirs,
+        );
+        let packages = compare(self.packages, shared.packages, |ours, theirs| ours == theirs);
+        let vessel = compare(
+            self.conveyance.as_deref(),
+            shared.conveyance.as_deref(),
+            is_same_conveyance,
+        );
+        let container = compare(self.stated_containers(), shared.stated_containers(), |ours, theirs| {
+            !ours.is_disjoint(theirs)
+        });
         let is_referenced = self.reference.is_some()
             && (self.reference == shared.reference || self.reference.as_ref() == Some(&shared.number));
         let is_groupage = self.is_lcl || shared.is_lcl;
         let mut stops = self.stops.iter();
         let shares_stop = stops.any(|ours| shared.stops.iter().any(|theirs| is_same_place(ours, theirs)));
-        if !shares_stop && same_bill != Some(true) {
+        if !shares_stop && bill != Same {
             return None;
         }
-        let is_other_consignment = same_bill == Some(false) || (is_groupage && same_count == Some(false));
+        let is_other_consignment = bill == Different || (is_groupage && packages == Different);
         if is_other_consignment && !is_referenced {
             return None;
         }
-        let is_whole_load = same_container == Some(true) && same_vessel == Some(true) && !is_groupage;
-        let has_proof = is_referenced || same_bill == Some(true) || is_whole_load;
-        let is_contradicted = [same_bill, same_count, same_container].contains(&Some(false));
+        let is_whole_load = container == Same && vessel == Same && !is_groupage;
+        let has_proof = is_referenced || bill == Same || is_whole_load;
+        let is_contradicted = [bill, packages, container].contains(&Different);
         if has_proof && !is_contradicted {
             return Some(Likeness::Certain);
         }
-        let has_hint = same_container.or(same_count) == Some(true);
+        let has_hint = container == Same || (container == Unknown && packages == Same);
         (has_proof || has_hint).then_some(Likeness::Doubtful)
     }
 }

@@ -43,15 +43,28 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<outcome::ReportedCounts>(),
 ];
 
-/// What the latest count expects, with its draft's id and the height at which it was read, so that a scan need not
-/// read the shipment. Its lock also puts the changes of counts in order.
-type Latest = Mutex<Option<(String, u64, Arc<Expected>)>>;
+/// What the latest count expects, so that a scan need not read the shipment. Its lock also puts the changes of counts
+/// in order.
+type Latest = Mutex<Option<Cached>>;
 
-/// Runs `work` on a count. With `may_be_cached`, unconfirmed records since the last call are not seen.
+struct Cached {
+    count_id: String,
+    height: u64,
+    expected: Arc<Expected>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Read {
+    Fresh,
+    /// May miss the unconfirmed records since the last call.
+    Cached,
+}
+
+/// Runs `work` on a count.
 fn with_count<T>(
     workspace: &Workspace,
     of: &CountOf,
-    may_be_cached: bool,
+    read: Read,
     work: impl FnOnce(&mut Count, &Expected) -> Result<T>,
 ) -> Result<T> {
     let latest = workspace.extension::<Latest>();
@@ -59,12 +72,21 @@ fn with_count<T>(
     let mut count = Count::load(workspace, of)?;
     let height = workspace.height();
     let expected = match latest.take() {
-        Some((id, at, known)) if may_be_cached && id == count.id && at == height && known.pasted == count.pasted => {
-            known
+        Some(cached)
+            if read == Read::Cached
+                && cached.count_id == count.id
+                && cached.height == height
+                && cached.expected.pasted == count.pasted =>
+        {
+            cached.expected
         }
         _ => Arc::new(Expected::load(workspace, &of.shipment, &count.pasted)?),
     };
-    *latest = Some((count.id.clone(), height, Arc::clone(&expected)));
+    *latest = Some(Cached {
+        count_id: count.id.clone(),
+        height,
+        expected: Arc::clone(&expected),
+    });
     // Repacking puts every scan on a pallet, so it starts with the next free number.
     if count.is_repacking && count.pallet.is_none() {
         count.pallet = Some(expected.last_pallet.saturating_add(1));
@@ -87,14 +109,14 @@ fn sheet_of(workspace: &Workspace, count: &Count, expected: &Expected) -> Result
 
 /// A count as it was left; a new one is not stored before its first change.
 pub(crate) fn sheet(workspace: &Workspace, of: &CountOf) -> Result<CountSheet> {
-    with_count(workspace, of, false, |count, expected| {
+    with_count(workspace, of, Read::Fresh, |count, expected| {
         sheet_of(workspace, count, expected)
     })
 }
 
 /// Adds a scan to a count and stores it.
 pub(crate) fn scan(workspace: &Workspace, of: &CountOf, code: &str) -> Result<ScanAnswer> {
-    with_count(workspace, of, true, |count, expected| {
+    with_count(workspace, of, Read::Cached, |count, expected| {
         let mut reloaded = None;
         // One of our own plain labels shows how all packages are marked, so those marks become the expected list.
         if let Some(marks) = expected.plain_codes(&scan::read_mark(code)?) {
@@ -108,7 +130,7 @@ pub(crate) fn scan(workspace: &Workspace, of: &CountOf, code: &str) -> Result<Sc
 
 /// Changes a count and stores it.
 pub(crate) fn change(workspace: &Workspace, of: &CountOf, change: CountChange) -> Result<CountSheet> {
-    with_count(workspace, of, true, |count, expected| {
+    with_count(workspace, of, Read::Cached, |count, expected| {
         let mut reloaded = None;
         match change {
             CountChange::Undo {} => count.undo(),
@@ -153,9 +175,10 @@ fn purchase_counts(
 
 /// The receipt that a count and an input would give, and what is signed with it.
 pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput) -> Result<ReceiptPreview> {
-    with_count(workspace, of, true, |count, expected| {
+    with_count(workspace, of, Read::Cached, |count, expected| {
         let receipt = receipt::build(workspace, count, expected, input)?;
-        let (steps, may_deliver) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
+        let records::ReceiptSteps { steps, may_deliver } =
+            records::steps(workspace, count, expected, &receipt, input.delivers)?;
         let purchases = purchase_counts(workspace, expected, &receipt, &steps)?;
         let orders = Vec::from_iter(purchases.iter().map(|received| names::number_of(&received.order)));
         let mut records = Vec::new();
@@ -206,13 +229,13 @@ pub(crate) fn sign(
     input: &ReceiptInput,
     attached: Vec<String>,
 ) -> Result<SignResult> {
-    with_count(workspace, of, false, |count, expected| {
+    with_count(workspace, of, Read::Fresh, |count, expected| {
         let mut changes: Vec<Change> = repacking(workspace, &of.shipment, count)?.into_iter().collect();
         // A receipt needs something counted: scans, or a typed number of packages.
         if !count.is_repacking && (!count.entries.is_empty() || input.unscanned.is_some()) {
             let receipt = receipt::build(workspace, count, expected, input)?;
-            let (mut steps, _) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
-            if input.receives_orders == Some(true) {
+            let mut steps = records::steps(workspace, count, expected, &receipt, input.delivers)?.steps;
+            if input.receives_orders.unwrap_or(false) {
                 let received = purchase_counts(workspace, expected, &receipt, &steps)?;
                 steps.extend(received.into_iter().map(Payload::GoodsReceived));
             }

@@ -119,13 +119,29 @@ fn arrival(expected: &Expected, receipt: &GoodsReceipt) -> Option<Payload> {
     (!is_there).then_some(Payload::Arrived(arrived))
 }
 
-/// The records by which we take the goods over, and whether we can deliver them afterwards.
+/// The records to sign with a receipt, in order.
+pub(super) struct ReceiptSteps {
+    pub steps: Vec<Payload>,
+    /// The delivery can be signed with them.
+    pub may_deliver: bool,
+}
+
+impl ReceiptSteps {
+    const fn without_delivery(steps: Vec<Payload>) -> Self {
+        Self {
+            steps,
+            may_deliver: false,
+        }
+    }
+}
+
+/// The records by which we take the goods over.
 fn taking_over(
     workspace: &Workspace,
     expected: &Expected,
     receipt: &GoodsReceipt,
     remark: String,
-) -> Result<(Vec<Payload>, bool)> {
+) -> Result<ReceiptSteps> {
     let view = &expected.view;
     let us = PartyRef::Party(workspace.party());
     let shipment = expected.shipment.clone();
@@ -137,22 +153,20 @@ fn taking_over(
         let delivery = view.custody.last().filter(|link| link.single_sourced && link.to == us);
         // Our confirmation would contradict a receipt of fewer packages.
         let Some(delivery) = delivery.filter(|link| link.packages == receipt.counted) else {
-            return Ok((Vec::new(), false));
+            return Ok(ReceiptSteps::without_delivery(Vec::new()));
         };
-        let record = id(&delivery.record)?;
-        let partner = None;
-        return Ok((
-            vec![Payload::ShipmentConfirmed(Confirmed {
-                shipment,
-                record,
-                partner,
-            })],
-            false,
-        ));
+        let confirmed = Confirmed {
+            shipment,
+            record: id(&delivery.record)?,
+            partner: None,
+        };
+        return Ok(ReceiptSteps::without_delivery(vec![Payload::ShipmentConfirmed(
+            confirmed,
+        )]));
     }
     if let Some(offer) = &view.offer {
         if offer.to != us {
-            return Ok((Vec::new(), false));
+            return Ok(ReceiptSteps::without_delivery(Vec::new()));
         }
         let accepted = HandoverAccepted {
             shipment,
@@ -164,11 +178,14 @@ fn taking_over(
         // Accepting is also the delivery if we are the consignee, or receive at the destination for a partner.
         let is_for_us = view.consignee == us || (is_at_end && matches!(view.consignee, PartyRef::Partner(_)));
         let may_deliver = is_for_us && view.stage == Stage::AtPlace && is_same(&offer.place, &receipt.place);
-        return Ok((vec![Payload::HandoverAccepted(accepted)], may_deliver));
+        return Ok(ReceiptSteps {
+            steps: vec![Payload::HandoverAccepted(accepted)],
+            may_deliver,
+        });
     }
     let acts_for_holder = matches!(view.holder, PartyRef::Partner(_)) && shipment.owner() == Some(workspace.party());
     if view.holder != us && !acts_for_holder && !is_forwarder(view, workspace.party()) {
-        return Ok((Vec::new(), false));
+        return Ok(ReceiptSteps::without_delivery(Vec::new()));
     }
     let mut steps: Vec<Payload> = arrival(expected, receipt).into_iter().collect();
     let has_arrived = !steps.is_empty() || view.stage == Stage::AtPlace;
@@ -183,7 +200,10 @@ fn taking_over(
             packages: receipt.counted,
         }));
     }
-    Ok((steps, has_arrived && is_at_end))
+    Ok(ReceiptSteps {
+        steps,
+        may_deliver: has_arrived && is_at_end,
+    })
 }
 
 /// The exceptions for a receipt's findings. Validators read them, so they name no seal and no weight.
@@ -192,7 +212,7 @@ pub(super) fn exceptions(
     receipt: &GoodsReceipt,
     note: impl Fn(&str, u32) -> String,
 ) -> Vec<Payload> {
-    let none = Vec::new();
+    let no_marks = Vec::new();
     let is_seal_off = matches!(receipt.seal, SealFinding::Differs | SealFinding::Broken);
     let findings = [
         (ExceptionCode::Shortage, "short", receipt.short, &receipt.missing_marks),
@@ -202,15 +222,15 @@ pub(super) fn exceptions(
             receipt.damaged,
             &receipt.damaged_marks,
         ),
-        (ExceptionCode::Seal, "seal", is_seal_off.into(), &none),
+        (ExceptionCode::Seal, "seal", is_seal_off.into(), &no_marks),
         // A foreign mark is another customer's.
-        (ExceptionCode::Other, "surplus", receipt.surplus, &none),
+        (ExceptionCode::Other, "surplus", receipt.surplus, &no_marks),
         // Missing or surplus packages explain another weight.
         (
             ExceptionCode::Other,
             "weight",
             (receipt.weight_differs && receipt.short + receipt.surplus == 0).into(),
-            &none,
+            &no_marks,
         ),
     ];
     let found = findings.into_iter().filter(|(_, _, count, _)| *count > 0);
@@ -238,7 +258,7 @@ pub(super) fn exceptions(
 }
 
 /// Ends the shortages that we have reported, once a count of ours finds all packages.
-fn found_again(
+fn resolved_shortages(
     workspace: &Workspace,
     expected: &Expected,
     receipt: &GoodsReceipt,
@@ -267,31 +287,32 @@ pub(super) fn notes(workspace: &Workspace, all: u32) -> Result<impl Fn(&str, u32
     })
 }
 
-/// The records to sign with a receipt, in order, and whether one of them could be the delivery.
+/// A possible delivery is among the steps unless the user has declined it.
 pub(super) fn steps(
     workspace: &Workspace,
     count: &Count,
     expected: &Expected,
     receipt: &GoodsReceipt,
     delivers: Option<bool>,
-) -> Result<(Vec<Payload>, bool)> {
+) -> Result<ReceiptSteps> {
     let note = notes(workspace, receipt.expected.saturating_add(expected.counted_before))?;
     // A partial receipt only raises its findings; custody and delivery wait for the last container.
     if receipt.awaited.is_some() {
-        return Ok((exceptions(expected, receipt, note), false));
+        return Ok(ReceiptSteps::without_delivery(exceptions(expected, receipt, note)));
     }
     let whole = GoodsReceipt {
         counted: receipt.counted.saturating_add(expected.counted_before),
         ..receipt.clone()
     };
-    let (mut steps, may_deliver) = taking_over(workspace, expected, &whole, note("short", receipt.short))?;
+    let ReceiptSteps { mut steps, may_deliver } =
+        taking_over(workspace, expected, &whole, note("short", receipt.short))?;
     if expected.is_open_return {
         match returned_items(workspace, count, expected, receipt)? {
             Some(packed) => steps.insert(0, packed),
-            None => return Ok((exceptions(expected, receipt, note), false)),
+            None => return Ok(ReceiptSteps::without_delivery(exceptions(expected, receipt, note))),
         }
     }
-    if may_deliver && delivers != Some(false) {
+    if may_deliver && delivers.unwrap_or(true) {
         steps.push(Payload::Delivered(Delivered {
             shipment: expected.shipment.clone(),
             place: receipt.place.clone(),
@@ -301,8 +322,8 @@ pub(super) fn steps(
     }
     // Exceptions go before the delivery, after which we may no longer be a party that can raise them.
     let before_delivery = steps.len() - usize::from(matches!(steps.last(), Some(Payload::Delivered(_))));
-    let mut findings = found_again(workspace, expected, receipt, &note)?;
+    let mut findings = resolved_shortages(workspace, expected, receipt, &note)?;
     findings.extend(exceptions(expected, receipt, note));
     steps.splice(before_delivery..before_delivery, findings);
-    Ok((steps, may_deliver))
+    Ok(ReceiptSteps { steps, may_deliver })
 }

@@ -12,9 +12,9 @@ use crate::journey::log::{Report, SplitOff, StatusLog};
 use crate::journey::route::Section;
 use crate::journey::{Journey, Step};
 use crate::temperature::types::TemperatureLimits;
-use crate::tracking::by_hand::{Steps, require_containers, settle};
+use crate::tracking::by_hand::{PlanSink, mark_rollovers_settled, require_containers};
 use crate::tracking::follow::{common_conveyance, set_containers};
-use crate::tracking::intake::Intake;
+use crate::tracking::intake::{Intake, OnConflict};
 use crate::tracking::judge::Setting;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -85,7 +85,7 @@ fn plan_for(journey: &Journey, containers: &[ContainerProgress]) -> ShipmentPlan
     plan
 }
 
-fn copy<T: Details>(correction: &mut Plan, from: &Subject, to: &Subject) -> Result<()> {
+fn copy_details<T: Details>(correction: &mut Plan, from: &Subject, to: &Subject) -> Result<()> {
     let mut changes = Vec::new();
     if let Some(value) = details::read::<T>(correction.after(), from)? {
         changes.push(details::change(correction.after(), to, &value)?);
@@ -103,13 +103,13 @@ fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Resu
         return Err(ErrorCode::SplitClosed.into());
     }
     require_containers(&journey, &input.containers)?;
-    let goes = |progress: &ContainerProgress| {
+    let is_moved = |progress: &ContainerProgress| {
         progress
             .container
             .as_ref()
             .is_some_and(|number| input.containers.contains(number))
     };
-    let (mut moved, kept): (Vec<_>, Vec<_>) = walk::all(&journey).into_iter().partition(goes);
+    let (mut moved, kept): (Vec<_>, Vec<_>) = walk::all(&journey).into_iter().partition(is_moved);
     // A container must stay. Packages can be split off without a container only if the shipment is a single unit.
     if kept.is_empty() || (moved.is_empty() && (kept.len() > 1 || journey.packages == 0)) {
         return Err(ErrorCode::SplitPart.at("containers"));
@@ -144,11 +144,12 @@ fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Resu
         packings: packings.records(),
     };
     steps.add(vec![(Payload::ShipmentPlanned(part), part_fields)])?;
-    copy::<TemperatureLimits>(&mut steps, shipment, &new)?;
-    copy::<CarriesRecalled>(&mut steps, shipment, &new)?;
+    copy_details::<TemperatureLimits>(&mut steps, shipment, &new)?;
+    copy_details::<CarriesRecalled>(&mut steps, shipment, &new)?;
     split.records = steps.add(vec![(journey.amendment(rest), rest_fields)])?;
     split.records.extend(packings.sign(&mut steps, [shipment, &new])?);
-    move_reports(&mut steps, (&journey, &new), &moved, input.stays_behind == Some(true))?;
+    let stays_behind = input.stays_behind.unwrap_or(false);
+    move_reports(&mut steps, &journey, &new, &moved, stays_behind)?;
     keep_reports(&mut steps, shipment, split)?;
     steps.review()
 }
@@ -179,13 +180,14 @@ fn inferred_movements(reports: &[Report], cargo: &ContainerProgress) -> Vec<Repo
 /// it keeps only the statuses from before the loading.
 fn move_reports(
     correction: &mut Plan,
-    (old, new): (&Journey, &Subject),
+    old: &Journey,
+    new: &Subject,
     moved: &[ContainerProgress],
     stays_behind: bool,
 ) -> Result<()> {
     let setting = Setting::of(correction.after())?;
     let before = Journey::load_for_change(correction.after(), new)?;
-    let mut intake = Intake::new(&setting, Steps(correction), &before, false);
+    let mut intake = Intake::new(&setting, PlanSink { plan: correction }, &before, OnConflict::Refuse);
     intake.journey.log.split_from = Some(old.plan.number.clone());
     intake.journey.log.removed_entries.clone_from(&old.log.removed_entries);
     intake.journey.inherit_etas(old);
@@ -213,7 +215,7 @@ fn move_reports(
     // Rollovers come first, because even a later rollover decides whether a departure counts.
     reports.order_by_key(|report| report.kind() != StatusKind::Rolled);
     reports.into_iter().try_for_each(|report| intake.take_again(report))?;
-    settle(&mut intake.journey);
+    mark_rollovers_settled(&mut intake.journey);
     intake.close()
 }
 
@@ -222,7 +224,7 @@ fn move_reports(
 fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> Result<()> {
     let setting = Setting::of(correction.after())?;
     let before = Journey::load_for_change(correction.after(), shipment)?;
-    let mut intake = Intake::new(&setting, Steps(correction), &before, false);
+    let mut intake = Intake::new(&setting, PlanSink { plan: correction }, &before, OnConflict::Refuse);
     let kept = walk::all(&before);
     // Whether a container that stays has made this movement too. One that is beyond *on board* has made all movements
     // up to the port of loading, reported or not.
@@ -234,18 +236,18 @@ fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> R
         progress.legs.iter().any(at)
             || (progress.status > CargoStatus::OnBoard && before.section_of(&step.report()) <= Some(Section::Loading))
     };
-    let has_gone = |report: &&Report| {
+    let is_of_moved_container = |report: &&Report| {
         report
             .container
             .as_ref()
             .is_some_and(|number| split.containers.contains(number))
     };
     for step in before.movements.iter().rev() {
-        let is_theirs = before
+        let was_made_by_moved = before
             .logged()
-            .filter(has_gone)
+            .filter(is_of_moved_container)
             .any(|report| step.is_told_by(report) || step.rests_on(report));
-        if !is_theirs || kept.iter().any(|progress| has_reached(step, progress)) || !intake.undo_newest()? {
+        if !was_made_by_moved || kept.iter().any(|progress| has_reached(step, progress)) || !intake.undo_newest()? {
             break;
         }
     }
@@ -254,7 +256,7 @@ fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> R
     intake.deliver_if_complete()?;
     // If all that stays was rolled, the split has dealt with that rollover.
     if kept.iter().all(|progress| progress.rolled.is_some()) {
-        settle(&mut intake.journey);
+        mark_rollovers_settled(&mut intake.journey);
     }
     intake.close()
 }
@@ -302,15 +304,21 @@ fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
         ));
     }
     correction.add(packings)?;
-    // Either shipment may have been edited since.
-    let restored = Journey::load_for_change(correction.after(), &whole)?;
+    merge_plans(&mut correction, &old, &journey, &whole)?;
+    return_reports(&mut correction, &journey, &whole, &split)?;
+    correction.review()
+}
+
+/// Adds the part's containers and cargo to the restored plan, since either shipment may have been edited.
+fn merge_plans(correction: &mut Plan, old: &Journey, part: &Journey, whole: &Subject) -> Result<()> {
+    let restored = Journey::load_for_change(correction.after(), whole)?;
     let mut plan = restored.current_plan();
-    let further = journey
+    let further = part
         .plan
         .containers()
         .filter(|number| restored.plan.containers().all(|known| known != *number));
     set_containers(&mut plan, restored.plan.containers().chain(further).cloned().collect());
-    if let (Some(all), Some(kept), Some(moved)) = (&mut plan.cargo, &old.plan.cargo, &journey.plan.cargo) {
+    if let (Some(all), Some(kept), Some(moved)) = (&mut plan.cargo, &old.plan.cargo, &part.plan.cargo) {
         all.packages = kept.packages.saturating_add(moved.packages);
         all.gross_grams = kept
             .gross_grams
@@ -320,33 +328,32 @@ fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
     if plan != restored.current_plan() {
         correction.add(vec![(restored.amendment(plan), PrivateValues::new())])?;
     }
-    return_reports(&mut correction, (&journey, &whole), &split)?;
-    correction.review()
+    Ok(())
 }
 
 /// Enters the statuses of a cancelled part on the shipment from which it was split.
-fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject), split: &SplitOff) -> Result<()> {
+fn return_reports(correction: &mut Plan, journey: &Journey, whole: &Subject, split: &SplitOff) -> Result<()> {
     let setting = Setting::of(correction.after())?;
     let before = Journey::load_for_change(correction.after(), whole)?;
-    let mut intake = Intake::new(&setting, Steps(correction), &before, false);
+    let mut intake = Intake::new(&setting, PlanSink { plan: correction }, &before, OnConflict::Refuse);
     intake.journey.undone.clear();
     let log = &mut intake.journey.log;
     log.entries
         .retain(|report| !before.is_taken_back(report) && !journey.log.removed_entries.contains(report));
     // The split may have resolved a hold on the moved containers. Dropping its report lets it be raised again below.
-    let has_gone = |report: &Report| {
+    let is_of_moved_container = |report: &Report| {
         report
             .container
             .as_ref()
             .is_some_and(|number| split.containers.contains(number))
     };
     log.entries.retain(|report| {
-        !(has_gone(report)
+        !(is_of_moved_container(report)
             && report.kind() == StatusKind::Held
             && journey.is_hold_open(report)
             && !before.is_hold_open(report))
     });
-    intake.journey.holds.retain(|(_, is_open)| *is_open);
+    intake.journey.holds.retain(|hold| hold.is_open);
     for report in journey
         .reports()
         .into_iter()

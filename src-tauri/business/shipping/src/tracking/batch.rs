@@ -2,7 +2,7 @@
 //! the records are drafted and checked against the rules. A refused line becomes a conflict, and its shipment is
 //! drafted again without it, so that it does not hold up the others.
 
-use super::intake::{Intake, Sink, Taken};
+use super::intake::{Intake, OnConflict, Sink, Taken};
 use super::judge::Setting;
 use super::matching::{Lines, Matched};
 use super::part_deliveries::PackagesSent;
@@ -94,7 +94,7 @@ pub(super) fn run(
         let mut open: Vec<&mut Work> = works.iter_mut().filter(|work| !work.is_valid).collect();
         open.iter_mut().try_for_each(|work| work.draft(&mut round))?;
         let drafted = open.iter().flat_map(|work| &work.drafted);
-        let records: Vec<Record> = drafted.map(|one| one.record.clone()).collect();
+        let records: Vec<Record> = drafted.map(|draft| draft.record.clone()).collect();
         let mut outcomes = check_with_role(workspace, &records)?.into_iter();
         for work in open {
             let own: Vec<_> = outcomes.by_ref().take(work.drafted.len()).collect();
@@ -116,8 +116,9 @@ pub(super) fn run(
 
 fn submit(workspace: &Workspace, works: &mut [Work]) -> Result<()> {
     let drafted = works.iter().flat_map(|work| &work.drafted);
-    let (records, salted): (Vec<Record>, Vec<SaltedFields>) =
-        drafted.map(|one| (one.record.clone(), one.salted.clone())).unzip();
+    let (records, salted): (Vec<Record>, Vec<SaltedFields>) = drafted
+        .map(|draft| (draft.record.clone(), draft.salted.clone()))
+        .unzip();
     if records.is_empty() {
         return Ok(());
     }
@@ -130,7 +131,8 @@ fn submit(workspace: &Workspace, works: &mut [Work]) -> Result<()> {
             if let Outcome::Refused(violation) = receipt.outcome {
                 let reason = UserError::from(violation);
                 for index in &drafted.lines {
-                    mark_refused(&mut work.lines[*index].1, reason.clone());
+                    let (_, line) = &mut work.lines[*index];
+                    mark_refused(line, reason.clone());
                 }
             }
         }
@@ -171,8 +173,8 @@ impl Drafts<'_, '_> {
             private.insert(SOURCE_FIELD.to_owned(), source.into());
         }
         if let Payload::ShipmentCorrected(corrected) = &mut payload {
-            let earlier = self.drafted.iter().flat_map(|one| one.record.refers());
-            let changed = BTreeSet::from_iter(earlier.copied());
+            let referred = self.drafted.iter().flat_map(|draft| draft.record.refers());
+            let changed = BTreeSet::from_iter(referred.copied());
             crate::corrections::cited::complete_correction(round.workspace, corrected, &changed)?;
         }
         let (draft, salted) =
@@ -198,7 +200,8 @@ impl Sink for Drafts<'_, '_> {
     }
 
     fn try_sign(&mut self, change: Change) -> Result<Option<Hash>> {
-        let is_wanted = !self.declined.contains(&key_of(&change.0));
+        let (payload, _) = &change;
+        let is_wanted = !self.declined.contains(&key_of(payload));
         is_wanted.then(|| self.push(change, Vec::new())).transpose()
     }
 }
@@ -277,9 +280,14 @@ impl Work {
         }
     }
 
+    fn line(&self, index: usize) -> &StatusLine {
+        let (_, line) = &self.lines[index];
+        line
+    }
+
     /// Whether a line is a forecast that a later one of the same source replaces, or an event that the source takes back.
     fn is_replaced(&self, index: usize) -> bool {
-        let own = &self.lines[index].1;
+        let own = self.line(index);
         let event = &own.event;
         let place = own.reported.as_ref().map(|status| &status.place);
         let replaces = |(other, (_, line)): (usize, &(usize, StatusLine))| match &line.event {
@@ -298,7 +306,7 @@ impl Work {
 
     /// How old an ETA's source is, judged by its newest event: `Less` if a later event was known when the current ETA
     /// was noted, `Greater` if no known event is as recent, and otherwise `Equal`.
-    fn age(&self, eta: &Report) -> Ordering {
+    fn age_of_source(&self, eta: &Report) -> Ordering {
         if eta.kind() != StatusKind::Eta {
             return Ordering::Equal;
         }
@@ -317,7 +325,7 @@ impl Work {
             .filter(|report| report.kind() == StatusKind::Eta)
             .filter_map(|report| report.noted);
         let in_force = logged
-            .chain(self.journey.eta_changes.iter().map(|(_, noted)| *noted))
+            .chain(self.journey.eta_changes.iter().map(|change| change.noted))
             .max();
         known.retain(|report| report.is_actual() && report.kind() != StatusKind::Other && report.time() >= newest);
         let was_known_before_eta = |report: &Report| in_force.is_some() && report.noted <= in_force;
@@ -340,9 +348,9 @@ impl Work {
         &self,
         intake: &mut Intake<'_, Drafts<'_, '_>>,
         index: usize,
-        named: &BTreeSet<String>,
+        named_containers: &BTreeSet<String>,
     ) -> Result<(Report, Option<Taken>)> {
-        let line = &self.lines[index].1;
+        let line = self.line(index);
         if let Some(reason) = self.refusals.get(&index) {
             return Err(reason.clone());
         }
@@ -355,7 +363,12 @@ impl Work {
         // A container that the plan lacks is added only if the plan began without any, or the source names all planned
         // ones too. One that is logged but not planned was dropped from the plan. In a consolidation it may be another
         // shipment's.
-        let is_listed = self.journey.is_booking || self.journey.plan.containers().all(|known| named.contains(known));
+        let is_listed = self.journey.is_booking
+            || self
+                .journey
+                .plan
+                .containers()
+                .all(|known| named_containers.contains(known));
         let was_dropped = self
             .journey
             .log
@@ -363,10 +376,8 @@ impl Work {
             .iter()
             .any(|known| known.container == report.container);
         intake.sink.lines = vec![index];
-        let refusal = intake.admit(
-            &mut report,
-            is_listed && !was_dropped && !self.is_consolidated && !line.event.withdrawn,
-        )?;
+        let may_add_container = is_listed && !was_dropped && !self.is_consolidated && !line.event.withdrawn;
+        let refusal = intake.admit(&mut report, may_add_container)?;
         // A delivery of only some packages waits for a person, unless the user has chosen to overwrite.
         let part = intake.sink.round.sent.hold_back(&self.journey, &self.lines, line);
         Ok((report, refusal.or(part.filter(|_| !intake.overwrite))))
@@ -376,35 +387,41 @@ impl Work {
     fn draft(&mut self, round: &mut Round<'_>) -> Result<()> {
         let workspace = round.workspace;
         let setting = round.setting;
-        let overwrite = round.overwrite;
+        let on_conflict = if round.overwrite {
+            OnConflict::Overwrite
+        } else {
+            OnConflict::Refuse
+        };
         let sink = Drafts {
             round,
             declined: &self.declined,
             drafted: Vec::new(),
             lines: Vec::new(),
         };
-        let mut intake = Intake::new(setting, sink, &self.journey, overwrite);
+        let mut intake = Intake::new(setting, sink, &self.journey, on_conflict);
         // Movements that waited for cargo go on waiting after an inferred record was refused, as it may be one of them.
         if self.declined.is_empty() {
             intake.catch_up()?;
         }
-        let named = BTreeSet::from_iter(self.lines.iter().filter_map(|(_, line)| line.event.container_number()));
-        let admitted = Vec::from_iter((0..self.lines.len()).map(|index| self.admit(&mut intake, index, &named)));
+        let named_containers =
+            BTreeSet::from_iter(self.lines.iter().filter_map(|(_, line)| line.event.container_number()));
+        let admitted =
+            Vec::from_iter((0..self.lines.len()).map(|index| self.admit(&mut intake, index, &named_containers)));
         intake.listed = admitted.iter().flatten().map(|(report, _)| report.clone()).collect();
         let mut outcomes = Vec::new();
         let mut logged = Vec::new();
         for (index, admitted) in admitted.into_iter().enumerate() {
-            let event = &self.lines[index].1.event;
-            let records = intake.sink.drafted.len();
+            let event = &self.line(index).event;
+            let drafted_before = intake.sink.drafted.len();
             intake.sink.lines = vec![index];
             intake.is_day = times::is_day(&event.time);
             let taken = admitted.and_then(|(report, refusal)| match refusal {
                 Some(refusal) => Ok(refusal),
                 None if self.is_replaced(index) => Ok(Taken::Repeat(None)),
                 None if event.withdrawn => intake.withdraw(report),
-                None => intake.take(report.clone(), self.age(&report)),
+                None => intake.take(report.clone(), self.age_of_source(&report)),
             });
-            let is_only_logged = matches!(taken, Ok(Taken::New(_))) && records == intake.sink.drafted.len();
+            let is_only_logged = matches!(taken, Ok(Taken::New(_))) && drafted_before == intake.sink.drafted.len();
             if is_only_logged {
                 logged.push(index);
             }
@@ -433,7 +450,7 @@ impl Work {
         }
         self.drafted = sink.drafted;
         for ((_, line), taken) in self.lines.iter_mut().zip(outcomes) {
-            settle(line, taken);
+            write_outcome(line, taken);
         }
         inferred.into_iter().for_each(|status| self.show_inferred(status));
         self.show_eta_slips(setting.now);
@@ -476,16 +493,18 @@ impl Work {
         }
         let alike = self.drafted[record..]
             .iter()
-            .filter(|one| one.record.kind() == failed.record.kind());
+            .filter(|draft| draft.record.kind() == failed.record.kind());
         let is_correction = failed.record.kind().as_str() == KindId::ShipmentCorrected.text();
         let refused = alike.take(if is_own_fault || is_correction { 1 } else { usize::MAX });
-        self.refusals
-            .extend(refused.flat_map(|one| &one.lines).map(|index| (*index, reason.clone())));
+        self.refusals.extend(
+            refused
+                .flat_map(|draft| &draft.lines)
+                .map(|index| (*index, reason.clone())),
+        );
     }
 }
 
-/// Writes what became of a report into its line.
-fn settle(line: &mut StatusLine, taken: Result<Taken>) {
+fn write_outcome(line: &mut StatusLine, taken: Result<Taken>) {
     (line.signed, line.can_overwrite, line.inferred) = (None, false, None);
     match taken {
         Ok(Taken::New(remark)) => (line.outcome, line.reason) = (StatusOutcome::New, remark.map(Into::into)),

@@ -2,7 +2,7 @@
 //! signed movements and holds (*steps*) follow from the reports, so removing a report also takes back the steps that
 //! rest on it.
 
-use super::intake::{Intake, Sink, Taken};
+use super::intake::{Intake, OnConflict, Sink, Taken};
 use super::judge::Setting;
 use super::types::StatusEntry;
 use crate::containers::types::CargoStatus;
@@ -13,7 +13,7 @@ use crate::journey::{Journey, Step};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::status_words::{PlaceRole, StatusKind};
-use ledger::{Hash, Subject};
+use ledger::{Hash, Subject, Time};
 use std::cmp::Ordering;
 use systems::Payload;
 use workspace::hooks::effects::effect_message;
@@ -25,11 +25,13 @@ use workspace::signing::review::sign_changes;
 use workspace::signing::types::{Review, SignResult};
 
 /// Adds records to a plan.
-pub(crate) struct Steps<'a>(pub &'a mut Plan);
+pub(crate) struct PlanSink<'a> {
+    pub plan: &'a mut Plan,
+}
 
-impl Sink for Steps<'_> {
+impl Sink for PlanSink<'_> {
     fn sign(&mut self, change: Change) -> Result<Hash> {
-        Ok(self.0.add(vec![change])?.pop().ok_or(ErrorCode::StatusGone)?)
+        Ok(self.plan.add(vec![change])?.pop().ok_or(ErrorCode::StatusGone)?)
     }
 
     /// None if a rule of logistics refuses the record, which is only inferred and so may be left out.
@@ -41,12 +43,16 @@ impl Sink for Steps<'_> {
     }
 }
 
-impl Intake<'_, Steps<'_>> {
+impl Intake<'_, PlanSink<'_>> {
     /// Adds what follows from the reports, and the log.
     pub(crate) fn close(mut self) -> Result<()> {
         self.finish()?;
         if self.journey.log != self.before.log {
-            let change = details::change(self.sink.0.after(), &self.journey.subject, &self.journey.log.stored())?;
+            let change = details::change(
+                self.sink.plan.after(),
+                &self.journey.subject,
+                &self.journey.log.stored(),
+            )?;
             self.sink.sign(change)?;
         }
         Ok(())
@@ -86,30 +92,31 @@ pub(super) fn add_steps(
     removes: Option<&str>,
 ) -> Result<()> {
     let setting = Setting::of(correction.after())?;
-    let first = Journey::load_for_change(correction.after(), shipment)?;
-    let removed = removes.map(|id| remove(correction, first.clone(), id)).transpose()?;
+    let original = Journey::load_for_change(correction.after(), shipment)?;
+    let removal = removes.map(|id| remove(correction, original.clone(), id)).transpose()?;
     let before = Journey::load_for_change(correction.after(), shipment)?;
-    let mut intake = Intake::new(&setting, Steps(correction), &before, true);
-    if let Some((_, rest)) = &removed {
-        (intake.journey.log, intake.journey.undone) = (rest.log.clone(), rest.undone.clone());
+    let mut intake = Intake::new(&setting, PlanSink { plan: correction }, &before, OnConflict::Overwrite);
+    if let Some(removal) = &removal {
+        intake.journey.log.clone_from(&removal.remaining.log);
+        intake.journey.undone.clone_from(&removal.remaining.undone);
     }
     if let Some(entry) = entry {
         enter(&mut intake, entry)?;
     }
-    if let Some((wrong, _)) = removed {
-        sign_again(&mut intake, &first, &wrong)?;
+    if let Some(removal) = removal {
+        sign_again(&mut intake, &original, &removal.wrong)?;
     }
     intake.close()
 }
 
 /// Signs again what was taken along with a wrong report and is still true, also for other containers.
-fn sign_again(intake: &mut Intake<'_, Steps<'_>>, first: &Journey, wrong: &Report) -> Result<()> {
+fn sign_again(intake: &mut Intake<'_, PlanSink<'_>>, original: &Journey, wrong: &Report) -> Result<()> {
     let steps = |journey: &Journey| {
-        let holds = journey.holds.iter().map(|(hold, _)| hold);
+        let holds = journey.holds.iter().map(|hold| &hold.step);
         Vec::from_iter(journey.movements.iter().chain(holds).cloned())
     };
     let standing = steps(intake.before);
-    let mut lost = steps(first);
+    let mut lost = steps(original);
     lost.retain(|step| standing.iter().all(|kept| kept.record != step.record));
     let is_affected = |report: &mut Report| {
         lost.iter().any(|step| {
@@ -121,7 +128,7 @@ fn sign_again(intake: &mut Intake<'_, Steps<'_>>, first: &Journey, wrong: &Repor
     let mut reports = Vec::from_iter(intake.journey.log.entries.extract_if(.., is_affected));
     lost.retain(|step| {
         step.report() != *wrong
-            && !first
+            && !original
                 .logged()
                 .any(|known| step.rests_on(known) || step.is_told_by(known))
     });
@@ -142,23 +149,20 @@ const fn usual_role(kind: StatusKind) -> Option<PlaceRole> {
     }
 }
 
-/// Takes in the status and ETA of a form for each chosen container. A vessel without a status counts as a booking.
-fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> {
+/// The trimmed text of a form's field, unless it is blank.
+fn filled_in(text: Option<&str>) -> Option<String> {
+    text.map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned)
+}
+
+/// The status and the ETA of a form, as far as it has them. A vessel without a status counts as a booking.
+fn events_of_form(journey: &Journey, entry: &StatusEntry, now: Time) -> Vec<StatusEvent> {
     use StatusKind::{Booked, Departed, Eta, Loaded};
-    require_containers(&intake.journey, &entry.containers)?;
-    let given = |text: &Option<String>| {
-        text.as_deref()
-            .map(str::trim)
-            .filter(|text| !text.is_empty())
-            .map(str::to_owned)
-    };
-    let conveyance = given(&entry.conveyance);
-    let now = intake.setting.now;
+    let conveyance = filled_in(entry.conveyance.as_deref());
     let kind = entry.kind.or(conveyance.as_ref().map(|_| Booked));
     // Without a place, a loading, departure or pick-up happens where the container is waiting.
-    let first = entry.containers.first().or(intake.journey.plan.container.as_ref());
-    let progress = walk::follow(&intake.journey, &intake.journey.reports(), first);
-    let waits = matches!(
+    let first_container = entry.containers.first().or(journey.plan.container.as_ref());
+    let progress = walk::follow(journey, &journey.reports(), first_container);
+    let is_waiting = matches!(
         progress.status,
         CargoStatus::Rolled | CargoStatus::OnBoard | CargoStatus::AtTransshipment
     );
@@ -166,37 +170,45 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
         && matches!(progress.status, CargoStatus::Discharged | CargoStatus::Available);
     let here = progress
         .place
-        .filter(|_| is_collected || (waits && matches!(kind, Some(Loaded | Departed))));
-    let place = given(&entry.place)
+        .filter(|_| is_collected || (is_waiting && matches!(kind, Some(Loaded | Departed))));
+    let place = filled_in(entry.place.as_deref())
         .map(|name| formats::places::parse(&name, false).0)
         .or(here);
     let role = kind
-        .filter(|_| place.is_none() || (is_collected && given(&entry.place).is_none()))
+        .filter(|_| place.is_none() || (is_collected && filled_in(entry.place.as_deref()).is_none()))
         .and_then(usual_role);
     let status = kind.map(|kind| StatusEvent {
         kind,
         place,
         role,
-        time: given(&entry.time)
+        time: filled_in(entry.time.as_deref())
             .or_else(|| (!kind.is_forecast()).then(|| now.to_string()))
             .unwrap_or_default(),
         conveyance,
         ..StatusEvent::default()
     });
     // A typed ETA is for the port of discharge, if the route has one.
-    let role = (!intake.journey.is_overland()).then_some(PlaceRole::Discharge);
-    let eta = given(&entry.eta).map(|time| StatusEvent {
+    let role = (!journey.is_overland()).then_some(PlaceRole::Discharge);
+    let eta = filled_in(entry.eta.as_deref()).map(|time| StatusEvent {
         kind: Eta,
         role,
         time,
         ..StatusEvent::default()
     });
+    status.into_iter().chain(eta).collect()
+}
+
+/// Takes in the status and ETA of a form for each chosen container.
+fn enter(intake: &mut Intake<'_, PlanSink<'_>>, entry: &StatusEntry) -> Result<()> {
+    require_containers(&intake.journey, &entry.containers)?;
+    let now = intake.setting.now;
+    let events = events_of_form(&intake.journey, entry, now);
     let containers = if entry.containers.is_empty() {
         vec![None]
     } else {
         entry.containers.iter().cloned().map(Some).collect()
     };
-    for event in status.into_iter().chain(eta) {
+    for event in events {
         let status = intake
             .journey
             .complete(&event, now)
@@ -222,15 +234,22 @@ fn resolutions(workspace: &Workspace, journey: &Journey, release: &Report) -> Re
     let ended = journey
         .holds
         .iter()
-        .rfind(|(hold, is_open)| !is_open && is_earlier(hold));
-    let ended = ended.map(|(hold, _)| hold.record);
+        .rfind(|hold| !hold.is_open && is_earlier(&hold.step));
+    let ended = ended.map(|hold| hold.step.record);
     let mut history = workspace.pending().history(&journey.subject)?;
-    history.retain(|one| matches!(&one.payload, Payload::ExceptionResolved(end) if Some(end.exception) == ended));
-    Ok(history.iter().map(|one| one.stored.record.id()).collect())
+    history
+        .retain(|decoded| matches!(&decoded.payload, Payload::ExceptionResolved(end) if Some(end.exception) == ended));
+    Ok(history.iter().map(|decoded| decoded.stored.record.id()).collect())
 }
 
-/// Takes back the records that rest on the report with this id. Returns the report, and the journey without it.
-fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Report, Journey)> {
+/// A removed report, and the journey without it.
+struct Removal {
+    wrong: Report,
+    remaining: Journey,
+}
+
+/// Takes back the records that rest on the report with this id.
+fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<Removal> {
     let wrong = journey
         .reports()
         .into_iter()
@@ -243,9 +262,30 @@ fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Repo
         .entries
         .retain(|known| known.container != wrong.container || !wrong.covers(known));
     journey.log.removed_entries.push(wrong.clone());
+    let mut records = records_resting_on(&journey, &wrong);
+    for step in journey.movements.extract_if(.., |step| records.contains(&step.record)) {
+        for known in &mut journey.log.entries {
+            known.stands_in &= !step.rests_on(known);
+        }
+    }
+    records.extend(drop_unproved_inferences(&mut journey, &wrong));
+    if wrong.kind() == StatusKind::Released {
+        records.extend(resolutions(correction.after(), &journey, &wrong)?);
+    }
+    records.iter().try_for_each(|record| correction.take_back(record))?;
+    restore_plan(correction, &journey, &wrong)?;
+    correction.explain(effect_message("consequence.status-removed", []));
+    Ok(Removal {
+        wrong,
+        remaining: journey,
+    })
+}
+
+/// The movements, newest first, and the holds that go with a wrong report.
+fn records_resting_on(journey: &Journey, wrong: &Report) -> Vec<Hash> {
     // The arrival of several containers is signed with the last, so it rests on the earlier arrivals too.
     let has_waited = |step: &Step| {
-        journey.is_shared_end(&wrong)
+        journey.is_shared_end(wrong)
             && wrong.is_like(&step.status)
             && wrong.time() <= step.status.at.time
             && journey.is_logged(step)
@@ -256,22 +296,20 @@ fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Repo
         StatusKind::Delivered => wrong.kind() == StatusKind::Delivered,
         StatusKind::Packed => false,
         _ if has_waited(step) => true,
-        _ => {
-            step.rests_on(&wrong) || (step.is_told_by(&wrong) && !journey.logged().any(|other| step.is_told_by(other)))
-        }
+        _ => step.rests_on(wrong) || (step.is_told_by(wrong) && !journey.logged().any(|other| step.is_told_by(other))),
     };
     let steps = journey
         .movements
         .iter()
         .rev()
-        .chain(journey.holds.iter().map(|(hold, _)| hold));
-    let mut records = Vec::from_iter(steps.filter(rests).map(|step| step.record));
-    for step in journey.movements.extract_if(.., |step| records.contains(&step.record)) {
-        for known in &mut journey.log.entries {
-            known.stands_in &= !step.rests_on(known);
-        }
-    }
-    // A movement that was inferred from another entry goes too, if the wrong report was part of its proof.
+        .chain(journey.holds.iter().map(|hold| &hold.step));
+    steps.filter(rests).map(|step| step.record).collect()
+}
+
+/// A movement that was inferred from another entry goes too, if the wrong report was part of its proof. Returns the
+/// records of such movements.
+fn drop_unproved_inferences(journey: &mut Journey, wrong: &Report) -> Vec<Hash> {
+    let mut records = Vec::new();
     for index in (0..journey.log.entries.len()).rev() {
         let known = &journey.log.entries[index];
         let is_unproved = match known.kind() {
@@ -285,13 +323,7 @@ fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Repo
             journey.log.entries[index].stands_in = false;
         }
     }
-    if wrong.kind() == StatusKind::Released {
-        records.extend(resolutions(correction.after(), &journey, &wrong)?);
-    }
-    records.iter().try_for_each(|record| correction.take_back(record))?;
-    restore_plan(correction, &journey, &wrong)?;
-    correction.explain(effect_message("consequence.status-removed", []));
-    Ok((wrong, journey))
+    records
 }
 
 /// Puts back the vessel and the ETA that only a wrong report gave the plan.
@@ -302,12 +334,12 @@ fn restore_plan(correction: &mut Plan, journey: &Journey, wrong: &Report) -> Res
         .iter()
         .any(|report| report.is_actual() && report.is_on(plan.conveyance.as_ref()));
     // The vessel goes back if the report named it before the plan did, and no actual event names it.
-    if let [.., (former, _), (_, noted)] = journey.conveyances.as_slice()
+    if let [.., former, latest] = journey.conveyances.as_slice()
         && wrong.is_on(plan.conveyance.as_ref())
-        && wrong.noted <= Some(*noted)
+        && wrong.noted <= Some(latest.noted)
         && !is_named
     {
-        plan.conveyance.clone_from(former);
+        plan.conveyance.clone_from(&former.name);
     }
     if wrong.kind() == StatusKind::Eta && plan.eta == Some(wrong.time()) {
         plan.eta = journey
@@ -323,8 +355,7 @@ fn restore_plan(correction: &mut Plan, journey: &Journey, wrong: &Report) -> Res
     Ok(())
 }
 
-/// Notes that the open rollovers of a shipment are dealt with.
-pub(crate) fn settle(journey: &mut Journey) {
+pub(crate) fn mark_rollovers_settled(journey: &mut Journey) {
     for progress in walk::all(journey) {
         let open = progress.rolled.filter(|rolled| rolled.is_open);
         journey
@@ -336,7 +367,7 @@ pub(crate) fn settle(journey: &mut Journey) {
 
 pub(super) fn settle_rollovers(workspace: &Workspace, shipment: &Subject) -> Result<SignResult> {
     let mut journey = Journey::load_for_change(workspace, shipment)?;
-    settle(&mut journey);
+    mark_rollovers_settled(&mut journey);
     sign_changes(
         workspace,
         vec![details::change(workspace, shipment, &journey.log.stored())?],

@@ -333,8 +333,8 @@ impl<S: Sink> Intake<'_, S> {
 
     /// Ends the exception of a hold that concerns none of the containers any more.
     pub(crate) fn release_if_free(&mut self) -> Result<()> {
-        match self.journey.holds.iter().find(|(_, is_open)| *is_open) {
-            Some((hold, _)) if !self.is_held() => self.sign(self.case(&hold.report()).resolution(hold)),
+        match self.journey.holds.iter().find(|hold| hold.is_open) {
+            Some(hold) if !self.is_held() => self.sign(self.case(&hold.step.report()).resolution(&hold.step)),
             _ => Ok(()),
         }
     }

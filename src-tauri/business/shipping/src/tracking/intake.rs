@@ -10,7 +10,7 @@ use crate::containers::walk;
 use crate::journey::log::Report;
 use crate::journey::route::{Section, is_same_country};
 use crate::journey::types::ShipmentStatus;
-use crate::journey::{Journey, Step, times};
+use crate::journey::{Hold, Journey, Step, times};
 use base::error::{ErrorCode, Result, UserError};
 use formats::status_words::StatusKind;
 use ledger::Hash;
@@ -54,6 +54,13 @@ impl Taken {
     }
 }
 
+/// What happens to a report that contradicts the journey.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OnConflict {
+    Refuse,
+    Overwrite,
+}
+
 /// Takes in one shipment's reports in turn. The other files of this folder add the rules for single kinds of status.
 pub(crate) struct Intake<'a, S> {
     pub setting: &'a Setting,
@@ -73,13 +80,13 @@ pub(crate) struct Intake<'a, S> {
 }
 
 impl<'a, S: Sink> Intake<'a, S> {
-    pub fn new(setting: &'a Setting, sink: S, before: &'a Journey, overwrite: bool) -> Self {
+    pub fn new(setting: &'a Setting, sink: S, before: &'a Journey, on_conflict: OnConflict) -> Self {
         Self {
             setting,
             sink,
             before,
             journey: before.clone(),
-            overwrite,
+            overwrite: on_conflict == OnConflict::Overwrite,
             is_day: false,
             listed: Vec::new(),
             inferred: Vec::new(),
@@ -218,7 +225,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_misread =
             |known: &&Report| known.kind() == StatusKind::Other && kind != StatusKind::Other && is_same_row(known);
         let misread = self.journey.log.entries.iter().find(is_misread).cloned();
-        self.complete(&mut report);
+        self.fill_in_mode(&mut report);
         if let Some(conflict) = self.check_port(&mut report).or_else(|| self.out_of_sequence(&report)) {
             return Ok(conflict);
         }
@@ -245,7 +252,7 @@ impl<'a, S: Sink> Intake<'a, S> {
     }
 
     /// At a port, a movement is by the mode of the leg that begins or ends there, unless it names the vessel.
-    fn complete(&self, report: &mut Report) {
+    fn fill_in_mode(&self, report: &mut Report) {
         let journey = &self.journey;
         if matches!(
             (report.kind(), journey.section_of(report)),
@@ -334,9 +341,9 @@ impl<'a, S: Sink> Intake<'a, S> {
         }
         self.journey.log.remove(|known| *known == former);
         // The signed movement gets the new time too, unless another entry still vouches for the old one.
-        let is_only_its =
+        let is_told_only_by_former =
             |step: &&Step| step.is_told_by(&former) && !self.journey.logged().any(|other| step.is_told_by(other));
-        if let Some(step) = self.journey.movements.iter().find(is_only_its) {
+        if let Some(step) = self.journey.movements.iter().find(is_told_only_by_former) {
             self.sign(self.case(report).correction(step, Some(report.status.at.clone()), None))?;
         }
         self.log(report.clone()).map(Some)
@@ -498,8 +505,8 @@ impl<'a, S: Sink> Intake<'a, S> {
     fn hold(&mut self, report: Report) -> Result<Taken> {
         let verdict = self.case(&report).hold();
         // A signed hold without an entry in the log covers all containers, so this report adds nothing.
-        let is_signed = |(hold, _): &(Step, bool)| {
-            hold.is_told_by(&report) && !self.journey.logged().any(|known| hold.is_told_by(known))
+        let is_signed = |hold: &Hold| {
+            hold.step.is_told_by(&report) && !self.journey.logged().any(|known| hold.step.is_told_by(known))
         };
         if !self.is_partial(&report) || self.journey.holds.iter().any(is_signed) {
             return self.carry_out(verdict, report);
@@ -536,19 +543,19 @@ impl<'a, S: Sink> Intake<'a, S> {
         let journey = &self.journey;
         let is_partial = self.is_partial(&report);
         let is_like = |known: &&Report| known.is_like(&report.status) && known.concerns(report.container.as_ref());
-        let earlier = Vec::from_iter(journey.log.entries.iter().filter(is_like));
+        let logged_etas = Vec::from_iter(journey.log.entries.iter().filter(is_like));
         // On a sea route with a port before the destination, the plan's one ETA could mean either place.
-        let is_plain = self.is_ours()
+        let amends_plan = self.is_ours()
             && !is_partial
             && journey.is_destination(report.place())
             && (journey.is_overland() || journey.is_planned_direct())
             && !journey.log.entries.iter().any(|known| known.is_like(&report.status));
-        if is_plain {
+        if amends_plan {
             return self.carry_out(self.case(&report).eta(age), report);
         }
         let container = report.container.as_ref().or(journey.plan.container.as_ref());
         let progress = walk::follow(journey, &journey.reports(), container);
-        let newest = earlier
+        let newest = logged_etas
             .iter()
             .max_by_key(|known| known.noted)
             .map(|known| known.status.at.clone());
@@ -565,7 +572,7 @@ impl<'a, S: Sink> Intake<'a, S> {
             text: None,
             ..report.status.clone()
         });
-        let was_known = earlier.iter().any(|known| self.repeats(known, &report));
+        let was_known = logged_etas.iter().any(|known| self.repeats(known, &report));
         // A container keeps its own ETA, since that of the shipment follows the latest.
         let is_current = current.as_ref().is_some_and(|current| report.is_then(current));
         // Nothing is new if the goods are there, the ETA is unchanged, or an older source repeats a former ETA.

@@ -113,15 +113,15 @@ impl Case<'_> {
 
     /// The source retracts an event. Undoing its signed movement or open hold needs a person's consent.
     pub(super) fn withdrawal(&self) -> Verdict {
-        let mut open_holds = self.journey.holds.iter().filter(|(_, is_open)| *is_open);
+        let mut open_holds = self.journey.open_holds();
         if let Some(step) = self.journey.movements.iter().find(|step| self.repeats(&step.status)) {
             conflict(
                 ErrorCode::StatusWithdrawn,
                 &step.status,
                 Some(self.correction(step, None, None)),
             )
-        } else if let Some((hold, _)) =
-            open_holds.find(|(hold, _)| self.is_then(&hold.status) && self.status.kind == StatusKind::Held)
+        } else if let Some(hold) =
+            open_holds.find(|hold| self.is_then(&hold.status) && self.status.kind == StatusKind::Held)
         {
             conflict(ErrorCode::StatusWithdrawn, &hold.status, Some(self.resolution(hold)))
         } else {
@@ -259,12 +259,15 @@ impl Case<'_> {
         let at = self.status.at.time;
         // A signed hold that also has an entry in the log was reported for a single container.
         let is_others = |hold: &Step| journey.logged().any(|known| hold.is_told_by(known));
-        if journey.holds.iter().any(|(hold, _)| {
-            !is_others(hold) && self.is_then(&hold.status) && self.status.has_authority_of(&hold.status)
-        }) {
+        if journey
+            .holds
+            .iter()
+            .map(|hold| &hold.step)
+            .any(|hold| !is_others(hold) && self.is_then(&hold.status) && self.status.has_authority_of(&hold.status))
+        {
             return Verdict::Repeat;
         }
-        if let Some((open, _)) = journey.holds.iter().find(|(_, is_open)| *is_open) {
+        if let Some(open) = journey.open_holds().next() {
             let is_lifted = |known: &Report| {
                 known.kind() == StatusKind::Released && (open.status.at.time..at).contains(&known.time())
             };
@@ -310,8 +313,8 @@ impl Case<'_> {
     /// A release resolves the open hold that began before it.
     pub(super) fn release(&self) -> Verdict {
         let ends = |hold: &Step| hold.status.at.time <= self.status.at.time || self.is_then(&hold.status);
-        match self.journey.holds.iter().find(|(hold, is_open)| *is_open && ends(hold)) {
-            Some((hold, _)) => sign(self.resolution(hold)),
+        match self.journey.open_holds().find(|hold| ends(hold)) {
+            Some(hold) => sign(self.resolution(hold)),
             None => Verdict::Log,
         }
     }

@@ -40,7 +40,7 @@ pub(super) struct Matched {
 
 /// The shipments that have each number of the events.
 struct Index {
-    found: BTreeMap<String, Vec<(NumberKind, Subject)>>,
+    by_number: BTreeMap<String, Vec<(NumberKind, Subject)>>,
     journeys: BTreeMap<Subject, Journey>,
     /// Read only if an event has a B/L or booking that no shipment has.
     documents: BTreeMap<Subject, Documents>,
@@ -109,15 +109,15 @@ impl Index {
         let rows = shipments::numbered(workspace, &texts)?;
         let pending = workspace.pending();
         let reader = DetailsReader::new(workspace)?;
-        let mut found = BTreeMap::new();
+        let mut by_number = BTreeMap::new();
         let mut journeys = BTreeMap::new();
         for (text, rows) in texts.into_iter().zip(rows) {
             // Two customers may use one number, so Sealroad's own events name the whole subject.
-            let whole = text
+            let as_subject = text
                 .parse::<Subject>()
                 .ok()
                 .map(|subject| (NumberKind::Number, subject));
-            let mut named = Vec::from_iter(whole.filter(|(_, subject)| subject.is_a(SubjectType::Shipment)));
+            let mut named = Vec::from_iter(as_subject.filter(|(_, subject)| subject.is_a(SubjectType::Shipment)));
             for (kind, row) in rows {
                 named.push((kind, row.subject));
             }
@@ -130,27 +130,27 @@ impl Index {
                 subjects.push((kind, subject));
             }
             subjects.retain(|(_, subject)| journeys.contains_key(subject));
-            found.insert(text, subjects);
+            by_number.insert(text, subjects);
         }
         let mut named = events
             .iter()
             .flat_map(|event| [&event.bill_of_lading, &event.house_bill, &event.booking])
             .flatten();
-        let has_unknown = named.any(|text| found.get(text).is_none_or(Vec::is_empty));
-        let mut index = Self {
-            found,
-            journeys,
-            documents: BTreeMap::new(),
-        };
-        for (subject, journey) in index.journeys.iter().filter(|_| has_unknown) {
-            if let Some(stored) = pending.find(subject)? {
-                let fields = PlanFields::read(workspace, &stored.records)?;
-                index
-                    .documents
-                    .insert(subject.clone(), Documents::of(&journey.plan, &fields));
+        let has_unknown_document = named.any(|text| by_number.get(text).is_none_or(Vec::is_empty));
+        let mut documents = BTreeMap::new();
+        if has_unknown_document {
+            for (subject, journey) in &journeys {
+                if let Some(stored) = pending.find(subject)? {
+                    let fields = PlanFields::read(workspace, &stored.records)?;
+                    documents.insert(subject.clone(), Documents::of(&journey.plan, &fields));
+                }
             }
         }
-        Ok(index)
+        Ok(Self {
+            by_number,
+            journeys,
+            documents,
+        })
     }
 
     /// Leaves out the shipments that travel under another B/L or booking. Fails if none is left.
@@ -181,9 +181,9 @@ impl Index {
 
     /// Sources head their columns loosely, so a number counts as any kind if no shipment has it as the stated one.
     fn with_number(&self, text: Option<&String>, kinds: &[NumberKind]) -> BTreeSet<&Subject> {
-        let all = || text.and_then(|text| self.found.get(text)).into_iter().flatten();
-        let is_stated = all().any(|(found, _)| kinds.contains(found));
-        let wanted = all().filter(|(found, _)| !is_stated || kinds.contains(found));
+        let all = || text.and_then(|text| self.by_number.get(text)).into_iter().flatten();
+        let is_stated = all().any(|(kind, _)| kinds.contains(kind));
+        let wanted = all().filter(|(kind, _)| !is_stated || kinds.contains(kind));
         let mut subjects = Vec::from_iter(wanted.map(|(_, subject)| subject));
         // A source goes on naming a job by the number that it had before a split.
         let splits = subjects
@@ -264,7 +264,7 @@ impl Index {
         let mut masters = event
             .bill_of_lading
             .iter()
-            .filter_map(|text| self.found.get(text))
+            .filter_map(|text| self.by_number.get(text))
             .flatten();
         let has_houses = journeys.len() > 1 || masters.any(|(kind, _)| *kind == NumberKind::MasterBill);
         if event.house_bill.is_some() && by_house.is_empty() && by_number.is_empty() && has_houses {
@@ -277,7 +277,7 @@ impl Index {
         if has_document || (journeys.len() == 1 && !by_reference.is_empty()) {
             return Ok(journeys);
         }
-        of_that_time(journeys, event, at.time)
+        under_way_at(journeys, event, at.time)
     }
 }
 
@@ -288,7 +288,7 @@ fn without_other_parts<'a>(journeys: Vec<&'a Journey>, event: &StatusEvent, at: 
         let names = journey
             .conveyances
             .iter()
-            .filter_map(|(name, _)| name.as_ref().zip(event.conveyance.as_ref()));
+            .filter_map(|planned| planned.name.as_ref().zip(event.conveyance.as_ref()));
         names.into_iter().any(|(own, named)| is_same_conveyance(own, named))
     };
     let mut others = BTreeSet::new();
@@ -331,9 +331,9 @@ fn is_missing_start(journey: &Journey, event: &StatusEvent, at: Time) -> bool {
 
 /// Keeps the shipments that were under way at the event's time, since containers are used again. Several may remain
 /// only if they travel together, as in groupage.
-fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Time) -> Result<Vec<&'a Journey>> {
+fn under_way_at<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Time) -> Result<Vec<&'a Journey>> {
     use StatusKind::{Booked, Departed, EmptyPickedUp, EmptyReturned, Etd, GateIn, Loaded, Packed, Rolled};
-    let begins = matches!(
+    let begins_trip = matches!(
         event.kind,
         Booked | EmptyPickedUp | Packed | GateIn | Loaded | Departed | Rolled | Etd
     );
@@ -345,12 +345,12 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
     };
     journeys.retain(|journey| {
         journey.start().is_none_or(|start| start.plus_millis(-lead) <= at)
-            || (begins && is_missing_start(journey, event, at))
+            || (begins_trip && is_missing_start(journey, event, at))
     });
-    journeys.retain(|journey| !is_on_next_trip(journey, event, at, begins));
+    journeys.retain(|journey| !is_on_next_trip(journey, event, at, begins_trip));
     // An event from the end of a trip belongs to the trip that has ended, not to one that is only planned.
     let has_begun = |journey: &&Journey| journey.start().is_none_or(|start| start <= at);
-    if !begins
+    if !begins_trip
         && journeys
             .iter()
             .any(|journey| has_begun(journey) && journey.end().is_some())
@@ -376,7 +376,7 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
     // A job that nobody has closed is over once its container has set out again.
     let latest = journeys
         .iter()
-        .filter(|journey| begins || has_begun(journey))
+        .filter(|journey| begins_trip || has_begun(journey))
         .filter_map(|journey| journey.start())
         .max();
     journeys.retain(|journey| {
@@ -385,8 +385,12 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
             .zip(latest)
             .is_none_or(|(start, latest)| (latest.millis() - start.millis()).abs() < 2 * MARGIN_MILLIS)
     });
+    require_travelling_together(journeys)
+}
+
+/// Shipments travel together if they start from one port at about the same time.
+fn require_travelling_together(journeys: Vec<&Journey>) -> Result<Vec<&Journey>> {
     let first = *journeys.first().ok_or(ErrorCode::StatusOtherJourney)?;
-    // Shipments travel together if they start from one port at about the same time.
     let travels_with_first = |other: &&Journey| {
         let starts = first.start().zip(other.start());
         let ports = port_of_loading(&first.plan.legs).zip(port_of_loading(&other.plan.legs));
@@ -396,7 +400,11 @@ fn of_that_time<'a>(mut journeys: Vec<&'a Journey>, event: &StatusEvent, at: Tim
     if journeys.iter().all(travels_with_first) {
         return Ok(journeys);
     }
-    let numbers: Vec<&str> = journeys.iter().take(5).map(|one| one.plan.number.as_str()).collect();
+    let numbers: Vec<&str> = journeys
+        .iter()
+        .take(5)
+        .map(|journey| journey.plan.number.as_str())
+        .collect();
     Err(ErrorCode::StatusAmbiguous.with("value", numbers.join(", ")))
 }
 
@@ -430,7 +438,7 @@ pub fn stop_names(workspace: &Workspace, numbers: &[String]) -> Result<Vec<Strin
 }
 
 /// Whether a container was emptied before an event, or was delivered before one that begins a trip.
-fn is_on_next_trip(journey: &Journey, event: &StatusEvent, at: Time, begins: bool) -> bool {
+fn is_on_next_trip(journey: &Journey, event: &StatusEvent, at: Time, begins_trip: bool) -> bool {
     let container = event.container_number();
     let is_over = |time: Time| time.plus_millis(DAY_MILLIS) < at;
     let mut returns = journey
@@ -439,7 +447,7 @@ fn is_on_next_trip(journey: &Journey, event: &StatusEvent, at: Time, begins: boo
     let is_returned = returns.any(|known| is_over(known.time()) && journey.start() < Some(known.time()));
     // A gate-in after the delivery may be the empty's return, so it does not prove a new trip.
     (is_returned && !event.kind.is_forecast())
-        || (begins
+        || (begins_trip
             && event.kind != StatusKind::GateIn
             && journey.delivery().is_some_and(|step| is_over(step.status.at.time)))
 }

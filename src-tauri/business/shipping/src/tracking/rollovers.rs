@@ -96,7 +96,10 @@ impl<S: Sink> Intake<'_, S> {
                 && journey.section_of(report) == Some(Section::Loading)
                 && !journey.is_haulage(report)
         };
-        let is_booked = journey.conveyances.iter().any(|(name, _)| report.is_on(name.as_ref()));
+        let is_booked = journey
+            .conveyances
+            .iter()
+            .any(|planned| report.is_on(planned.name.as_ref()));
         if journey.main_mode() != Mode::Vessel || !boards(report) || is_booked {
             return Ok(());
         }

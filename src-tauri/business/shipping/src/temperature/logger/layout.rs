@@ -73,7 +73,7 @@ fn role(title: &str, cells: &[&str]) -> Role {
         || readings.iter().any(|reading| reading.unit.is_some() && has_fractions);
     let is_unit = |text: &&str| text.len() > 1 && Words::of(text).as_unit().is_some();
     // A title such as `Probe 2` or `Sensor A` names one channel of values, and not a column of device names.
-    let is_numbered = words.0.last().is_some_and(|last| last.len() == 1) && !words.has("/");
+    let is_numbered = words.tokens.last().is_some_and(|last| last.len() == 1) && !words.has("/");
     let is_measured = words.has(TEMPERATURE) || has_unit;
     let roles = [
         (
@@ -95,7 +95,10 @@ fn role(title: &str, cells: &[&str]) -> Role {
         ),
         (Role::Temperature, is_measured),
         (Role::Other, words.has(OTHER_MEASURES)),
-        (Role::Label, words.has(COUNTERS) || words.0.is_empty() || !has_numbers),
+        (
+            Role::Label,
+            words.has(COUNTERS) || words.tokens.is_empty() || !has_numbers,
+        ),
         (
             Role::Value,
             words.has(VALUE) || (words.has(DEVICE) && (is_numbered || has_fractions)),

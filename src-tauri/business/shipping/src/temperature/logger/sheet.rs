@@ -104,7 +104,7 @@ impl Channel {
         let own = Stated::agreed(&words.units(&after), title);
         let own = own.or_else(|| words.has_foreign_unit().then(|| Stated::Unclear(title.clone())));
         let is_its_unit = |words: Words| {
-            words.as_unit().is_some() || (own.is_none() && !words.0.is_empty() && !words.has(OTHER_MEASURES))
+            words.as_unit().is_some() || (own.is_none() && !words.tokens.is_empty() && !words.has(OTHER_MEASURES))
         };
         let units = table
             .columns(Role::Unit)
@@ -209,7 +209,9 @@ fn remarks(table: &Table<'_>, row: &[Cell]) -> Words {
         .map(|column| text_at(row, column))
         .filter(|text| text.starts_with(char::is_alphabetic));
     let affirmed = texts.map(Words::of).filter(|words| !words.has("no|kein|无故障"));
-    Words(affirmed.flat_map(|words| words.0).collect())
+    Words {
+        tokens: affirmed.flat_map(|words| words.tokens).collect(),
+    }
 }
 
 /// Adds each row of each channel as a reading, or notes it as skipped.

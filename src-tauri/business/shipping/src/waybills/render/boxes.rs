@@ -54,15 +54,21 @@ pub(super) fn seal_numbers(waybill: &Waybill) -> String {
     joined(seals.chain(&waybill.seals), "\n")
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FormHead {
+    OurLetterhead,
+    Plain,
+}
+
 impl Issuer {
     pub(super) fn format(&self) -> LocaleFormat {
         LocaleFormat::new(self.words.first)
     }
 
     /// An empty form with its title, below our letterhead if it is a document of ours.
-    pub(super) fn start(&self, code: &str, number: &str, paper: Paper, has_letterhead: bool) -> Sheet {
+    pub(super) fn start(&self, code: &str, number: &str, paper: Paper, head: FormHead) -> Sheet {
         let mut sheet = Sheet::form(&self.format().message(code), number, paper);
-        if has_letterhead {
+        if head == FormHead::OurLetterhead {
             let logo = Cell::default().with_picture(self.stationery.logo.as_ref(), LOGO_BOUNDS);
             let name = Cell::new(Style::Heading, self.words.local(&self.firm.name))
                 .with_line(Style::Compact, self.contact())

@@ -2,7 +2,7 @@
 //! IRU's model of 2007.
 
 use super::Issuer;
-use super::boxes::{day_at, equipment, joined, moment};
+use super::boxes::{FormHead, day_at, equipment, joined, moment};
 use super::model::Waybill;
 use formats::gazetteer::is_same_place;
 use print::page::{Align, Cell, Paper, Sheet, Style};
@@ -57,18 +57,21 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> Carriage {
             carrier: String::new(),
         };
     };
-    let starts = waybill.origin() == Some(&first.from);
-    let ends = waybill.destination() == Some(&last.to);
+    let starts_at_origin = waybill.origin() == Some(&first.from);
+    let ends_at_destination = waybill.destination() == Some(&last.to);
     let mut movements = waybill.view.movements.iter();
     let departed =
         movements.find(|moved| moved.event == MovementKind::Departed && is_same_place(&moved.place, &first.from));
     let planned = first.departs.map(|time| day_at(time, &first.from).to_string());
     let taken_over = [
-        waybill.pickup_address.clone().filter(|_| starts),
+        waybill.pickup_address.clone().filter(|_| starts_at_origin),
         Some(issuer.place(Some(&first.from))),
         departed.map(|moved| moment(&moved.at)).or(planned),
     ];
-    let delivery = [address.filter(|_| ends), Some(issuer.place(Some(&last.to)))];
+    let delivery = [
+        address.filter(|_| ends_at_destination),
+        Some(issuer.place(Some(&last.to))),
+    ];
     // The plan names the carrier of the main carriage.
     let is_all_road = waybill.view.legs.iter().all(|leg| leg.mode == Mode::Truck);
     let carrier = waybill.carrier.clone().filter(|_| is_all_road);
@@ -108,7 +111,7 @@ pub(super) fn copies(issuer: &Issuer, waybill: &Waybill, is_printed: bool) -> Ve
 fn note(issuer: &Issuer, waybill: &Waybill, copy: Option<&str>) -> Sheet {
     let words = issuer.words;
     let number = waybill.view.number.as_str();
-    let mut sheet = issuer.start("cmr.title", number, Paper::Portrait, false);
+    let mut sheet = issuer.start("cmr.title", number, Paper::Portrait, FormHead::Plain);
     let copy = Cell::new(
         Style::CompactStrong,
         copy.map(|copy| words.label(copy)).unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! Lays out the proof of delivery: what was recorded, and boxes for the consignee to fill in and sign.
 
 use super::Issuer;
-use super::boxes::{GOODS_HEADINGS, equipment, joined, moment, optional};
+use super::boxes::{FormHead, GOODS_HEADINGS, equipment, joined, moment, optional};
 use super::model::Waybill;
 use crate::receiving::types::SignedReceipt;
 use print::page::{Cell, Paper, Sheet, Style};
@@ -22,7 +22,7 @@ pub(super) fn proof(
     unconfirmed: &BTreeSet<String>,
 ) -> Sheet {
     let number = waybill.view.number.as_str();
-    let mut sheet = issuer.start("pod.title", number, Paper::Portrait, true);
+    let mut sheet = issuer.start("pod.title", number, Paper::Portrait, FormHead::OurLetterhead);
     let facts = vec![
         issuer.field("", "shipment", Cell::new(Style::CompactStrong, number), 1),
         issuer.fact("customer-reference", waybill.references.join(", ")),

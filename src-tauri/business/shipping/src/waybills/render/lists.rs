@@ -1,7 +1,7 @@
 //! Lays out the manifest of several shipments and the pallet list of one.
 
 use super::Issuer;
-use super::boxes::{container_numbers, joined, optional, seal_numbers};
+use super::boxes::{FormHead, container_numbers, joined, optional, seal_numbers};
 use super::model::{HandlingUnit, Waybill};
 use print::page::{Align, Cell, Paper, Sheet, Style};
 use std::collections::BTreeSet;
@@ -16,22 +16,22 @@ fn common(waybills: &[Waybill], value: impl Fn(&Waybill) -> String) -> Option<St
 /// A conveyance or route that all shipments share is stated once above the table; otherwise it gets a column.
 pub(super) fn manifest(issuer: &Issuer, waybills: &[Waybill]) -> Sheet {
     let words = issuer.words;
-    let conveyance = common(waybills, |one| one.conveyance.clone().unwrap_or_default());
-    let route = common(waybills, |one| issuer.route(one));
+    let conveyance = common(waybills, |waybill| waybill.conveyance.clone().unwrap_or_default());
+    let route = common(waybills, |waybill| issuer.route(waybill));
     let mut sheet = issuer.start(
         "manifest",
         conveyance.as_deref().unwrap_or_default(),
         Paper::Landscape,
-        true,
+        FormHead::OurLetterhead,
     );
-    let containers = waybills.iter().flat_map(|one| &one.containers);
-    let containers: BTreeSet<&String> = containers.filter_map(|one| one.number.as_ref()).collect();
+    let containers = waybills.iter().flat_map(|waybill| &waybill.containers);
+    let containers: BTreeSet<&String> = containers.filter_map(|container| container.number.as_ref()).collect();
     let facts = [
         ("conveyance", conveyance.clone()),
         ("route", route.clone()),
         (
             "carrier",
-            common(waybills, |one| one.carrier.clone().unwrap_or_default()),
+            common(waybills, |waybill| waybill.carrier.clone().unwrap_or_default()),
         ),
         ("shipment-count", Some(waybills.len().to_string())),
         ("container-count", Some(containers.len().to_string())),
@@ -44,8 +44,8 @@ pub(super) fn manifest(issuer: &Issuer, waybills: &[Waybill]) -> Sheet {
     sheet.add_boxes(&vec![1.0; facts.len()], facts);
     let mut table = Table::new(words, waybills);
     table.add_positions();
-    table.add_plain(TEXT, "shipment", |one| text(one.view.number.as_str()));
-    table.add_plain(TEXT, "document", |one| optional(&one.document));
+    table.add_plain(TEXT, "shipment", |waybill| text(waybill.view.number.as_str()));
+    table.add_plain(TEXT, "document", |waybill| optional(&waybill.document));
     table.add_plain(TEXT, "master-and-booking", |waybill| {
         let facts = &waybill.freight.facts;
         text(joined(
@@ -53,33 +53,45 @@ pub(super) fn manifest(issuer: &Issuer, waybills: &[Waybill]) -> Sheet {
             "\n",
         ))
     });
-    table.add_plain(TEXT, "container-number", |one| text(container_numbers(one)));
-    let kinds = |one: &Waybill| joined(one.containers.iter().filter_map(|one| one.kind.as_ref()), "\n");
-    table.add_plain(TEXT, "container-type", |one| text(kinds(one)));
-    table.add_plain(TEXT, "seal-number", |one| text(seal_numbers(one)));
-    let first = issuer.format();
-    table.add_plain(WIDE, "consignor", |one| text(first.localize(&one.consignor.name)));
-    table.add_plain(WIDE, "consignee", |one| text(first.localize(&one.consignee.name)));
+    table.add_plain(TEXT, "container-number", |waybill| text(container_numbers(waybill)));
+    let kinds = |waybill: &Waybill| {
+        joined(
+            waybill
+                .containers
+                .iter()
+                .filter_map(|container| container.kind.as_ref()),
+            "\n",
+        )
+    };
+    table.add_plain(TEXT, "container-type", |waybill| text(kinds(waybill)));
+    table.add_plain(TEXT, "seal-number", |waybill| text(seal_numbers(waybill)));
+    let format = issuer.format();
+    table.add_plain(WIDE, "consignor", |waybill| {
+        text(format.localize(&waybill.consignor.name))
+    });
+    table.add_plain(WIDE, "consignee", |waybill| {
+        text(format.localize(&waybill.consignee.name))
+    });
     if conveyance.is_none() {
-        table.add_plain(TEXT, "conveyance", |one| optional(&one.conveyance));
+        table.add_plain(TEXT, "conveyance", |waybill| optional(&waybill.conveyance));
     }
     if route.is_none() {
-        table.add_plain(WIDE, "route", |one| text(issuer.route(one)));
+        table.add_plain(WIDE, "route", |waybill| text(issuer.route(waybill)));
     }
-    table.add_plain(WIDE, "description", |one| text(cargo(issuer, one)));
+    table.add_plain(WIDE, "description", |waybill| text(cargo(issuer, waybill)));
     // A sum with an unknown term would understate the load.
-    let mut counts = waybills.iter().map(|one| one.totals.packages);
+    let mut counts = waybills.iter().map(|waybill| waybill.totals.packages);
     let packages = counts.try_fold(0_u32, |sum, count| sum.checked_add(count).filter(|_| count > 0));
-    let count = |one: &Waybill| issuer.count(one.totals.packages);
+    let count = |waybill: &Waybill| issuer.count(waybill.totals.packages);
     table.add(
         NUMBER,
         ["package-count", ""],
         count,
         issuer.count(packages.unwrap_or(0)),
     );
-    let mut masses = waybills.iter().map(|one| one.totals.gross_grams);
+    let mut masses = waybills.iter().map(|waybill| waybill.totals.gross_grams);
     let gross = masses.try_fold(0_i64, |sum, grams| sum.checked_add(grams?));
-    table.add_mass("gross-weight", |one| one.totals.gross_grams, gross);
+    table.add_mass("gross-weight", |waybill| waybill.totals.gross_grams, gross);
     sheet.add_table(table.finish(words.label("total")));
     sheet
 }
@@ -98,7 +110,12 @@ pub(super) fn pallet_lists(
 
 fn pallet_list(issuer: &Issuer, waybill: &Waybill, pallets: &[HandlingUnit]) -> Sheet {
     let words = issuer.words;
-    let mut sheet = issuer.start("pallet-list", &waybill.view.number, Paper::Portrait, true);
+    let mut sheet = issuer.start(
+        "pallet-list",
+        &waybill.view.number,
+        Paper::Portrait,
+        FormHead::OurLetterhead,
+    );
     if let [pallet] = pallets {
         let name = format!("{} {}", words.label("pallet"), pallet.number);
         sheet.add_text(Cell::new(Style::Title, name).aligned(Align::Centre));
@@ -139,7 +156,10 @@ impl Issuer {
     /// A line for each of the goods of a pallet or package.
     pub(super) fn contents(&self, unit: &HandlingUnit) -> Vec<String> {
         let lines = unit.contents.iter().map(|(name, quantity)| {
-            let quantity = quantity.as_ref().map(|one| self.quantity(one)).unwrap_or_default();
+            let quantity = quantity
+                .as_ref()
+                .map(|quantity| self.quantity(quantity))
+                .unwrap_or_default();
             joined([quantity.as_str(), self.format().localize(name)], " ")
         });
         lines.collect()

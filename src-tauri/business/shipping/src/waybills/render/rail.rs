@@ -2,7 +2,7 @@
 //! note itself.
 
 use super::Issuer;
-use super::boxes::{GOODS_HEADINGS, day_at, equipment, joined, optional};
+use super::boxes::{FormHead, GOODS_HEADINGS, day_at, equipment, joined, optional};
 use super::model::Waybill;
 use print::page::{Align, Cell, Paper, Sheet, Style};
 use systems::logistics::records::Leg;
@@ -14,7 +14,7 @@ const HALVES: [f32; 2] = [1.0, 1.0];
 pub(super) fn data_sheet(issuer: &Issuer, waybill: &Waybill) -> Sheet {
     let words = issuer.words;
     let number = waybill.view.number.as_str();
-    let mut sheet = issuer.start("rail.title", number, Paper::Portrait, true);
+    let mut sheet = issuer.start("rail.title", number, Paper::Portrait, FormHead::OurLetterhead);
     sheet.add_text(text(words.stacked("rail.notice")).aligned(Align::Centre));
     let facts = [
         issuer.field("", "shipment", Cell::new(Style::CompactStrong, number), 1),

@@ -1,7 +1,7 @@
 //! Lays out the status report for one customer. It shows no free text of ours, which might concern other customers.
 
 use super::Issuer;
-use super::boxes::{day_at, joined, moment, optional};
+use super::boxes::{FormHead, day_at, joined, moment, optional};
 use super::model::Waybill;
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::working_status::AT_PLACE;
@@ -213,7 +213,12 @@ impl Issuer {
 pub(super) fn report(issuer: &Issuer, customer: &LocalText, waybills: &[Waybill]) -> Sheet {
     let words = issuer.words;
     let first = issuer.format();
-    let mut sheet = issuer.start("status.title", first.localize(customer), Paper::Landscape, true);
+    let mut sheet = issuer.start(
+        "status.title",
+        first.localize(customer),
+        Paper::Landscape,
+        FormHead::OurLetterhead,
+    );
     let facts = vec![
         issuer.field(
             "",
