@@ -71,7 +71,8 @@ pub(crate) fn draft_declaration(
         Some(regime) => BorderSide::from_regime(regime),
         None => home_side(workspace, &workspace.party())?,
     };
-    Ok(prefill(workspace, shipment, side, regime, goods)?.0)
+    let (draft, _cargo) = prefill(workspace, shipment, side, regime, goods)?;
+    Ok(draft)
 }
 
 /// Like [`draft_declaration`], at a given border. The draft has a line for each of the cargo's goods.
@@ -102,12 +103,8 @@ pub(crate) fn prefill(
         None => default_regime(&packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
     let pending = workspace.pending();
-    let decoded = pending.history(shipment)?;
-    let packing = decoded
-        .iter()
-        .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
     let mut builder = DraftBuilder {
-        packing: packing.map(|decoded| decoded.stored.record.id()),
+        packing: newest_packing(&pending, shipment)?,
         workspace,
         pending,
         cargo,
@@ -149,6 +146,14 @@ pub(crate) fn prefill(
     Ok((draft, builder.cargo))
 }
 
+fn newest_packing(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Hash>> {
+    let history = pending.history(shipment)?;
+    let packing = history
+        .iter()
+        .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
+    Ok(packing.map(|decoded| decoded.stored.record.id()))
+}
+
 /// The border at which a party declares or decides: China's for a party based there, otherwise Europe's.
 fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
     let country = names::row(workspace, &Subject::party(party))?.country;
@@ -164,9 +169,9 @@ fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
 fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     for order in &cargo.shipment_orders {
         let buyer = workspace.pending().view(&names::subject_of(&order.buyer))?;
-        let private = matches!(buyer, Some(View::Party(buyer) | View::Partner(buyer))
+        let is_private_person = matches!(buyer, Some(View::Party(buyer) | View::Partner(buyer))
             if buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
-        if !private || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {
+        if !is_private_person || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {
             return Ok(false);
         }
     }
@@ -177,9 +182,9 @@ fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
 /// H7. All else is general trade (0110) or a full declaration (H1).
 fn default_regime(packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
     let orders = &cargo.documents.orders;
-    let euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
+    let is_in_euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
-    let low = |worth: Decimal| {
+    let is_low_value = |worth: Decimal| {
         let limits = packs.eu.low_value.iter();
         limits
             .map(|limit| Decimal::from_minor(limit.cents, 2))
@@ -188,7 +193,7 @@ fn default_regime(packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: boo
     match side {
         BorderSide::China if consumers => Regime::Cn9610,
         BorderSide::China => Regime::Cn0110,
-        BorderSide::Europe if consumers && euros && worth.is_some_and(low) => Regime::EuH7,
+        BorderSide::Europe if consumers && is_in_euros && worth.is_some_and(is_low_value) => Regime::EuH7,
         BorderSide::Europe => Regime::EuH1,
     }
 }
@@ -196,11 +201,11 @@ fn default_regime(packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: boo
 /// The export modes that fit each kind of sale. The declarant chooses, since no record states the kind.
 fn export_modes(cargo: &Cargo, day: Day, packs: &Packs) -> Vec<ExportModes> {
     let orders = &cargo.documents.orders;
-    let yuan = orders.iter().all(|order| order.currency.as_deref() == Some("CNY"));
+    let is_in_yuan = orders.iter().all(|order| order.currency.as_deref() == Some("CNY"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
     // The modes' value limits are in fen (0.01 yuan), so a value in another currency counts as unknown.
     let fen = worth
-        .filter(|_| yuan && !orders.is_empty())
+        .filter(|_| is_in_yuan && !orders.is_empty())
         .and_then(|worth| worth.to_minor(2));
     let sales = [Buyer::Business, Buyer::Consumer, Buyer::Warehouse]
         .into_iter()
@@ -248,11 +253,11 @@ impl DraftBuilder<'_> {
 
     /// The persons entered in our earlier filings, newest first.
     fn previous_persons(&self, own_filings: &[FilingView]) -> Result<Vec<Persons>> {
-        let same = own_filings
+        let at_same_border = own_filings
             .iter()
             .filter(|filing| BorderSide::from_regime(filing.declaration.regime) == self.side);
         let mut found = Vec::new();
-        for filing in same {
+        for filing in at_same_border {
             let Some(record) = import_form::newest_record(filing) else {
                 continue;
             };
@@ -273,24 +278,24 @@ impl DraftBuilder<'_> {
     fn draft_persons(&mut self, previous: &[Persons]) -> Result<Persons> {
         let consignor = self.cargo.shipment.consignor.clone();
         let consignee = self.cargo.shipment.consignee.clone();
-        let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&NamedParty>| {
+        let mut person = |who: &PartyRef, cell: &str, in_role: fn(&Persons) -> Option<&NamedParty>| {
             let mut person = party_details(&self.pending, who, self.side)?;
             let source = creating_record_id(&self.pending, &names::subject_of(who))?;
-            let addressed = person.address.is_some();
-            let before = previous
+            let profile_has_address = person.address.is_some();
+            let filed_before = previous
                 .iter()
-                .filter_map(pick)
-                .find(|before| before.name == person.name);
-            if let Some(before) = before.cloned() {
-                person.number = person.number.or(before.number);
-                person.phone = person.phone.or(before.phone);
-                person.address = person.address.or(before.address);
+                .filter_map(in_role)
+                .find(|filed_before| filed_before.name == person.name);
+            if let Some(filed_before) = filed_before.cloned() {
+                person.number = person.number.or(filed_before.number);
+                person.phone = person.phone.or(filed_before.phone);
+                person.address = person.address.or(filed_before.address);
             }
             self.track_cell(&format!("{cell}.name"), source, person.name.is_some());
             self.track_cell(
                 &format!("{cell}.address"),
                 // An address from an earlier filing must not cite the profile as its source.
-                source.filter(|_| addressed),
+                source.filter(|_| profile_has_address),
                 person.address.is_some(),
             );
             Ok::<_, UserError>(person)
@@ -323,13 +328,13 @@ impl DraftBuilder<'_> {
         prices
     }
 
-    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party], packs: &Packs) -> Result<Value> {
+    fn draft_body(&mut self, us: &Party, has_ioss_number: bool, authorities: &[Party], packs: &Packs) -> Result<Value> {
         let waybill = self.cargo.documents.waybill.clone().unwrap_or_default();
         let lines: Vec<Value> = (0..self.cargo.goods.len())
-            .map(|at| self.draft_line(at, ioss))
+            .map(|at| self.draft_line(at, has_ioss_number))
             .collect::<Result<_>>()?;
-        let packed: Option<i64> = self.cargo.goods.iter().map(|line| line.gross).sum();
-        let gross = waybill.gross.and_then(|gross| gross.to_minor(3)).or(packed);
+        let packed_gross: Option<i64> = self.cargo.goods.iter().map(|line| line.gross).sum();
+        let gross = waybill.gross.and_then(|gross| gross.to_minor(3)).or(packed_gross);
         self.track_cell("transport_document", waybill.record, waybill.number.is_some());
         self.track_cell("packages", self.packing, waybill.packages.is_some());
         self.track_cell("gross", self.packing, gross.is_some());
@@ -354,17 +359,19 @@ impl DraftBuilder<'_> {
     }
 
     /// One line of goods. Its cells cite the records that defined the product, listed it, made the lot or packed it.
-    fn draft_line(&mut self, at: usize, ioss: bool) -> Result<Value> {
+    fn draft_line(&mut self, at: usize, has_ioss_number: bool) -> Result<Value> {
         let line = &self.cargo.goods[at];
         let product = &line.product.view;
         let page = line.product.listing_page.as_ref();
-        let own = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
-        let of_supplier = self.supplier_article(&product.number)?;
-        let is_of_product = of_supplier.is_none();
+        let listed_identifiers = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
+        let supplier_article = self.supplier_article(&product.number)?;
+        let uses_our_article = supplier_article.is_none();
         let identifiers = Identifiers {
-            merchant: of_supplier.or(own.merchant).or_else(|| Some(product.number.clone())),
-            manufacturer: own.manufacturer,
-            standard: own.standard.or_else(|| product.gtin.clone()),
+            merchant: supplier_article
+                .or(listed_identifiers.merchant)
+                .or_else(|| Some(product.number.clone())),
+            manufacturer: listed_identifiers.manufacturer,
+            standard: listed_identifiers.standard.or_else(|| product.gtin.clone()),
         };
         let description = goods_description(&product.name, product.description.as_ref(), self.side);
         let valid = self.cargo.documents.certificates.iter().filter(|certificate| {
@@ -374,9 +381,9 @@ impl DraftBuilder<'_> {
         let mut certificates: Vec<String> = valid.filter_map(|certificate| certificate.number.clone()).collect();
         certificates.sort_unstable();
         certificates.truncate(MAX_CERTIFICATES);
-        let defined = line.product.record;
-        let listed = page.map(|(record, _)| *record);
-        let produced = line.record;
+        let product_record = line.product.record;
+        let listing_record = page.map(|(record, _)| *record);
+        let lot_record = line.record;
         // H1 needs the EU's longer tariff code; the others start from the product's HS code.
         let tariff = match self.regime {
             Regime::EuH1 => line.product.eu_tariff(&self.pending)?,
@@ -384,14 +391,18 @@ impl DraftBuilder<'_> {
         };
         let gross = line.gross.or_else(|| self.gross_of_only_line());
         let cells = [
-            ("tariff", defined, tariff.is_some()),
-            ("description", defined, !description.is_empty()),
-            ("origin", produced.or(listed), line.origin.is_some()),
-            ("quantity", self.packing.or(produced), true),
-            ("net", defined, line.net.is_some()),
+            ("tariff", product_record, tariff.is_some()),
+            ("description", product_record, !description.is_empty()),
+            ("origin", lot_record.or(listing_record), line.origin.is_some()),
+            ("quantity", self.packing.or(lot_record), true),
+            ("net", product_record, line.net.is_some()),
             ("gross", self.packing, gross.is_some()),
-            ("merchant", listed.or(defined).filter(|_| is_of_product), true),
-            ("manufacturer", listed, identifiers.manufacturer.is_some()),
+            (
+                "merchant",
+                listing_record.or(product_record).filter(|_| uses_our_article),
+                true,
+            ),
+            ("manufacturer", listing_record, identifiers.manufacturer.is_some()),
         ];
         let body = json!({
             "product": product.subject,
@@ -401,7 +412,7 @@ impl DraftBuilder<'_> {
             "quantity": line.quantity,
             "net_grams": line.net,
             "gross_grams": gross,
-            "procedures": if ioss { vec![IOSS_PROCEDURE] } else { Vec::new() },
+            "procedures": if has_ioss_number { vec![IOSS_PROCEDURE] } else { Vec::new() },
             "identifiers": identifiers,
             "certificates": certificates,
         });
@@ -413,7 +424,7 @@ impl DraftBuilder<'_> {
 
     /// The supplier's article number for our product, if we buy from a partner and it has exactly one. The merchant's
     /// product identifier (C127) is that of the seller.
-    fn supplier_article(&self, ours: &str) -> Result<Option<String>> {
+    fn supplier_article(&self, product_number: &str) -> Result<Option<String>> {
         let shipment = &self.cargo.shipment;
         let PartyRef::Partner(partner) = &shipment.consignor else {
             return Ok(None);
@@ -429,7 +440,7 @@ impl DraftBuilder<'_> {
         let mut articles = if_on_this_device(Articles::read(self.workspace, partner))?
             .unwrap_or_default()
             .0;
-        articles.retain(|(_, our_number)| our_number == ours);
+        articles.retain(|(_, our_number)| our_number == product_number);
         Ok(match articles.as_slice() {
             [(their_number, _)] => Some(their_number.clone()),
             _ => None,

@@ -208,10 +208,10 @@ impl Cargo {
     pub(super) fn follow_receipt(&mut self, workspace: &Workspace, declared: Option<&Quantities>) -> Result<bool> {
         let pending = &workspace.pending();
         let arrived = goods::lines_from_receipt(pending, &self.shipment.subject)?;
-        let found = source::quantities(&arrived);
+        let received = source::quantities(&arrived);
         // An importer may declare what was sent or what has arrived, and is checked against the one that it chose.
-        let is_as_sent = || are_same_goods(&found, &source::quantities(&self.goods));
-        let declares_other_goods = || declared.is_some_and(|declared| !are_same_goods(&found, declared));
+        let is_as_sent = || are_same_goods(&received, &source::quantities(&self.goods));
+        let declares_other_goods = || declared.is_some_and(|declared| !are_same_goods(&received, declared));
         if arrived.is_empty() || is_as_sent() || declares_other_goods() {
             return Ok(false);
         }

@@ -14,7 +14,7 @@ fn check_references(checker: &mut Checker<'_>) {
     let documents = checker.documents;
     let waybill = documents.waybill.as_ref();
     let declaration = documents.declaration.as_ref();
-    let mut named = vec![
+    let mut order_references = vec![
         ("waybill.order".to_owned(), waybill.and_then(|it| it.order.as_ref())),
         (
             "declaration.order".to_owned(),
@@ -22,9 +22,9 @@ fn check_references(checker: &mut Checker<'_>) {
         ),
     ];
     let payments = documents.payments.iter().enumerate();
-    named.extend(payments.map(|(at, payment)| (format!("payments.{at}.order"), payment.order.as_ref())));
+    order_references.extend(payments.map(|(at, payment)| (format!("payments.{at}.order"), payment.order.as_ref())));
     let orders: Vec<&String> = documents.orders.iter().filter_map(|it| it.number.as_ref()).collect();
-    for (field, found) in named {
+    for (field, found) in order_references {
         let (Some(found), Some(order)) = (found, orders.first()) else {
             continue;
         };
@@ -35,15 +35,15 @@ fn check_references(checker: &mut Checker<'_>) {
             draft.with_arg("order", order).with_arg("found", found);
         }
     }
-    let carried = waybill.and_then(|it| it.number.as_ref());
+    let waybill_number = waybill.and_then(|it| it.number.as_ref());
     let declared = declaration.and_then(|it| it.transport_document.as_ref());
-    if let (Some(carried), Some(declared)) = (carried, declared)
-        && !same_number(carried, declared)
+    if let (Some(waybill_number), Some(declared)) = (waybill_number, declared)
+        && !same_number(waybill_number, declared)
     {
         let draft = checker
             .report_contradiction("number.transport", "declaration.transport_document")
             .against("waybill.number");
-        draft.with_arg("waybill", carried).with_arg("declared", declared);
+        draft.with_arg("waybill", waybill_number).with_arg("declared", declared);
     }
 }
 
@@ -89,17 +89,17 @@ fn check_same_party(
 ) {
     let named = parties.iter().filter_map(|(field, party)| Some((*field, (*party)?)));
     let next = named.clone().skip(1);
-    for ((before, one), (field, other)) in named.zip(next) {
-        let draft = match compare_parties(one, other) {
+    for ((previous_field, previous_party), (field, this_party)) in named.zip(next) {
+        let draft = match compare_parties(previous_party, this_party) {
             NameMatch::Same => continue,
             NameMatch::Partly => checker.report_warning("party.partly", field),
             NameMatch::Different => checker.add_finding(level, code, field),
         };
         let label = |party: &NamedParty| party.name.clone().or_else(|| party.number.clone()).unwrap_or_default();
         draft
-            .against(before)
-            .with_arg("one", label(one))
-            .with_arg("other", label(other));
+            .against(previous_field)
+            .with_arg("one", label(previous_party))
+            .with_arg("other", label(this_party));
     }
 }
 

@@ -72,22 +72,39 @@ fn check_tariff(
             return;
         }
     }
+    check_material(checker, lexicon, declaration, pair, at);
+}
+
+/// Reports a tariff code for another material than the goods are made of.
+fn check_material(
+    checker: &mut Checker<'_>,
+    lexicon: &Lexicon<'_>,
+    declaration: &DeclarationDocument,
+    pair: &LineMatch,
+    at: usize,
+) {
+    let documents = checker.documents;
+    let line = &declaration.lines[at];
+    let Some(code) = line.tariff.as_deref() else { return };
+    let field = format!("declaration.lines.{at}.tariff");
+    let number = line_number(line.number, at);
     let lot = pair
         .packed
         .iter()
         .find(|at| !documents.packed[**at].materials.is_empty());
     let made_of = lot.map_or(&[][..], |at| &documents.packed[*at].materials);
-    let Some(other) = lexicon.material_mismatch(code, made_of, line.description.as_deref().unwrap_or_default()) else {
+    let Some(mismatch) = lexicon.material_mismatch(code, made_of, line.description.as_deref().unwrap_or_default())
+    else {
         return;
     };
     // The code either is for one material (`wanted`), or for other materials than the one that was found.
-    let message_key = if other.wanted.is_some() {
+    let message_key = if mismatch.wanted.is_some() {
         "tariff.material"
     } else {
         "tariff.others"
     };
     // A lot's recorded material is a fact, whereas a word of the description is only a hint.
-    let draft = if other.known {
+    let draft = if mismatch.known {
         checker.report_contradiction(message_key, field)
     } else {
         checker.report_warning(message_key, field)
@@ -96,12 +113,12 @@ fn check_tariff(
         .against(lot.map_or(format!("declaration.lines.{at}.description"), |lot| {
             format!("packed.{lot}.materials")
         }))
-        .rule_id(&other.found.rule.id)
+        .rule_id(&mismatch.found.rule.id)
         .with_arg("line", number)
         .with_arg("code", code)
-        .with_text("found", other.found.name.clone())
+        .with_text("found", mismatch.found.name.clone())
         .with_text(
             "wanted",
-            other.wanted.map(|wanted| wanted.name.clone()).unwrap_or_default(),
+            mismatch.wanted.map(|wanted| wanted.name.clone()).unwrap_or_default(),
         );
 }

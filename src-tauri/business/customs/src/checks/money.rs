@@ -25,10 +25,15 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
-/// The sum of all payments with their currency; `None` if an amount is missing or the currencies differ.
-fn total_paid(documents: &TradeDocuments) -> Option<(Decimal, Option<String>)> {
+struct Paid {
+    amount: Decimal,
+    currency: Option<String>,
+}
+
+/// The sum of all payments; `None` if an amount is missing or the currencies differ.
+fn total_paid(documents: &TradeDocuments) -> Option<Paid> {
     let first = documents.payments.first()?;
-    let all = documents
+    let amount = documents
         .payments
         .iter()
         .map(|payment| payment.amount)
@@ -38,7 +43,10 @@ fn total_paid(documents: &TradeDocuments) -> Option<(Decimal, Option<String>)> {
         .payments
         .iter()
         .all(|payment| currency(&payment.currency) == currency(&first.currency));
-    has_one_currency.then(|| (all, currency(&first.currency)))
+    has_one_currency.then(|| Paid {
+        amount,
+        currency: currency(&first.currency),
+    })
 }
 
 /// Compares payments with the order. Overpayment is a contradiction; underpayment is normal for firms, which pay in
@@ -46,15 +54,22 @@ fn total_paid(documents: &TradeDocuments) -> Option<(Decimal, Option<String>)> {
 fn check_payment(checker: &mut Checker<'_>) {
     let documents = checker.documents;
     let due = documents.orders.iter().map(amount_due).sum::<Option<Decimal>>();
-    let (Some(due), Some((paid, paid_currency))) = (due, total_paid(documents)) else {
+    let (Some(due), Some(payments)) = (due, total_paid(documents)) else {
         return;
     };
-    let ordered = order_currency(documents);
-    if let (Some(one), Some(other)) = (&ordered, &paid_currency)
+    let paid = payments.amount;
+    let paid_currency = payments.currency;
+    let due_currency = order_currency(documents);
+    if let (Some(one), Some(other)) = (&due_currency, &paid_currency)
         && one != other
     {
-        let same = due == paid;
-        let draft = report_currency_mismatch(checker, same.then_some(paid), "currency.paid", "payments.0.currency");
+        let is_same_figure = due == paid;
+        let draft = report_currency_mismatch(
+            checker,
+            is_same_figure.then_some(paid),
+            "currency.paid",
+            "payments.0.currency",
+        );
         draft.with_arg("one", one).with_arg("other", other);
         return;
     }
@@ -62,7 +77,7 @@ fn check_payment(checker: &mut Checker<'_>) {
         .declaration
         .as_ref()
         .is_some_and(|document| !document.is_for_consumer());
-    let is_paid_in_full = paid.abs_diff(due) <= minor_unit(ordered.as_deref());
+    let is_paid_in_full = paid.abs_diff(due) <= minor_unit(due_currency.as_deref());
     let is_instalment = paid < due && is_business;
     if is_paid_in_full || is_instalment {
         return;
@@ -74,8 +89,8 @@ fn check_payment(checker: &mut Checker<'_>) {
     };
     draft
         .against("orders.0.total")
-        .with_money("paid", paid, paid_currency.as_deref().or(ordered.as_deref()))
-        .with_money("due", due, ordered.as_deref().or(paid_currency.as_deref()));
+        .with_money("paid", paid, paid_currency.as_deref().or(due_currency.as_deref()))
+        .with_money("due", due, due_currency.as_deref().or(paid_currency.as_deref()));
 }
 
 fn order_currency(documents: &TradeDocuments) -> Option<String> {
@@ -95,7 +110,8 @@ fn amount_due(order: &Order) -> Option<Decimal> {
 /// are not expected to exceed half the price.
 fn check_without_order(checker: &mut Checker<'_>) {
     let documents = checker.documents;
-    let (Some(declaration), Some((paid, currency))) = (&documents.declaration, total_paid(documents)) else {
+    let (Some(declaration), Some(Paid { amount: paid, currency })) = (&documents.declaration, total_paid(documents))
+    else {
         return;
     };
     if currency.is_none() || currency != declared_currency(declaration) {
@@ -104,14 +120,14 @@ fn check_without_order(checker: &mut Checker<'_>) {
     let Some(goods) = declared_value(declaration) else {
         return;
     };
-    let all = goods + declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default();
-    if paid > all + all.pro_rata(1.into(), 2.into()) {
+    let declared = goods + declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default();
+    if paid > declared + declared.pro_rata(1.into(), 2.into()) {
         let draft = checker
             .report_contradiction("amount.declared", "declaration.goods")
             .against("payments.0.amount");
         draft
             .with_money("paid", paid, currency.as_deref())
-            .with_money("declared", all, currency.as_deref());
+            .with_money("declared", declared, currency.as_deref());
     }
 }
 
@@ -179,22 +195,22 @@ fn exchange_rate(checker: &Checker<'_>, declaration: &DeclarationDocument) -> Op
 fn report_missing_rate(checker: &mut Checker<'_>, declaration: &DeclarationDocument) {
     let order = checker.documents.orders.first();
     let declared = declared_value(declaration);
-    let same = declared.filter(|_| declared == order.and_then(|order| order.goods));
-    let ordered = order_currency(checker.documents);
-    let draft = report_currency_mismatch(checker, same, "currency.rate", "declaration.currency");
+    let same_figure = declared.filter(|_| declared == order.and_then(|order| order.goods));
+    let ordered_currency = order_currency(checker.documents);
+    let draft = report_currency_mismatch(checker, same_figure, "currency.rate", "declaration.currency");
     draft
-        .with_arg("one", ordered.unwrap_or_default())
+        .with_arg("one", ordered_currency.unwrap_or_default())
         .with_arg("other", declared_currency(declaration).unwrap_or_default());
 }
 
 /// The same figure in two currencies is a contradiction; different figures may be the same value, and give a warning.
 fn report_currency_mismatch<'a>(
     checker: &'a mut Checker<'_>,
-    same: Option<Decimal>,
+    same_figure: Option<Decimal>,
     code: &'static str,
     field: &str,
 ) -> &'a mut FindingDraft {
-    let draft = match same {
+    let draft = match same_figure {
         Some(amount) => checker
             .report_contradiction("currency.same", field)
             .with_figure("amount", amount),
@@ -219,12 +235,7 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
         compared = true;
         // Free goods, fees and an invoice's own prices make a part of an order worth more or less than its share. So a
         // line also passes if it fits the value of the packed goods, provided that all of them have one.
-        let item = &declaration.lines[*at].item;
-        let packed = documents.packed.iter().filter(|packed| packed.item == *item);
-        let shipped = packed
-            .map(|packed| packed.value)
-            .reduce(|sum, value| Some(sum? + value?))
-            .flatten();
+        let shipped = packed_value(documents, declaration.lines[*at].item.as_deref());
         if !bounds.allows(declared, ordered) && !shipped.is_some_and(|shipped| bounds.allows(declared, shipped)) {
             checker
                 .report_contradiction("amount.line", format!("declaration.lines.{at}.total"))
@@ -253,6 +264,14 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
     }
 }
 
+/// The value of the packed goods of an item; `None` if there are none or one lacks a value.
+fn packed_value(documents: &TradeDocuments, item: Option<&str>) -> Option<Decimal> {
+    let packed = documents.packed.iter().filter(|packed| packed.item.as_deref() == item);
+    packed
+        .map(|packed| packed.value)
+        .reduce(|sum, value| Some(sum? + value?))?
+}
+
 /// The declared value of these goods, and the ordered value of the same quantity.
 fn declared_and_ordered(
     documents: &TradeDocuments,
@@ -271,8 +290,10 @@ fn declared_and_ordered(
     let ordered = orders()
         .map(|line| line_value(line.total, line.quantity, line.price))
         .sum::<Option<Decimal>>()?;
-    let both = sum_quantities(amounts!(lines())).zip(sum_quantities(amounts!(orders())));
-    match both.and_then(|((part, one), (whole, other))| Some((part, convert_quantity(whole, other, one)?))) {
+    let quantities = sum_quantities(amounts!(lines())).zip(sum_quantities(amounts!(orders())));
+    match quantities.and_then(|((part, declared_unit), (whole, ordered_unit))| {
+        Some((part, convert_quantity(whole, ordered_unit, declared_unit)?))
+    }) {
         Some((part, whole)) => Some((declared, ordered.pro_rata(part, whole))),
         // Sold by the piece and declared by the kilogram: only the whole can be compared.
         None => Some((declared, ordered)),
@@ -281,9 +302,9 @@ fn declared_and_ordered(
 
 /// The tax included in an order's prices, as shops show them; the total reveals whether it was included or added.
 fn included_tax(order: &Order) -> Option<Decimal> {
-    let without = order.goods? + order.freight.unwrap_or_default() - order.discount.unwrap_or_default();
-    let inside = order.total?.abs_diff(without) <= minor_unit(order.currency.as_deref());
-    order.tax.filter(|_| inside)
+    let total_without_added_tax = order.goods? + order.freight.unwrap_or_default() - order.discount.unwrap_or_default();
+    let is_included = order.total?.abs_diff(total_without_added_tax) <= minor_unit(order.currency.as_deref());
+    order.tax.filter(|_| is_included)
 }
 
 /// The permitted range of a declared value: it may exclude discount and tax, and include freight.
@@ -298,19 +319,20 @@ struct ValueBounds {
 
 impl ValueBounds {
     fn new(documents: &TradeDocuments, declaration: &DeclarationDocument, rate: Decimal) -> Self {
-        let all = |pick: fn(&Order) -> Option<Decimal>| documents.orders.iter().filter_map(pick).sum::<Decimal>();
-        let goods = all(|order| order.goods);
+        let sum_of_orders =
+            |pick: fn(&Order) -> Option<Decimal>| documents.orders.iter().filter_map(pick).sum::<Decimal>();
+        let goods = sum_of_orders(|order| order.goods);
         // China's declaration lists state the price without freight.
         let freight = if declaration.regime.is_some_and(Regime::is_chinese) {
             Decimal::ZERO
         } else {
-            all(|order| order.freight)
+            sum_of_orders(|order| order.freight)
         };
         let one = Decimal::from(1);
         Self {
             rate,
             goods,
-            min: goods - all(included_tax) - all(|order| order.discount),
+            min: goods - sum_of_orders(included_tax) - sum_of_orders(|order| order.discount),
             max: goods + freight,
             // Allow 0.1 % for rounded parts of a price, or 2 % with an exchange rate, which moves from day to day.
             tolerance: if rate == one {

@@ -45,12 +45,13 @@ pub enum Form {
 
 /// A data element: its name, its number in each [`Column`], and its form. An empty number means that the data set lacks
 /// the element, `-` that Annex B has no number for it, and a final `!` that it is always required.
-pub struct Row(pub &'static str, [&'static str; 3], pub Form);
+pub struct Row(pub &'static str, pub(super) [&'static str; 3], pub Form);
 
 impl Row {
     /// Its number and whether it is always required; `None` if the set lacks it.
     pub(crate) fn number_in(&self, column: Column) -> Option<(&'static str, bool)> {
-        let cell = self.1[column as usize];
+        let Self(_, numbers, _) = self;
+        let cell = numbers[column as usize];
         (!cell.is_empty()).then(|| (cell.trim_matches(['-', '!']), cell.ends_with('!')))
     }
 }
@@ -210,14 +211,14 @@ pub(crate) struct Values {
 
 impl Values {
     pub(crate) fn new(elements: &[Element]) -> Self {
-        let members = |one: &Element| {
-            let texts: Vec<String> = one.value.as_array()?.iter().map(text_of).collect();
-            Some((one.name.clone(), texts))
+        let members = |element: &Element| {
+            let texts: Vec<String> = element.value.as_array()?.iter().map(text_of).collect();
+            Some((element.name.clone(), texts))
         };
         Self {
             texts: elements
                 .iter()
-                .map(|one| (one.name.clone(), text_of(&one.value)))
+                .map(|element| (element.name.clone(), text_of(&element.value)))
                 .collect(),
             lists: elements.iter().filter_map(members).collect(),
         }
@@ -268,12 +269,12 @@ fn text_of(value: &Value) -> String {
 /// Changes or drops the entered and derived elements. Those that the filing holds stay as they are.
 fn map_additions(declaration: &Declaration, change: impl Fn(&Row, &Element) -> Option<Element>) -> Declaration {
     let map = |elements: &Vec<Element>| -> Vec<Element> {
-        let one = |element: &Element| {
+        let map_element = |element: &Element| {
             let mut rows = ENTERED.iter().chain(DERIVED).chain(DERIVED_ITEM);
-            let row = rows.find(|row| row.0 == element.name);
+            let row = rows.find(|Row(name, ..)| *name == element.name);
             row.map_or_else(|| Some(element.clone()), |row| change(row, element))
         };
-        elements.iter().filter_map(one).collect()
+        elements.iter().filter_map(map_element).collect()
     };
     Declaration {
         data_set: declaration.data_set,

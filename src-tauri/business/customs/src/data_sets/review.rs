@@ -35,7 +35,7 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
 fn review_header(header: &Values, items: &[Values], column: Column) -> Vec<DataElement> {
     let mut found = Vec::new();
     for row in elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED) {
-        let name = row.0;
+        let Row(name, ..) = *row;
         let value = header.get(name);
         let is_needed = match Measure::with_element(name) {
             Some(measure) if !items.iter().any(|item| measure.covers(item, header)) => continue,
@@ -74,16 +74,18 @@ fn review_items(header: &Values, items: &[Values], column: Column, packs: &Packs
     };
     for (number, (item, is_vague)) in (1_u32..).zip(items.iter().zip(vague)) {
         for row in elements::FILED_ITEM.iter().chain(elements::DERIVED_ITEM) {
-            let value = match (row.0, item.get(row.0)) {
+            let Row(name, ..) = *row;
+            let value = match (name, item.get(name)) {
                 // An item without procedure codes of its own takes the header's.
-                ("procedures", "") => header.get(row.0),
+                ("procedures", "") => header.get(name),
                 ("tariff", code) if column == Column::Ens => code.get(..HS_DIGITS).unwrap_or(code),
                 (_, value) => value,
             };
-            let Some(mut element) = assess(row, column, value, false) else {
+            let is_needed_by_other_values = false;
+            let Some(mut element) = assess(row, column, value, is_needed_by_other_values) else {
                 continue;
             };
-            if row.0 == "description" && is_vague && element.problem.is_none() {
+            if name == "description" && is_vague && element.problem.is_none() {
                 element.problem = Some(ErrorCode::FilingsStopWord.with("value", value));
             }
             element.item = Some(number);
@@ -95,15 +97,15 @@ fn review_items(header: &Values, items: &[Values], column: Column, packs: &Packs
 
 /// The elements that keep a declaration from being valid under Denmark's schemas, whichever office it names.
 pub(crate) fn danish_problems(declaration: &Declaration, packs: &Packs) -> Vec<DataElement> {
-    let mut all = review(declaration, declaration.data_set.into(), packs);
+    let mut reviewed = review(declaration, declaration.data_set.into(), packs);
     // An empty element matters here only if Denmark demands it, which is added below.
-    for gap in all.iter_mut().filter(|one| one.value.is_empty()) {
+    for gap in reviewed.iter_mut().filter(|element| element.value.is_empty()) {
         gap.problem = None;
     }
     let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
-    add_danish_demands(&mut all, &Values::new(&declaration.elements), &items);
-    all.retain(|one| one.problem.is_some());
-    all
+    add_danish_demands(&mut reviewed, &Values::new(&declaration.elements), &items);
+    reviewed.retain(|element| element.problem.is_some());
+    reviewed
 }
 
 fn add_danish_demands(all: &mut [DataElement], header: &Values, items: &[Values]) {
@@ -177,23 +179,24 @@ fn is_needed(name: &str, header: &Values, column: Column) -> bool {
 }
 
 fn assess(row: &Row, column: Column, value: &str, is_needed: bool) -> Option<DataElement> {
-    let (number, always) = row.number_in(column)?;
-    let required = always || is_needed;
+    let Row(name, .., form) = *row;
+    let (number, is_always_required) = row.number_in(column)?;
+    let required = is_always_required || is_needed;
     Some(DataElement {
         item: None,
-        name: row.0.to_owned(),
+        name: name.to_owned(),
         number: number.to_owned(),
         value: value.to_owned(),
         required,
-        entered: elements::ENTERED.iter().any(|entered| entered.0 == row.0),
-        codes: match row.2 {
+        entered: elements::ENTERED.iter().any(|Row(entered, ..)| *entered == name),
+        codes: match form {
             Form::Codes(codes) => codes.iter().map(|code| (*code).to_owned()).collect(),
             _ => Vec::new(),
         },
         compared: elements::is_compared(number),
         problem: match value {
             "" => required.then(|| UserError::relayed("format.missing")),
-            _ => form_problem(row.2, value),
+            _ => form_problem(form, value),
         },
     })
 }
@@ -221,7 +224,7 @@ fn form_problem(form: Form, value: &str) -> Option<UserError> {
             let code = value
                 .split_once('-')
                 .filter(|_| value.len() <= 17)
-                .map_or(value, |parts| parts.0);
+                .map_or(value, |(locode, _site)| locode);
             return form_problem(Form::Mask("DEHAM"), code);
         }
         Form::Nature => (

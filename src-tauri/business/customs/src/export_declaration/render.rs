@@ -16,10 +16,11 @@ use systems::shared::money::minor_digits;
 const NAME: &str = "出口货物报关单（草单）";
 /// The duty treatment (征免) of goods in general trade.
 const DUTY: &str = "照章征税";
+const UNIT_PRICE_DECIMALS: usize = 4;
 
 /// The PDF, or the sheet for the broker. `notice` is printed below the title.
 pub(crate) fn write(form: &DeclarationForm, notice: &str, format: DeclarationFormat, time: Time) -> Result<Vec<u8>> {
-    let layout = Layout(form);
+    let layout = Layout { form };
     let (paper, items) = match format {
         DeclarationFormat::Pdf => (Paper::Landscape, layout.printed_items()),
         DeclarationFormat::Xlsx => (Paper::Spread, layout.tabular_items()),
@@ -37,7 +38,9 @@ pub(crate) fn write(form: &DeclarationForm, notice: &str, format: DeclarationFor
     }
 }
 
-struct Layout<'a>(&'a DeclarationForm);
+struct Layout<'a> {
+    form: &'a DeclarationForm,
+}
 
 /// A value; a blank one keeps its line and its column, for the broker to fill in.
 fn text(value: &str) -> Cell {
@@ -83,7 +86,7 @@ fn grid(columns: &[(Column, &str)], rows: Vec<Vec<Cell>>) -> Section {
 
 impl Layout<'_> {
     fn value(&self, name: B) -> &str {
-        self.0.boxes.get(&name).map_or("", String::as_str)
+        self.form.boxes.get(&name).map_or("", String::as_str)
     }
 
     fn cell(&self, label: &str, name: B) -> Cell {
@@ -92,25 +95,29 @@ impl Layout<'_> {
 
     /// A firm, with its codes beside the label.
     fn firm(&self, label: &str, name: B, codes: &[B]) -> Cell {
-        let codes = codes.iter().filter_map(|code| self.0.boxes.get(code));
+        let codes = codes.iter().filter_map(|code| self.form.boxes.get(code));
         let label = codes.fold(label.to_owned(), |label, code| format!("{label} ({code})"));
         self.cell(&label, name)
     }
 
     fn decimals(&self) -> usize {
-        minor_digits(&self.0.currency).into()
+        minor_digits(&self.form.currency).into()
     }
 
     /// The duty treatment. Only general trade has a levy box, so other regimes leave it blank.
     fn duty(&self) -> Cell {
-        text(if self.0.boxes.contains_key(&B::Levy) { DUTY } else { "" })
+        text(if self.form.boxes.contains_key(&B::Levy) {
+            DUTY
+        } else {
+            ""
+        })
     }
 
     fn add_head(&self, sheet: &mut Sheet) {
-        let own = format!("企业内部编号：{}", self.0.number);
-        let numbers = ["预录入编号：", "海关编号：", &own].map(|label| Cell::new(Style::Muted, label));
+        let internal_number = format!("企业内部编号：{}", self.form.number);
+        let numbers = ["预录入编号：", "海关编号：", &internal_number].map(|label| Cell::new(Style::Muted, label));
         sheet.add_row(SectionKind::Text, &[1.0; 3], numbers.to_vec());
-        let has_office = self.0.boxes.contains_key(&B::ExitOffice);
+        let has_office = self.form.boxes.contains_key(&B::ExitOffice);
         let row = vec![
             self.firm("境内发货人", B::Shipper, &[B::CreditCode, B::CustomsCode]),
             self.cell("出境关别", if has_office { B::ExitOffice } else { B::Border }),
@@ -157,7 +164,7 @@ impl Layout<'_> {
         sheet.add_boxes(&[1.0], vec![self.cell("随附单证及编号", B::Documents)]);
         let mut remarks = Cell::new(Style::Muted, "标记唛码及备注");
         for (label, name) in [("", B::Marks), ("备注：", B::Remarks), ("集装箱号：", B::Containers)] {
-            if let Some(value) = self.0.boxes.get(&name) {
+            if let Some(value) = self.form.boxes.get(&name) {
                 remarks = remarks.with_line(Style::Compact, format!("{label}{value}"));
             }
         }
@@ -166,15 +173,15 @@ impl Layout<'_> {
 
     /// The items as the form prints them, three lines each.
     fn printed_items(&self) -> Section {
-        let row = |(place, item): (u32, &DeclarationItem)| {
+        let row = |(item_number, item): (u32, &DeclarationItem)| {
             let quantities = [item.statutory.first(), item.statutory.get(1), Some(&item.sold)];
             let prices = [
-                digits(item.price, 4),
+                digits(item.price, UNIT_PRICE_DECIMALS),
                 digits(item.total, self.decimals()),
-                self.0.currency.clone(),
+                self.form.currency.clone(),
             ];
             vec![
-                text(&place.to_string()),
+                text(&item_number.to_string()),
                 text(&item.code),
                 text(&item.name).with_line(Style::Compact, item.elements.as_str()),
                 stacked(quantities.map(amount)),
@@ -196,14 +203,14 @@ impl Layout<'_> {
             (left_column(1.7), "境内货源地"),
             (left_column(1.0), "征免"),
         ];
-        grid(&columns, (1..).zip(&self.0.items).map(row).collect())
+        grid(&columns, (1..).zip(&self.form.items).map(row).collect())
     }
 
     /// The items with a column for each value, from which a broker copies them into the Single Window.
     fn tabular_items(&self) -> Section {
-        let row = |(place, item): (u32, &DeclarationItem)| {
+        let row = |(item_number, item): (u32, &DeclarationItem)| {
             let mut row = vec![
-                number(Some(place.into()), 0),
+                number(Some(item_number.into()), 0),
                 text(&item.code),
                 text(&item.name),
                 text(&item.elements),
@@ -213,9 +220,9 @@ impl Layout<'_> {
                 row.push(text(amount.map_or("", |amount| amount.unit.as_str())));
             }
             row.extend([
-                number(item.price, 4),
+                number(item.price, UNIT_PRICE_DECIMALS),
                 number(item.total, self.decimals()),
-                text(&self.0.currency),
+                text(&self.form.currency),
                 number(item.net, 0),
                 text(&item.origin),
                 text(self.value(B::Destination)),
@@ -248,16 +255,21 @@ impl Layout<'_> {
             (word, "征免"),
             (left_column(1.5), "货号"),
         ];
-        grid(&columns, (1..).zip(&self.0.items).map(row).collect())
+        grid(&columns, (1..).zip(&self.form.items).map(row).collect())
     }
 
     fn add_foot(&self, sheet: &mut Sheet) {
         let money = |label: &str, amount: Option<Decimal>| {
-            let amount = amount.map(|amount| format!("{} {}", self.0.currency, digits(Some(amount), self.decimals())));
+            let amount =
+                amount.map(|amount| format!("{} {}", self.form.currency, digits(Some(amount), self.decimals())));
             Cell::new(Style::CompactStrong, format!("{label}：{}", amount.unwrap_or_default()))
         };
-        let count = Cell::new(Style::CompactStrong, format!("共 {} 项", self.0.items.len()));
-        let sums = vec![count, money("总价合计", self.0.total), money("FOB 总价", self.0.fob)];
+        let count = Cell::new(Style::CompactStrong, format!("共 {} 项", self.form.items.len()));
+        let sums = vec![
+            count,
+            money("总价合计", self.form.total),
+            money("FOB 总价", self.form.fob),
+        ];
         sheet.add_boxes(&[1.0; 3], sums);
         let confirmations = [
             "特殊关系确认：",

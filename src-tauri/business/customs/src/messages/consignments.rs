@@ -34,7 +34,7 @@ impl CollectedDocuments {
         let orders = index_by(&self.orders, |order| order.number.as_deref());
         let waybills = index_by(&self.waybills, |waybill| waybill.number.as_deref());
         let waybills_by_order = index_by(&self.waybills, |waybill| waybill.order.as_deref());
-        let mut payments = self.payments_by_order();
+        let payments = self.payments_by_order();
 
         let order_of =
             |declared: &DeclarationDocument| declared.order.as_deref().and_then(|number| orders.get(number).copied());
@@ -80,23 +80,30 @@ impl CollectedDocuments {
                 ..TradeDocuments::default()
             });
         }
-        // The remaining waybills and payments form consignments of their own.
-        let unused = |waybill: &&Waybill| {
-            waybill
-                .number
-                .as_deref()
-                .is_none_or(|number| !assigned_waybills.contains(number))
-        };
-        all.extend(self.waybills.iter().filter(unused).map(|waybill| TradeDocuments {
-            waybill: Some(waybill.clone()),
-            ..TradeDocuments::default()
-        }));
-        payments.retain(|order, _| !assigned_orders.contains(order));
-        all.extend(payments.into_values().map(|payments| TradeDocuments {
+        all.extend(self.unassigned_waybills(&assigned_waybills));
+        let unassigned_payments = payments
+            .into_iter()
+            .filter(|(order, _)| !assigned_orders.contains(order));
+        all.extend(unassigned_payments.map(|(_, payments)| TradeDocuments {
             payments,
             ..TradeDocuments::default()
         }));
         all
+    }
+
+    /// A consignment for each waybill whose number is not among the `assigned`.
+    fn unassigned_waybills(&self, assigned: &BTreeSet<&str>) -> Vec<TradeDocuments> {
+        let is_unassigned = |waybill: &&Waybill| {
+            waybill
+                .number
+                .as_deref()
+                .is_none_or(|number| !assigned.contains(number))
+        };
+        let consignment = |waybill: &Waybill| TradeDocuments {
+            waybill: Some(waybill.clone()),
+            ..TradeDocuments::default()
+        };
+        self.waybills.iter().filter(is_unassigned).map(consignment).collect()
     }
 
     fn into_single_consignment(self) -> Option<TradeDocuments> {

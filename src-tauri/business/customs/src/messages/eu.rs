@@ -60,68 +60,77 @@ pub struct Element {
     pub record: Option<Hash>,
 }
 
-/// A field's name, its element number in H7, its number in H1, and the path of the same value in another document. An
-/// empty string means that there is none.
-pub(super) type ElementMapping = (&'static str, &'static str, &'static str, &'static str);
+/// The data element of a field. An empty string means that there is none.
+pub(super) struct ElementMapping {
+    pub(super) name: &'static str,
+    pub(super) h7: &'static str,
+    pub(super) h1: &'static str,
+    /// The path of the same value in another document.
+    also_at: &'static str,
+}
+
+const fn mapping(name: &'static str, h7: &'static str, h1: &'static str, also_at: &'static str) -> ElementMapping {
+    ElementMapping { name, h7, h1, also_at }
+}
 
 #[rustfmt::skip]
 pub(super) const HEADER_ELEMENTS: &[ElementMapping] = &[
-    ("number", "12 09", "12 09", ""),
-    ("date", "", "", ""),
-    ("order", "12 08", "12 08", "orders.0.number"),
-    ("transport_document", "12 05", "12 05", "waybill.number"),
-    ("exporter.name", "13 01 016", "13 01 016", "orders.0.seller.name"),
-    ("exporter.number", "13 01 017", "13 01 017", "orders.0.seller.number"),
-    ("exporter.address", "13 01 018", "13 01 018", "orders.0.seller.address"),
-    ("consignee.name", "13 04 016", "13 04 016", "orders.0.consignee.name"),
-    ("consignee.number", "13 04 017", "13 04 017", "orders.0.consignee.number"),
-    ("consignee.address", "13 04 018", "13 04 018", "orders.0.consignee.address"),
-    ("consumer", "", "", ""),
-    ("ioss", "13 16 034", "13 16 034", ""),
-    ("procedures", "11 10", "11 10", ""),
-    ("destination", "", "16 03", ""),
-    ("currency", "14 14", "14 05", "orders.0.currency"),
-    ("rate", "", "14 09", ""),
-    ("goods", "14 14", "14 06", "orders.0.goods"),
-    ("freight", "14 15", "14 04", "waybill.freight"),
-    ("insurance", "14 15", "14 04", "waybill.insurance"),
-    ("incoterm", "", "14 01", "orders.0.incoterm"),
-    ("adjustments", "", "14 04", ""),
-    ("customs_value", "", "", ""),
-    ("gross", "18 04", "18 04", "waybill.gross"),
-    ("net", "", "18 01", ""),
-    ("packages", "18 06 004", "18 06 004", "waybill.packages"),
-    ("package_kind", "", "18 06 003", "waybill.package_kind"),
+    mapping("number", "12 09", "12 09", ""),
+    mapping("date", "", "", ""),
+    mapping("order", "12 08", "12 08", "orders.0.number"),
+    mapping("transport_document", "12 05", "12 05", "waybill.number"),
+    mapping("exporter.name", "13 01 016", "13 01 016", "orders.0.seller.name"),
+    mapping("exporter.number", "13 01 017", "13 01 017", "orders.0.seller.number"),
+    mapping("exporter.address", "13 01 018", "13 01 018", "orders.0.seller.address"),
+    mapping("consignee.name", "13 04 016", "13 04 016", "orders.0.consignee.name"),
+    mapping("consignee.number", "13 04 017", "13 04 017", "orders.0.consignee.number"),
+    mapping("consignee.address", "13 04 018", "13 04 018", "orders.0.consignee.address"),
+    mapping("consumer", "", "", ""),
+    mapping("ioss", "13 16 034", "13 16 034", ""),
+    mapping("procedures", "11 10", "11 10", ""),
+    mapping("destination", "", "16 03", ""),
+    mapping("currency", "14 14", "14 05", "orders.0.currency"),
+    mapping("rate", "", "14 09", ""),
+    mapping("goods", "14 14", "14 06", "orders.0.goods"),
+    mapping("freight", "14 15", "14 04", "waybill.freight"),
+    mapping("insurance", "14 15", "14 04", "waybill.insurance"),
+    mapping("incoterm", "", "14 01", "orders.0.incoterm"),
+    mapping("adjustments", "", "14 04", ""),
+    mapping("customs_value", "", "", ""),
+    mapping("gross", "18 04", "18 04", "waybill.gross"),
+    mapping("net", "", "18 01", ""),
+    mapping("packages", "18 06 004", "18 06 004", "waybill.packages"),
+    mapping("package_kind", "", "18 06 003", "waybill.package_kind"),
 ];
 
 /// These name no other document, because `related_paths` finds a line's goods there.
 pub(super) const LINE_ELEMENTS: &[ElementMapping] = &[
-    ("number", "11 03", "11 03", ""),
-    ("item", "", "", ""),
-    ("tariff", "18 09", "18 09", ""),
-    ("description", "18 05", "18 05", ""),
-    ("origin", "16 08", "16 08", ""),
-    ("quantity", "", "", ""),
-    ("unit", "", "", ""),
-    ("measures", "18 02", "18 02", ""),
-    ("price", "", "", ""),
-    ("total", "14 14", "14 08", ""),
-    ("customs_value", "", "", ""),
-    ("currency", "14 14", "14 05", ""),
-    ("net", "", "18 01", ""),
-    ("gross", "18 04", "18 04", ""),
-    ("procedures", "11 10", "11 10", ""),
-    ("certificates", "12 03", "12 03", ""),
-    ("merchant", "12 03 C127", "12 03 C127", ""),
-    ("manufacturer", "12 03 C128", "12 03 C128", ""),
-    ("standard", "12 03 C129", "12 03 C129", ""),
-    ("no_standard", "12 04 Y081", "12 04 Y081", ""),
+    mapping("number", "11 03", "11 03", ""),
+    mapping("item", "", "", ""),
+    mapping("tariff", "18 09", "18 09", ""),
+    mapping("description", "18 05", "18 05", ""),
+    mapping("origin", "16 08", "16 08", ""),
+    mapping("quantity", "", "", ""),
+    mapping("unit", "", "", ""),
+    mapping("measures", "18 02", "18 02", ""),
+    mapping("price", "", "", ""),
+    mapping("total", "14 14", "14 08", ""),
+    mapping("customs_value", "", "", ""),
+    mapping("currency", "14 14", "14 05", ""),
+    mapping("net", "", "18 01", ""),
+    mapping("gross", "18 04", "18 04", ""),
+    mapping("procedures", "11 10", "11 10", ""),
+    mapping("certificates", "12 03", "12 03", ""),
+    mapping("merchant", "12 03 C127", "12 03 C127", ""),
+    mapping("manufacturer", "12 03 C128", "12 03 C128", ""),
+    mapping("standard", "12 03 C129", "12 03 C129", ""),
+    mapping("no_standard", "12 04 Y081", "12 04 Y081", ""),
 ];
 
 /// The element number for a field of the declaration or of one of its lines.
 pub(super) fn element_number(regime: Regime, is_line: bool, name: &str) -> Option<&'static str> {
     let mut rows = if is_line { LINE_ELEMENTS } else { HEADER_ELEMENTS }.iter();
-    let (_, h7, h1, _) = rows.find(|(field, ..)| *field == name)?;
+    let ElementMapping { h7, h1, .. } = rows.find(|row| row.name == name)?;
     let number = if regime == Regime::EuH7 { h7 } else { h1 };
     (!number.is_empty()).then_some(*number)
 }
@@ -141,14 +150,14 @@ pub fn write(documents: &TradeDocuments) -> Result<Declaration, FormatError> {
     // The elements of the header or line at `path`, without those that have no value. `related` are the paths of the
     // same goods in other documents.
     let elements = |rows: &[ElementMapping], path: &str, related: &[String]| {
-        let element = |(name, h7, h1, other): &ElementMapping| {
+        let element = |ElementMapping { name, h7, h1, also_at }: &ElementMapping| {
             let value = field_at(&cells, &format!("{path}.{name}")).filter(|value| **value != json!([]))?;
             let code = if data_set == DataSet::H7 { h7 } else { h1 };
             // A value that another document also has is attributed to that document's record.
             let others = related
                 .iter()
                 .map(|twin| format!("{twin}.{name}"))
-                .chain([(*other).to_owned()]);
+                .chain([(*also_at).to_owned()]);
             let mut agreeing = others.filter(|other| field_at(&cells, other) == Some(value));
             let record = agreeing.find_map(|other| documents.source_record(&other));
             Some(Element {
@@ -219,9 +228,12 @@ fn read_fields<T: DeserializeOwned + Default>(
     let mut document = json!({});
     for element in elements {
         // The name identifies an element. Its number may be left out, but if given must be that of H7 or H1.
-        let known = rows.iter().any(|(name, h7, h1, _)| {
-            let codes = element.element.as_deref().is_none_or(|code| code == *h7 || code == *h1);
-            *name == element.name && codes
+        let known = rows.iter().any(|row| {
+            let number_fits = element
+                .element
+                .as_deref()
+                .is_none_or(|code| code == row.h7 || code == row.h1);
+            row.name == element.name && number_fits
         });
         let field = || format!("{path}.{}", excerpt(&element.name));
         if !known {

@@ -315,7 +315,7 @@ fn docs_list_every_data_element() {
     let described: Vec<[&str; 3]> = rows
         .map(|row| [1, 2, 3].map(|at| row.split('|').nth(at).unwrap().trim().trim_matches('`')))
         .collect();
-    for (prefix, (name, h7, h1, _)) in eu::HEADER_ELEMENTS
+    for (prefix, eu::ElementMapping { name, h7, h1, .. }) in eu::HEADER_ELEMENTS
         .iter()
         .map(|row| ("", row))
         .chain(eu::LINE_ELEMENTS.iter().map(|row| ("items: ", row)))

@@ -96,15 +96,17 @@ impl Levels {
         let mut of_row = vec![0; self.of_row.len()];
         let mut count = 1;
         // For each level of `other`: this feature's level in the last row that had it, and the level of that pair.
-        let mut seen = vec![(0, 0); other.count];
+        let mut last_own_level = vec![0; other.count];
+        let mut pair_level = vec![0; other.count];
         for row in rows {
-            let ours = self.of_row[*row];
-            let theirs = other.of_row[*row];
-            if theirs > 0 && seen[theirs].0 != ours {
-                seen[theirs] = (ours, count);
+            let own_level = self.of_row[*row];
+            let other_level = other.of_row[*row];
+            if other_level > 0 && last_own_level[other_level] != own_level {
+                last_own_level[other_level] = own_level;
+                pair_level[other_level] = count;
                 count += 1;
             }
-            of_row[*row] = seen[theirs].1;
+            of_row[*row] = pair_level[other_level];
         }
         Self { of_row, count }
     }
@@ -144,7 +146,7 @@ pub(super) fn fit(features: &[Levels], labels: &[bool]) -> (f64, Vec<Fitted>) {
         .map(|feature| feature.evidence(&start))
         .zip(0..)
         .collect();
-    ranked.sort_by(|one, other| other.0.total_cmp(&one.0));
+    ranked.sort_by(|(evidence, _), (other_evidence, _)| other_evidence.total_cmp(evidence));
     let chosen = ranked.iter().filter(|(evidence, _)| *evidence > MIN_EVIDENCE);
     let mut terms: Vec<Fitted> = chosen
         .map(|(_, at)| Fitted::new(vec![*at], features[*at].clone()))
@@ -163,7 +165,7 @@ pub(super) fn fit(features: &[Levels], labels: &[bool]) -> (f64, Vec<Fitted>) {
         }
     }
     pairs.retain(|(evidence, ..)| *evidence > MIN_EVIDENCE);
-    pairs.sort_by(|one, other| other.0.total_cmp(&one.0));
+    pairs.sort_by(|(evidence, ..), (other_evidence, ..)| other_evidence.total_cmp(evidence));
     for (_, first, second) in pairs.into_iter().take(MAX_PAIRS) {
         let levels = features[first].paired(&features[first].sorted_rows(), &features[second]);
         terms.push(Fitted::new(vec![first, second], levels));

@@ -51,35 +51,38 @@ fn bases(table: &Declarations, row: usize) -> Vec<Basis> {
 }
 
 /// Ascending prices by goods, currency and unit, each with the number of its declaration.
-pub(crate) struct Prices(BTreeMap<String, Vec<(Decimal, usize)>>);
+pub(crate) struct Prices {
+    by_key: BTreeMap<String, Vec<(Decimal, usize)>>,
+}
 
 fn median(sorted: &[(Decimal, usize)]) -> Option<Median> {
     let count = sorted.len();
-    let middle = sorted.get(count / 2)?.0 + sorted.get((count - 1) / 2)?.0;
-    let median = middle.pro_rata(1.into(), 2.into());
+    let (upper_middle, _) = *sorted.get(count / 2)?;
+    let (lower_middle, _) = *sorted.get((count - 1) / 2)?;
+    let median = (upper_middle + lower_middle).pro_rata(1.into(), 2.into());
     Some(Median { median, count })
 }
 
 impl Prices {
     /// Collects the prices of lines, each given as the number of its declaration, its table and its row.
     pub(crate) fn collect<'a>(lines: impl Iterator<Item = (usize, &'a Declarations, usize)>) -> Self {
-        let mut all: BTreeMap<String, Vec<(Decimal, usize)>> = BTreeMap::new();
+        let mut by_key: BTreeMap<String, Vec<(Decimal, usize)>> = BTreeMap::new();
         // A larger price is implausible, and could not be parsed again once it is stored.
-        let most = Decimal::from_minor(1_000_000_000_000, 0);
+        let max_price = Decimal::from_minor(1_000_000_000_000, 0);
         for (declaration, table, row) in lines {
             for basis in bases(table, row) {
-                if Decimal::ZERO < basis.price && basis.price < most {
-                    all.entry(basis.key).or_default().push((basis.price, declaration));
+                if Decimal::ZERO < basis.price && basis.price < max_price {
+                    by_key.entry(basis.key).or_default().push((basis.price, declaration));
                 }
             }
         }
-        all.values_mut().for_each(|prices| prices.sort_unstable());
-        Self(all)
+        by_key.values_mut().for_each(|prices| prices.sort_unstable());
+        Self { by_key }
     }
 
     /// The prices of each kind of goods, under a key that is equal for those that can be compared.
     pub(crate) fn by_goods(&self) -> impl Iterator<Item = (&str, Vec<Decimal>)> {
-        self.0
+        self.by_key
             .iter()
             .map(|(key, prices)| (key.as_str(), prices.iter().map(|(price, _)| *price).collect()))
     }
@@ -93,13 +96,13 @@ impl Prices {
 
     /// Adds prices, each with the number of its declaration.
     pub(crate) fn add(&mut self, key: String, more: Vec<(Decimal, usize)>) {
-        let prices = self.0.entry(key).or_default();
+        let prices = self.by_key.entry(key).or_default();
         prices.extend(more);
         prices.sort_unstable();
     }
 
     pub(super) fn medians(&self) -> BTreeMap<String, Median> {
-        let entries = self.0.iter();
+        let entries = self.by_key.iter();
         entries
             .filter_map(|(key, prices)| Some((key.clone(), median(prices)?)))
             .collect()
@@ -107,11 +110,11 @@ impl Prices {
 
     /// The median of the other declarations, since a declaration's own prices would confirm themselves.
     fn median_without(&self, key: &str, declaration: usize) -> Option<Median> {
-        let prices = self.0.get(key)?;
+        let prices = self.by_key.get(key)?;
         if prices.len() > MAX_FILTERED {
             return median(prices);
         }
-        let others = prices.iter().filter(|(_, of)| *of != declaration);
+        let others = prices.iter().filter(|(_, declared_in)| *declared_in != declaration);
         median(&others.copied().collect::<Vec<_>>())
     }
 
@@ -123,8 +126,11 @@ impl Prices {
         history: Option<&BTreeMap<String, Median>>,
     ) -> Option<PriceComparison> {
         bases(table, row).into_iter().find_map(|basis| {
-            let earlier = history.and_then(|history| history.get(&basis.key)).copied();
-            let known = self.median_without(&basis.key, declaration).into_iter().chain(earlier);
+            let historical = history.and_then(|history| history.get(&basis.key)).copied();
+            let known = self
+                .median_without(&basis.key, declaration)
+                .into_iter()
+                .chain(historical);
             let Median { median, count } = known.max_by_key(|known| known.count)?;
             Some(PriceComparison {
                 line: row + 1,

@@ -9,6 +9,7 @@ use ledger::{Hash, Subject};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
+use systems::logistics::view::ShipmentView;
 use systems::shared::goods::PartyRef;
 use systems::{HasSubjectType, SubjectType};
 use workspace::query::pending::PendingView;
@@ -82,6 +83,14 @@ impl NamedFirms {
         self.add(pending, order)
     }
 
+    fn add_shipment_firms(&mut self, shipment: ShipmentView) {
+        self.stated.extend(shipment.plan.and_then(|plan| plan.carrier));
+        self.add_parties([shipment.consignor, shipment.consignee]);
+        // Whoever has held the goods, or has been offered them.
+        self.add_parties(shipment.custody.into_iter().map(|link| link.to));
+        self.add_parties(shipment.offer.map(|offer| offer.to));
+    }
+
     /// Adds a party or partner, or the firms of a document and of those that it rests on, as far as we may read them.
     pub fn add(&mut self, pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
         if matches!(subject.subject_type(), SubjectType::Party | SubjectType::Partner) {
@@ -106,11 +115,7 @@ impl NamedFirms {
                 let fields = PlanFields::read(workspace, &found.records)?;
                 self.stated
                     .extend(PLAN_FIELDS.iter().filter_map(|field| fields.text(field)));
-                self.stated.extend(shipment.plan.and_then(|plan| plan.carrier));
-                self.add_parties([shipment.consignor, shipment.consignee]);
-                // Whoever has held the goods, or has been offered them.
-                self.add_parties(shipment.custody.into_iter().map(|link| link.to));
-                self.add_parties(shipment.offer.map(|offer| offer.to));
+                self.add_shipment_firms(shipment);
                 // A shipment's state lists its orders among its subscribers.
                 let subscribers = found.entry.state.subscribers().iter();
                 for order in subscribers.filter(|subscriber| subscriber.is_a(SubjectType::Order)) {

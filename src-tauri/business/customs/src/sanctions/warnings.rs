@@ -26,7 +26,7 @@ use workspace::signing::types::SigningEffect;
 
 /// The firms and documents to screen for a record that promises or moves goods or money. `None` for any other record,
 /// such as one that ends a deal, which is not screened.
-fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<Subject>> {
+fn subjects_to_screen(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<Subject>> {
     let is_transfer = private.is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
     let continues = |change: &Change| !matches!(change, Change::Cancel {});
     Some(match payload {
@@ -97,7 +97,7 @@ pub fn add_concerned(
     payload: &Payload,
     private: Option<&PrivateValues>,
 ) -> Result<()> {
-    let Some(subjects) = concerned(payload, private) else {
+    let Some(subjects) = subjects_to_screen(payload, private) else {
         return Ok(());
     };
     if let Some(fields) = private {
@@ -117,7 +117,7 @@ pub fn add_concerned(
 
 /// A warning for each name with an open hit.
 pub(crate) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    if concerned(signing.payload, signing.private).is_none() {
+    if subjects_to_screen(signing.payload, signing.private).is_none() {
         return Ok(Vec::new());
     }
     let screening = screen_firms(signing.workspace, |firms, pending| {

@@ -3,7 +3,7 @@
 //! A case is one customs declaration. It is open until a final decision, and is reopened if a concern, such as a
 //! recall, arises after the release. Only a filing has a list row (`shown.row`), which tells the two kinds apart.
 
-use super::tables::{self, Stored};
+use super::tables::{self, MergedTables, Stored};
 use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
 use super::{concerns, wording};
 use crate::cases::actions::is_open_case;
@@ -152,7 +152,7 @@ pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()>
 }
 
 pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
-    let (lines, changes) = stored.merged();
+    let MergedTables { lines, changes } = stored.merged();
     let mrn = stored.mrn.or_else(|| lines.text(0, Field::Mrn).map(str::to_owned));
     let mut case = Case::new(key, stored.number, lines, stored.decisions);
     case.shown.mrn = mrn;

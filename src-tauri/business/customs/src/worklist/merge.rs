@@ -42,22 +42,24 @@ fn means_the_same(column: &Column, one: &str, other: &str) -> bool {
 /// Merges `later` into `lines`. Cells, columns and lines that it lacks stay as they were.
 pub(super) fn merge(lines: &mut Declarations, later: &Declarations) -> Vec<ChangedCell> {
     // Appending brings the later lines into the same columns. They are split off again before the cells are merged.
-    let first = lines.rows.len();
+    let first_later_row = lines.rows.len();
     lines.append(later);
-    let restated = restated_lines(lines, first);
-    let added = lines.rows.split_off(first);
+    let restated = restated_lines(lines, first_later_row);
+    let added = lines.rows.split_off(first_later_row);
     for (_, cells) in &mut lines.rows {
         cells.resize(lines.columns.len(), String::new());
     }
     let mut changes = Vec::new();
-    for (line, earlier) in added.into_iter().zip(restated) {
-        let Some(row) = earlier else {
+    for (line, restated_row) in added.into_iter().zip(restated) {
+        let Some(row) = restated_row else {
             lines.rows.push(line);
             continue;
         };
-        for (at, after) in line.1.into_iter().enumerate() {
+        let (_, later_cells) = line;
+        let (_, cells) = &mut lines.rows[row];
+        for (at, after) in later_cells.into_iter().enumerate() {
             let column = &lines.columns[at];
-            let cell = &mut lines.rows[row].1[at];
+            let cell = &mut cells[at];
             if says_nothing(&after) {
                 continue;
             }

@@ -24,11 +24,13 @@ const OUTCOME: &str = "case-outcome";
 
 /// Caches the stored model, which may have megabytes.
 #[derive(Default)]
-struct Loaded(Mutex<Option<Arc<Model>>>);
+struct ModelCache {
+    model: Mutex<Option<Arc<Model>>>,
+}
 
 pub(super) fn load(workspace: &Workspace) -> Result<Option<Arc<Model>>> {
-    let loaded = workspace.extension::<Loaded>();
-    let mut model = loaded.0.lock();
+    let cache = workspace.extension::<ModelCache>();
+    let mut model = cache.model.lock();
     if model.is_none() {
         let stored = workspace
             .local_store
@@ -79,18 +81,18 @@ pub(crate) fn train(workspace: &Workspace, file: Option<&str>, label: Option<Str
         None => risk::train(&closed_cases(workspace)?, &options(Some(OUTCOME.to_owned())))?,
     };
     let summary = model.summary.clone();
-    let loaded = workspace.extension::<Loaded>();
-    let mut kept = loaded.0.lock();
+    let cache = workspace.extension::<ModelCache>();
+    let mut cached = cache.model.lock();
     workspace.local_store.put(NAMESPACE, KEY, &json!(model))?;
-    *kept = Some(Arc::new(model));
+    *cached = Some(Arc::new(model));
     Ok(summary)
 }
 
 /// Stops using the model.
 pub(crate) fn remove(workspace: &Workspace) -> Result<Done> {
-    let loaded = workspace.extension::<Loaded>();
-    let mut kept = loaded.0.lock();
+    let cache = workspace.extension::<ModelCache>();
+    let mut cached = cache.model.lock();
     workspace.local_store.delete(NAMESPACE, KEY)?;
-    *kept = None;
+    *cached = None;
     Ok(Done {})
 }

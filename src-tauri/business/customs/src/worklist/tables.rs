@@ -38,7 +38,9 @@ const NAMED_CHANGES: usize = 5;
 
 /// Held from reading declarations until they are stored again.
 #[derive(Default)]
-struct Writing(Mutex<()>);
+struct Writing {
+    mutex: Mutex<()>,
+}
 
 /// A declaration from tables.
 #[derive(Default, Serialize, Deserialize)]
@@ -56,6 +58,13 @@ pub(super) struct Stored {
     pub(super) decisions: Vec<NotedDecision>,
 }
 
+/// A declaration as all its tables together state it.
+pub(super) struct MergedTables {
+    pub(super) lines: Declarations,
+    /// A reason for each of the latest cells that a later table changed.
+    pub(super) changes: Vec<RiskReason>,
+}
+
 fn change_reason(table: &str, change: &ChangedCell) -> RiskReason {
     worded(RiskSource::Finding, 0, |language| {
         let before = cell_text(&change.column, &change.before, language);
@@ -71,8 +80,7 @@ fn change_reason(table: &str, change: &ChangedCell) -> RiskReason {
 }
 
 impl Stored {
-    /// The lines with all tables merged, and a reason for each of the latest cells that a later table changed.
-    pub(super) fn merged(&self) -> (Declarations, Vec<RiskReason>) {
+    pub(super) fn merged(&self) -> MergedTables {
         let mut tables = self.tables.iter();
         let mut lines = tables.next().map(|(_, lines)| lines.clone()).unwrap_or_default();
         let mut changes = Vec::new();
@@ -80,7 +88,8 @@ impl Stored {
             changes.extend(merge(&mut lines, later).into_iter().map(|change| (name, change)));
         }
         let last = changes.iter().rev().take(NAMED_CHANGES);
-        (lines, last.map(|(name, change)| change_reason(name, change)).collect())
+        let changes = last.map(|(name, change)| change_reason(name, change)).collect();
+        MergedTables { lines, changes }
     }
 
     fn is_in(&self, table: &str) -> bool {
@@ -89,7 +98,7 @@ impl Stored {
 
     /// Takes in a table's lines, and returns whether they contradict the earlier ones.
     fn add(&mut self, table: &str, later: Declarations, packs: &Packs) -> bool {
-        let before = self.merged().0;
+        let before = self.merged().lines;
         let mut lines = before.clone();
         let changes = merge(&mut lines, &later);
         self.findings = findings(&lines, packs);
@@ -108,7 +117,7 @@ fn digest(packs: &Packs) -> String {
 /// All stored declarations by key. Open ones are checked again and saved if the rule pack has changed.
 pub(super) fn current(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
     let writing = workspace.extension::<Writing>();
-    let _guard = writing.0.lock();
+    let _guard = writing.mutex.lock();
     let mut known = all(workspace)?;
     let packs = crate::cases::packs(workspace)?;
     let rules = digest(&packs);
@@ -116,7 +125,7 @@ pub(super) fn current(workspace: &Workspace) -> Result<BTreeMap<String, Stored>>
     for (key, stored) in &mut known {
         let is_open = stored.decisions.last().is_none_or(|last| !last.decision.is_final());
         if is_open && stored.rules != rules {
-            stored.findings = findings(&stored.merged().0, &packs);
+            stored.findings = findings(&stored.merged().lines, &packs);
             stored.rules.clone_from(&rules);
             checked.push((key.clone(), json!(stored)));
         }
@@ -199,7 +208,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
         lines.rows.push(table.rows[row].clone());
     }
     let writing = workspace.extension::<Writing>();
-    let _guard = writing.0.lock();
+    let _guard = writing.mutex.lock();
     let mut known = all(workspace)?;
     if known.len() + found.keys().filter(|key| !known.contains_key(*key)).count() > MAX_DECLARATIONS {
         return Err(ErrorCode::RiskTooMany.at("file").with("most", MAX_DECLARATIONS));
@@ -239,7 +248,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
 /// with their lines.
 pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclarations> {
     let writing = workspace.extension::<Writing>();
-    let _guard = writing.0.lock();
+    let _guard = writing.mutex.lock();
     let mut removed = Vec::new();
     let mut restored = Vec::new();
     let mut decided = 0;
@@ -272,7 +281,7 @@ fn load(workspace: &Workspace, id: &str) -> Result<Stored> {
 
 fn update(workspace: &Workspace, id: &str, change: impl FnOnce(&mut Stored)) -> Result<Done> {
     let writing = workspace.extension::<Writing>();
-    let _guard = writing.0.lock();
+    let _guard = writing.mutex.lock();
     let mut stored = load(workspace, id)?;
     change(&mut stored);
     workspace.local_store.put(NAMESPACE, id, &json!(stored))?;

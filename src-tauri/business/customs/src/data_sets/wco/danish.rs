@@ -204,7 +204,7 @@ fn place(header: &Values) -> Option<String> {
     }
     let (postcode, city) = last
         .split_once(' ')
-        .filter(|parts| parts.0.contains(|c: char| c.is_ascii_digit()))?;
+        .filter(|(postcode, _)| postcode.contains(|c: char| c.is_ascii_digit()))?;
     address([city, header.get("office").get(..2).unwrap_or("DK"), first, postcode])
 }
 
@@ -243,7 +243,7 @@ fn shipment(declaration: &Declaration, header: &Values, is_h1: bool) -> String {
     let of_data_set = |paths: Paths| {
         let kept = paths
             .iter()
-            .filter(|path| is_h1 || !matches!(path.1, "exporter.number" | "incoterm" | "destination"));
+            .filter(|(_, name)| is_h1 || !matches!(*name, "exporter.number" | "incoterm" | "destination"));
         tree(&kept.copied().collect::<Vec<_>>(), header)
     };
     let items = (1..).zip(&declaration.items);

@@ -113,13 +113,14 @@ fn group(name: &str, parts: &[String]) -> String {
 /// share one parent element.
 fn tree(paths: &[(&str, &str)], values: &Values) -> String {
     let mut text = String::new();
-    for run in paths.chunk_by(|one, next| one.0.split('/').next() == next.0.split('/').next()) {
+    for run in paths.chunk_by(|(path, _), (next, _)| path.split('/').next() == next.split('/').next()) {
         let inner = run
             .iter()
             .filter_map(|(path, name)| Some((path.split_once('/')?.1, *name)));
-        text += &match run[0].0.split_once('/') {
+        let (first_path, first_name) = run[0];
+        text += &match first_path.split_once('/') {
             Some((parent, _)) => group(parent, &[tree(&inner.collect::<Vec<_>>(), values)]),
-            None => leaf(run[0].0, values.get(run[0].1)),
+            None => leaf(first_path, values.get(first_name)),
         };
     }
     text

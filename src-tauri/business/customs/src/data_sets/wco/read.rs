@@ -49,16 +49,18 @@ fn currency<'a>(node: &'a Node, path: &str) -> &'a str {
 
 /// Collects data elements. Empty values are left out, and the first of a name counts.
 #[derive(Default)]
-struct Collector(Vec<Element>);
+struct Collector {
+    elements: Vec<Element>,
+}
 
 impl Collector {
     fn has(&self, name: &str) -> bool {
-        self.0.iter().any(|known| known.name == name)
+        self.elements.iter().any(|known| known.name == name)
     }
 
     fn put(&mut self, name: &str, value: Value) {
         if value != "" && value != json!([]) && !self.has(name) {
-            self.0.push(element(name, value));
+            self.elements.push(element(name, value));
         }
     }
 
@@ -131,7 +133,7 @@ pub(crate) fn read(source: &str) -> Result<Declaration> {
     let is_h1 = category == "H1" || category.is_empty() && header.has("requested_procedure");
     Ok(Declaration {
         data_set: if is_h1 { DataSet::H1 } else { DataSet::H7 },
-        elements: header.0,
+        elements: header.elements,
         items,
     })
 }
@@ -191,8 +193,8 @@ fn read_danish(shipment: &Node, header: &mut Collector) {
     read_totals(shipment, header);
     // Denmark's shared number for private persons identifies nobody; it only marks a consumer.
     let is_private = |one: &Element| one.name == "consignee.number" && one.value == danish::PRIVATE_PERSON;
-    if let Some(at) = header.0.iter().position(is_private) {
-        header.0.remove(at);
+    if let Some(at) = header.elements.iter().position(is_private) {
+        header.elements.remove(at);
         header.put("consumer", json!(true));
     }
 }
@@ -278,7 +280,7 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
     header.put_all(Some(node), INDICATORS);
     header.put("marks", json!(text(node, "Packaging/MarksNumbersID")));
     header.put("packaging", json!(text(node, "Packaging/TypeCode")));
-    item.0
+    item.elements
 }
 
 /// Sorts an item's documents by their codes into product identifiers, certificates and the codes of measures.
