@@ -19,9 +19,13 @@ impl Allocation {
         self.input.amount.unwrap_or(self.item.open)
     }
 
+    fn writes_off_rest(&self) -> bool {
+        self.input.write_off == Some(true)
+    }
+
     /// The buyer's payment report that this allocation confirms: the chosen one, or else the nearest in amount.
     /// An empty choice means that it confirms none.
-    fn report(&self) -> Option<String> {
+    fn confirmed_report(&self) -> Option<String> {
         let reports = self.item.reported_transfers().filter(|_| self.amount > 0);
         let nearest = reports.min_by_key(|report| report.amount.abs_diff(self.amount));
         let chosen = self
@@ -67,7 +71,7 @@ impl CashReceiptDraft {
         for allocation in &mut self.allocations {
             allocation.amount = allocation.input.amount.unwrap_or_default();
         }
-        let mut left = if self.exchange_difference { wanted } else { self.value() } - self.allocated();
+        let mut unallocated = if self.exchange_difference { wanted } else { self.value() } - self.allocated();
         let limits: [fn(&PayableItem) -> i64; 2] = [|item| item.open, |item| item.most];
         for limit in limits {
             for allocation in self
@@ -75,27 +79,27 @@ impl CashReceiptDraft {
                 .iter_mut()
                 .filter(|allocation| allocation.input.amount.is_none())
             {
-                let more = (limit(&allocation.item) - allocation.amount).min(left).max(0);
+                let more = (limit(&allocation.item) - allocation.amount).min(unallocated).max(0);
                 allocation.amount += more;
-                left -= more;
+                unallocated -= more;
             }
         }
         // A buyer reports bank transfers, so moved money confirms no report.
         if self.source.is_none() {
             for allocation in &mut self.allocations {
-                allocation.confirms = allocation.report();
+                allocation.confirms = allocation.confirmed_report();
             }
         }
         if self.exchange_difference {
             self.difference = wanted - self.value();
-        } else if left > 0 {
+        } else if unallocated > 0 {
             self.rest = self.gross() - pro_rata(self.gross(), self.allocated(), self.value());
         }
-        self.find_problems(left);
+        self.find_problems(unallocated);
     }
 
-    /// `left` is the money that no allocation has taken. It is negative if they take more than there is.
-    fn find_problems(&mut self, left: i64) {
+    /// `unallocated` is negative if the allocations take more than there is.
+    fn find_problems(&mut self, unallocated: i64) {
         let currency = self.allocated_currency().to_owned();
         for (at, Allocation { item, amount, .. }) in self.allocations.iter().enumerate() {
             let problem = |code: ErrorCode| code.at(&format!("allocations.{at}")).with("value", &item.number);
@@ -109,16 +113,16 @@ impl CashReceiptDraft {
         }
         // A receipt without money is allowed only to close an invoice: by waiving its rest, or because nothing is open.
         let only_closes = |allocation: &Allocation| {
-            allocation.item.due.is_some() && (allocation.input.write_off == Some(true) || allocation.item.open == 0)
+            allocation.item.due.is_some() && (allocation.writes_off_rest() || allocation.item.open == 0)
         };
         if self.gross() == 0 && (self.allocated() > 0 || !self.allocations.iter().any(only_closes)) {
             self.problems.push(ErrorCode::BillingAmount.at("amount"));
         } else if self.gross() > 0 && self.value() == 0 {
             self.problems
                 .push(ErrorCode::AccountRateMissing.at("worth").with("expected", &currency));
-        } else if left < 0 {
+        } else if unallocated < 0 {
             self.problems
-                .push(ErrorCode::AccountOverallocated.with("value", money_text(-left, &currency)));
+                .push(ErrorCode::AccountOverallocated.with("value", money_text(-unallocated, &currency)));
         } else if self.source.as_ref() == Some(&self.customer) && self.allocated() == 0 {
             // The money would move from the customer's account to the same account.
             self.problems.push(ErrorCode::AccountNothingChosen.into());
@@ -170,14 +174,14 @@ impl CashReceiptDraft {
                 .map(|source| self.part(receipt, source, -gross, 0))
                 .transpose()
         };
-        let last = self.allocations.iter().rposition(|allocation| allocation.amount > 0);
+        let last_paid = self.allocations.iter().rposition(|allocation| allocation.amount > 0);
         let mut parts = Vec::new();
         let mut value_used = 0;
         let mut gross_used = 0;
         let mut charges_left = self.charges;
         for (at, allocation) in self.allocations.iter().enumerate() {
             // The last paid item takes the remaining value, and so any exchange gain.
-            let value = if self.exchange_difference && Some(at) == last {
+            let value = if self.exchange_difference && Some(at) == last_paid {
                 self.value() - value_used
             } else {
                 allocation.amount.min(self.value() - value_used)
@@ -195,11 +199,7 @@ impl CashReceiptDraft {
                 pro_rata(charges, value, gross),
             )?;
             part.currency.clone_from(&allocation.item.currency);
-            part.waives = if allocation.input.write_off == Some(true) {
-                i64::MAX
-            } else {
-                0
-            };
+            part.waives = if allocation.writes_off_rest() { i64::MAX } else { 0 };
             part.shortfall = allocation.item.open - allocation.amount;
             part.confirms = allocation.confirms.as_ref().and_then(|record| record.parse().ok());
             part.line.transfer.received = self.received_by(gross_used);

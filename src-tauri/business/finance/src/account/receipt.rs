@@ -99,6 +99,29 @@ fn replaced_parts(workspace: &Workspace, side: AccountSide, corrects: Option<&Co
     receipt_of(workspace, &step)
 }
 
+/// One allocation for each item that these parts paid. Without `keeps_money`, their amounts are calculated anew.
+fn inherited_allocations(paid: &[&Part], keeps_money: bool) -> Vec<AllocationInput> {
+    let mut allocations = Vec::<AllocationInput>::new();
+    for part in paid.iter().filter(|part| !part.is_on_account()) {
+        allocations.push(AllocationInput {
+            subject: part.subject.clone(),
+            amount: keeps_money.then_some(part.line.gross()),
+            write_off: (part.waives > 0).then_some(true),
+            confirms: Some(part.confirms.map(|report| report.to_string()).unwrap_or_default()),
+        });
+    }
+    allocations.sort_by_cached_key(|allocation| allocation.subject.clone());
+    // Two invoices that it paid may have been replaced by one.
+    allocations.dedup_by(|next, kept| {
+        let is_same = next.subject == kept.subject;
+        if is_same && let Some(amount) = &mut kept.amount {
+            *amount += next.amount.unwrap_or_default();
+        }
+        is_same
+    });
+    allocations
+}
+
 /// Fills in what a correction leaves as it was.
 fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
     // A negative part takes moved money from its source, so it shows that this was a move and from where.
@@ -122,25 +145,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
         && input.allocations.is_none()
         && input.customer.as_ref().is_none_or(|chosen| *chosen == customer)
     {
-        let mut allocations = Vec::<AllocationInput>::new();
-        for part in paid.iter().filter(|part| !part.is_on_account()) {
-            allocations.push(AllocationInput {
-                subject: part.subject.clone(),
-                amount: keeps_money.then_some(part.line.gross()),
-                write_off: (part.waives > 0).then_some(true),
-                confirms: Some(part.confirms.map(|report| report.to_string()).unwrap_or_default()),
-            });
-        }
-        allocations.sort_by_cached_key(|allocation| allocation.subject.clone());
-        // Two invoices that it paid may have been replaced by one.
-        allocations.dedup_by(|next, kept| {
-            let is_same = next.subject == kept.subject;
-            if is_same && let Some(amount) = &mut kept.amount {
-                *amount += next.amount.unwrap_or_default();
-            }
-            is_same
-        });
-        input.allocations = Some(allocations);
+        input.allocations = Some(inherited_allocations(&paid, keeps_money));
         // Against other items the same difference would be a guess.
         input
             .exchange_difference
@@ -173,7 +178,7 @@ struct Basis<'a> {
 }
 
 impl Basis<'_> {
-    fn moves(&self) -> bool {
+    fn is_move(&self) -> bool {
         self.input.moves == Some(true)
     }
 
@@ -208,7 +213,7 @@ impl Basis<'_> {
             items.retain(|item| item.subject != part.subject);
             items.splice(0..0, self.item(part.subject.as_str())?);
         }
-        items.retain(|item| !self.moves() || item.subject != self.input.about);
+        items.retain(|item| !self.is_move() || item.subject != self.input.about);
         Ok(items)
     }
 
@@ -219,7 +224,7 @@ impl Basis<'_> {
             .about
             .free
             .iter()
-            .find(|(_, free)| self.moves() && **free > 0)
+            .find(|(_, free)| self.is_move() && **free > 0)
             .map(|(currency, _)| currency);
         let ticked = self.input.allocations.iter().flatten().next();
         let ticked = ticked.and_then(|ticked| items.iter().find(|item| item.subject == ticked.subject));
@@ -267,14 +272,14 @@ impl Basis<'_> {
     }
 
     /// Checks the user's allocations: each names an item of this firm, only once, and confirms only a known report.
-    fn entered(&self, entered: &[AllocationInput]) -> Result<Vec<Allocation>> {
+    fn entered_allocations(&self, entered: &[AllocationInput]) -> Result<Vec<Allocation>> {
         let mut allocations = Vec::<Allocation>::new();
         for (at, input) in entered.iter().enumerate() {
             let field = format!("allocations.{at}");
             check_amount(input.amount, &field)?;
             let is_new = |item: &PayableItem| {
                 allocations.iter().all(|known| known.item.subject != item.subject)
-                    && !(self.moves() && item.subject == self.input.about)
+                    && !(self.is_move() && item.subject == self.input.about)
             };
             let Some(item) = self.item(&input.subject)?.filter(is_new) else {
                 let number = match read_holder(&self.pending, self.side, &input.subject)?.item {
@@ -283,8 +288,8 @@ impl Basis<'_> {
                 };
                 return Err(ErrorCode::AccountItem.at(&field).with("value", number));
             };
-            let earlier = self.replaced.iter().filter_map(|part| Some(part.confirms?.to_string()));
-            let mut reports = earlier.chain(item.reports.iter().map(|report| report.record.clone()));
+            let confirmed_before = self.replaced.iter().filter_map(|part| Some(part.confirms?.to_string()));
+            let mut reports = confirmed_before.chain(item.reports.iter().map(|report| report.record.clone()));
             if let Some(named) = &input.confirms
                 && !named.is_empty()
                 && !reports.any(|report| report == *named)
@@ -305,7 +310,7 @@ impl Basis<'_> {
     /// if there are none, those in the currency of the invoice that is due first.
     fn purchase_invoices(&self, currency: &str) -> Result<Vec<PayableItem>> {
         let is_asked = self.input.pays_invoices == Some(true) && self.side == AccountSide::Supplier;
-        if !is_asked || self.moves() || !self.is_customers(&self.about) {
+        if !is_asked || self.is_move() || !self.is_customers(&self.about) {
             return Ok(Vec::new());
         }
         let mut items = supplier::open_invoices(self.pending.workspace, &self.input.about)?;
@@ -316,7 +321,7 @@ impl Basis<'_> {
     }
 
     /// Proposes the items that `gross` pays. If there are `preferred` items, the choice is made among them first.
-    fn proposed(
+    fn proposed_allocations(
         &self,
         items: &[PayableItem],
         preferred: &[PayableItem],
@@ -331,7 +336,7 @@ impl Basis<'_> {
                 chosen = preferred.to_vec();
             }
         } else if let Some(about) = &self.about.item
-            && !self.moves()
+            && !self.is_move()
             && self.is_customers(&self.about)
         {
             chosen.push(about.clone());
@@ -349,7 +354,7 @@ impl Basis<'_> {
         }
         // Where a deposit or an overpayment goes is for the customer to say; a supplier's credit is ours to use.
         let is_ours_to_use = |item: &PayableItem| self.side == AccountSide::Supplier && item.due.is_some();
-        if !self.moves() || self.about.item.as_ref().is_none_or(is_ours_to_use) {
+        if !self.is_move() || self.about.item.as_ref().is_none_or(is_ours_to_use) {
             proposal::complete(&mut chosen, items, &draft.reference, &draft.currency, gross);
         }
         let allocations = chosen.into_iter().take(MAX_ALLOCATIONS).map(|item| Allocation {
@@ -365,7 +370,7 @@ impl Basis<'_> {
     }
 
     /// The value at the rate of the replaced receipt, if that was between the same currencies.
-    fn earlier_worth(&self, draft: &CashReceiptDraft) -> Option<i64> {
+    fn worth_at_replaced_rate(&self, draft: &CashReceiptDraft) -> Option<i64> {
         let mut value = 0;
         let mut gross = 0;
         for part in self
@@ -387,32 +392,35 @@ impl Basis<'_> {
 
     /// Fills in the amount, the supplier's credits that are deducted, and the allocations.
     fn add_money(&self, draft: &mut CashReceiptDraft, items: &[PayableItem]) -> Result<()> {
-        let is_sent = self.side == AccountSide::Supplier;
+        let is_to_supplier = self.side == AccountSide::Supplier;
         // `charges` are kept out of a customer's money; a `fee` is what our bank adds to a real transfer to a supplier.
-        if is_sent && draft.charges > 0 {
+        if is_to_supplier && draft.charges > 0 {
             return Err(ErrorCode::AccountCharges.at("charges"));
         }
-        if draft.fee.is_some() && (!is_sent || self.moves()) {
+        if draft.fee.is_some() && (!is_to_supplier || self.is_move()) {
             return Err(ErrorCode::AccountCharges.at("fee"));
         }
         let input = &self.input;
         let available = self.available(&draft.currency);
-        let amount = check_amount(input.amount, "amount")?.or(self.moves().then_some(available));
+        let amount = check_amount(input.amount, "amount")?.or(self.is_move().then_some(available));
         let invoices = self.purchase_invoices(&draft.currency)?;
         let awaited = self.about.awaited + invoices.iter().map(|invoice| invoice.open).sum::<i64>();
         let mut offered = Vec::new();
         // Only a new transfer deducts credits: those of a corrected one are moves of their own, which stay.
-        if is_sent && !self.moves() && self.replaced.is_empty() {
+        if is_to_supplier && !self.is_move() && self.replaced.is_empty() {
             offered = payables::credits(self.pending.workspace, &self.aliases[0])?;
         }
         draft.credits = credits::choose(offered, input, draft, items)?;
         let gross = amount.map_or(awaited, |amount| amount + draft.charges + draft.chosen_credit());
         draft.allocations = match &input.allocations {
-            Some(entered) => self.entered(entered)?,
-            None => self.proposed(items, &invoices, draft, gross),
+            Some(entered) => self.entered_allocations(entered)?,
+            None => self.proposed_allocations(items, &invoices, draft, gross),
         };
-        if is_sent && input.allocations.is_none() {
-            let about = invoices.first().or(self.about.item.as_ref()).filter(|_| !self.moves());
+        if is_to_supplier && input.allocations.is_none() {
+            let about = invoices
+                .first()
+                .or(self.about.item.as_ref())
+                .filter(|_| !self.is_move());
             payees::narrow(&self.pending, about, draft)?;
         }
         let deducted = draft.deduct_credits();
@@ -427,22 +435,35 @@ impl Basis<'_> {
         };
         // Banks take their charges out of the amount that was sent.
         draft.amount = amount.unwrap_or((expected - draft.charges).max(0));
-        if self.moves() {
-            let is_own_account = self.about.item.is_none() && self.is_customers(&self.about);
-            draft.source = Some(if is_own_account { &draft.customer } else { &input.about }.clone());
-            draft.funds = self.funds(&draft.currency);
-            if draft.charges > 0 {
-                return Err(ErrorCode::BillingAmount.at("charges"));
-            }
-            if draft.amount > available || available == 0 {
-                let problem = ErrorCode::AccountMoveTooMuch.at("amount");
-                draft
-                    .problems
-                    .push(problem.with("expected", money_text(available, &draft.currency)));
-            }
+        if self.is_move() {
+            self.add_source(draft, available)?;
         }
-        let worth = check_amount(input.worth.or(self.earlier_worth(draft)), "worth")?;
+        let worth = check_amount(input.worth.or(self.worth_at_replaced_rate(draft)), "worth")?;
         draft.allocate(worth);
+        Ok(())
+    }
+
+    /// Fills in where moved money comes from, and checks that no more than `available` is moved.
+    fn add_source(&self, draft: &mut CashReceiptDraft, available: i64) -> Result<()> {
+        let is_own_account = self.about.item.is_none() && self.is_customers(&self.about);
+        draft.source = Some(
+            if is_own_account {
+                &draft.customer
+            } else {
+                &self.input.about
+            }
+            .clone(),
+        );
+        draft.funds = self.funds(&draft.currency);
+        if draft.charges > 0 {
+            return Err(ErrorCode::BillingAmount.at("charges"));
+        }
+        if draft.amount > available || available == 0 {
+            let problem = ErrorCode::AccountMoveTooMuch.at("amount");
+            draft
+                .problems
+                .push(problem.with("expected", money_text(available, &draft.currency)));
+        }
         Ok(())
     }
 
@@ -451,7 +472,7 @@ impl Basis<'_> {
         let Some(returned) = &self.input.returned else {
             return Ok(());
         };
-        if self.moves() {
+        if self.is_move() {
             return Err(ErrorCode::AccountNoReceipt.at("returned"));
         }
         let day = days::parse_day(returned, "returned")?;
@@ -520,14 +541,14 @@ impl Basis<'_> {
         if self.side == AccountSide::Supplier {
             payees::check(&self.pending, &mut draft)?;
             draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
-        } else if !self.moves() && draft.returned.is_none() {
+        } else if !self.is_move() && draft.returned.is_none() {
             draft.in_credit = invoices_in_credit(workspace, &self.aliases, draft.allocated_currency())?;
             draft.pledged = pledged_invoices(workspace, &self.aliases)?;
             if draft.pledged.is_some() && input.not_pledged == Some(false) {
                 draft.problems.push(ErrorCode::AccountPledged.into());
             }
         }
-        if !self.moves() && draft.amount > 0 && draft.returned.is_none() {
+        if !self.is_move() && draft.amount > 0 && draft.returned.is_none() {
             let replaced = self.replaced.first().map(|part| part.line.receipt());
             draft.repeats = proposal::repeated(workspace, &self.aliases, &draft, day, replaced)?;
         }

@@ -101,9 +101,9 @@ pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<Av
     let is_lender = accepted_lender(view) == Some(&us);
     let kinds = match view.stage {
         Asked if is_seller => {
-            let open = view.offers.iter().any(|offer| !offer.over);
-            let none = (!open).then_some("credit.offer-gone");
-            return vec![(KindId::FinanceAccepted, lapsed.or(none)), (ended, None)];
+            let has_open_offer = view.offers.iter().any(|offer| !offer.over);
+            let no_offer = (!has_open_offer).then_some("credit.offer-gone");
+            return vec![(KindId::FinanceAccepted, lapsed.or(no_offer)), (ended, None)];
         }
         Asked if view.lenders.contains(&us) && !view.declined.contains(&us) => {
             return vec![(KindId::FinanceOffered, lapsed), (KindId::FinanceDeclined, None)];
@@ -117,13 +117,11 @@ pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<Av
         _ => Vec::new(),
     };
     // Closing before the buyer's reported payment is confirmed would leave that money out of the balance.
-    let is_early = || {
-        viewer
-            .lookups
-            .value(has_reported_payment(viewer.workspace, view).map(Some))
-            == Some(true)
+    let awaits_confirmation = || {
+        let is_reported = has_reported_payment(viewer.workspace, view).map(Some);
+        viewer.lookups.value(is_reported).unwrap_or_default()
     };
-    let refusal = |kind| (kind == repaid && is_early()).then_some("lending.payment-reported");
+    let refusal = |kind| (kind == repaid && awaits_confirmation()).then_some("lending.payment-reported");
     kinds.into_iter().map(|kind| (kind, refusal(kind))).collect()
 }
 
@@ -134,17 +132,21 @@ fn accepted_lender(view: &FinanceView) -> Option<&String> {
 }
 
 pub(crate) fn inquiry_pending_actions(view: &InquiryView) -> Vec<PendingAction> {
-    let open = view.stage == InquiryStage::Asked && !view.over;
+    if view.stage != InquiryStage::Asked || view.over {
+        return Vec::new();
+    }
     let answer = PendingAction::between(KindId::CreditAnswered, &view.about, &view.by, Some(&view.until));
-    answer.into_iter().filter(|_| open).collect()
+    Vec::from_iter(answer)
 }
 
 pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingAction> {
-    let open = view.stage == GuaranteeStage::Offered && !view.over;
+    if view.stage != GuaranteeStage::Offered || view.over {
+        return Vec::new();
+    }
     let by = &view.creditor;
     let to = &view.guarantor;
     let answer = PendingAction::between(KindId::GuaranteeAccepted, by, to, Some(&view.until));
-    answer.into_iter().filter(|_| open).collect()
+    Vec::from_iter(answer)
 }
 
 /// Who waits for whom: the seller for offers and then the advance, a lender for acceptance and then confirmation.
