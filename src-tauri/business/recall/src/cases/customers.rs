@@ -39,9 +39,10 @@ struct Traced {
     waiting: Vec<Hash>,
 }
 
-/// By the id of the recall.
 #[derive(Default)]
-struct Traces(Mutex<BTreeMap<String, Traced>>);
+struct Traces {
+    by_recall_id: Mutex<BTreeMap<String, Traced>>,
+}
 
 fn records_about(outbox: &[Record], subjects: &BTreeSet<Subject>) -> Vec<Hash> {
     let is_about = |record: &&Record| record.subjects().iter().any(|subject| subjects.contains(subject));
@@ -113,14 +114,14 @@ fn store(workspace: &Workspace, id: &str, traced: &Traced) -> Result<()> {
 fn last_trace(workspace: &Workspace, case: &Case) -> Option<Traced> {
     let id = &case.details.id;
     let traces = workspace.extension::<Traces>();
-    let known = traces.0.lock().get(id).cloned();
+    let known = traces.by_recall_id.lock().get(id).cloned();
     if known.is_some() || case.status() != RecallStatus::Closed {
         return known;
     }
     // One that is damaged, or ahead of a restored ledger, is traced again.
     let stored: Option<Traced> = workspace.local_store.get_as(CLOSED_NAMESPACE, id).ok()?;
     let stored = stored.filter(|stored| stored.height <= workspace.height())?;
-    traces.0.lock().insert(id.clone(), stored.clone());
+    traces.by_recall_id.lock().insert(id.clone(), stored.clone());
     Some(stored)
 }
 
@@ -169,7 +170,11 @@ pub(super) fn remember(
     if is_closed {
         warn_on_error("store the trace of a recall", store(workspace, id, &traced));
     }
-    workspace.extension::<Traces>().0.lock().insert(id.clone(), traced);
+    workspace
+        .extension::<Traces>()
+        .by_recall_id
+        .lock()
+        .insert(id.clone(), traced);
     Ok(holdings)
 }
 
@@ -208,7 +213,11 @@ pub(super) fn remembered(workspace: &Workspace, case: &Case, scope: &RecallScope
         }
     }
     // On an idle ledger the subjects are then not read again.
-    if let Some(stored) = workspace.extension::<Traces>().0.lock().get_mut(&case.details.id)
+    if let Some(stored) = workspace
+        .extension::<Traces>()
+        .by_recall_id
+        .lock()
+        .get_mut(&case.details.id)
         && stored.height == traced.height
     {
         stored.height = height;

@@ -54,6 +54,20 @@ impl Reach {
             items: Vec::new(),
         })))
     }
+
+    /// A doubtful lot needs a person's decision only if the walk has not included it anyway.
+    /// It gets one gap at most.
+    fn note_doubtful_lots(&mut self, snapshot: &Snapshot<'_>, faulty: &Faulty, seen: &BTreeSet<Subject>) -> Result<()> {
+        for lot in faulty.possible.difference(seen) {
+            self.gaps.insert((GapCode::PossiblySameLot, lot.clone()));
+        }
+        for lot in faulty.undecided.difference(seen) {
+            if !faulty.possible.contains(lot) && !snapshot.lot(lot)?.is_some_and(|state| state.void) {
+                self.gaps.insert((GapCode::MakingUnknown, lot.clone()));
+            }
+        }
+        Ok(())
+    }
 }
 
 /// Walks breadth-first, so a lot that several paths lead to is visited once, at its lowest tier.
@@ -109,14 +123,6 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
             reach.shipments.extend(snapshot.derived_from(item)?);
         }
     }
-    // A doubtful lot needs a person's decision only if the walk has not included it anyway. It gets one gap at most.
-    for lot in faulty.possible.difference(&seen) {
-        reach.gaps.insert((GapCode::PossiblySameLot, lot.clone()));
-    }
-    for lot in faulty.undecided.difference(&seen) {
-        if !faulty.possible.contains(lot) && !snapshot.lot(lot)?.is_some_and(|state| state.void) {
-            reach.gaps.insert((GapCode::MakingUnknown, lot.clone()));
-        }
-    }
+    reach.note_doubtful_lots(snapshot, faulty, &seen)?;
     Ok(reach)
 }

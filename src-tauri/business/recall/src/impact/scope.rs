@@ -107,8 +107,7 @@ struct Conditions {
     is_by_receipt: bool,
 }
 
-/// A field that is filled in.
-fn given(text: Option<&String>) -> Option<&str> {
+fn filled_in(text: Option<&String>) -> Option<&str> {
     text.map(|text| text.trim()).filter(|text| !text.is_empty())
 }
 
@@ -117,7 +116,7 @@ fn parse_day(text: Option<&String>, field: &str) -> Result<Option<NaiveDate>> {
         let day = text.parse::<NaiveDate>();
         day.map_err(|_| ErrorCode::ImpactDay.at(field).with("value", text))
     };
-    given(text).map(parse).transpose()
+    filled_in(text).map(parse).transpose()
 }
 
 fn parse_supplier(snapshot: &Snapshot<'_>, text: &str) -> Result<PartyRef> {
@@ -153,11 +152,11 @@ impl Conditions {
         if first > last {
             return Err(ErrorCode::ImpactWindow.at("to").with("from", first).with("to", last));
         }
-        let supplier = given(scope.supplier.as_ref()).map(|text| parse_supplier(snapshot, text));
+        let supplier = filled_in(scope.supplier.as_ref()).map(|text| parse_supplier(snapshot, text));
         let has_period = from.is_some() || to.is_some();
         Ok(Self {
             supplier: supplier.transpose()?,
-            site: given(scope.site.as_ref()).map(str::to_lowercase),
+            site: filled_in(scope.site.as_ref()).map(str::to_lowercase),
             days: has_period.then_some(first..=last),
             is_by_receipt: has_period && scope.received == Some(true),
         })
@@ -264,10 +263,12 @@ fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
         let mut lots = BTreeSet::new();
         for packed in snapshot.packings(&subject)? {
             for content in packed.packages.iter().flat_map(|package| &package.contents) {
-                // Goods that were taken from a shipment of our own are a return.
-                let before = content.received_in.as_ref().map(|before| snapshot.shipment(before));
-                let before = before.transpose()?.flatten();
-                if !before.is_some_and(|before| snapshot.is_us(&before.consignor)) {
+                let source = match &content.received_in {
+                    Some(source) => snapshot.shipment(source)?,
+                    None => None,
+                };
+                let is_return = source.is_some_and(|source| snapshot.is_us(&source.consignor));
+                if !is_return {
                     lots.extend(lot_of(snapshot, &content.subject)?);
                 }
             }
@@ -395,6 +396,16 @@ fn apply_conditions(
     Ok(())
 }
 
+/// Whether the product of a lot, or our own product for it, is among `products`.
+fn is_of_product(snapshot: &Snapshot<'_>, lot: &Subject, products: &BTreeSet<Subject>) -> Result<bool> {
+    let state = snapshot.lot(lot)?;
+    let Some(product) = state.and_then(|state| link(&state.links, SubjectType::Product).cloned()) else {
+        return Ok(false);
+    };
+    let ours = our_product(&snapshot.pending, &product)?;
+    Ok(products.contains(&product) || products.contains(&ours))
+}
+
 /// The goods that meet all conditions of a scope.
 pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Faulty> {
     let conditions = Conditions::parse(snapshot, scope)?;
@@ -423,22 +434,10 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     } else {
         Arrivals::new()
     };
-    let pending = snapshot.pending.clone();
-    for subject in arrivals.keys() {
-        let product = snapshot
-            .lot(subject)?
-            .and_then(|lot| link(&lot.links, SubjectType::Product).cloned());
-        let ours = product
-            .as_ref()
-            .map(|product| our_product(&pending, product))
-            .transpose()?;
-        if names_no_goods
-            || product
-                .iter()
-                .chain(&ours)
-                .any(|product| faulty.products.contains(product))
-        {
-            faulty.lots.insert(subject.clone());
+    for lot in arrivals.keys() {
+        let is_of_faulty_product = is_of_product(snapshot, lot, &faulty.products)?;
+        if names_no_goods || is_of_faulty_product {
+            faulty.lots.insert(lot.clone());
         }
     }
     if is_alliance && !faulty.products.is_empty() {
