@@ -32,8 +32,8 @@ fn sources(pending: &PendingView<'_>, entry: &ParcelReturn) -> Result<BTreeSet<S
 /// Whether returned goods are still in the shipment by which they left, as a colleague has named their lot meanwhile.
 fn lacks_goods(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<bool> {
     let taken_from = sources(pending, entry)?;
-    for back in &entry.lines {
-        let sent = as_sent(pending, order, back.line)?;
+    for returned in &entry.lines {
+        let sent = as_sent(pending, order, returned.line)?;
         if sent.shipment.is_some_and(|shipment| !taken_from.contains(&shipment)) {
             return Ok(true);
         }

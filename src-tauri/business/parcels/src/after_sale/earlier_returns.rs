@@ -58,9 +58,9 @@ pub(crate) fn add(steps: &mut Plan, order: &Subject, restocking: Restocking) -> 
         let pending = steps.after().pending();
         let known = consumers::require(&pending, order)?;
         let mut lines = Vec::new();
-        for back in &entry.lines {
-            if as_sent(&pending, &known, back.line)?.shipment == shipment {
-                lines.push(back.clone());
+        for returned in &entry.lines {
+            if as_sent(&pending, &known, returned.line)?.shipment == shipment {
+                lines.push(returned.clone());
             }
         }
         let Some(first) = lines.first() else { continue };
@@ -69,13 +69,15 @@ pub(crate) fn add(steps: &mut Plan, order: &Subject, restocking: Restocking) -> 
             Restocking::Replaced => void_restocking(steps, &sent, &entry)?,
             Restocking::Stands => BTreeSet::new(),
         };
-        for back in &mut lines {
-            let sold = sent.sale.lines.get(back.line as usize);
+        for returned in &mut lines {
+            let sold = sent.sale.lines.get(returned.line as usize);
             let product = sold.and_then(|sold| sold.product.clone());
             // Only goods whose stock entry was voided are restocked by the return shipment, or they would count twice.
-            let was_voided = product.zip(back.lot.clone()).is_some_and(|lot| voided.contains(&lot));
+            let was_voided = product
+                .zip(returned.lot.clone())
+                .is_some_and(|lot| voided.contains(&lot));
             if !was_voided {
-                back.restock = Some(false);
+                returned.restock = Some(false);
             }
         }
         let part = ParcelReturn { lines, ..entry.clone() };

@@ -37,7 +37,7 @@ const BOX: &str = "BX";
 
 /// How much of a lot comes back, in millionths of its unit.
 #[derive(Default)]
-struct Back {
+struct ReturnedQuantity {
     all: i64,
     written_off: i64,
 }
@@ -71,10 +71,10 @@ fn by_lot(
     order: &ConsumerOrder,
     parcel: &Subject,
     entry: &ParcelReturn,
-) -> Result<BTreeMap<(Subject, Unit), Back>> {
+) -> Result<BTreeMap<(Subject, Unit), ReturnedQuantity>> {
     let workspace = pending.workspace;
     let mut contents = packed::contents(pending, order)?;
-    let mut lots = BTreeMap::<_, Back>::new();
+    let mut lots = BTreeMap::<_, ReturnedQuantity>::new();
     for line in &entry.lines {
         let Some(sold) = order.sale.lines.get(line.line as usize) else {
             continue;
@@ -97,11 +97,11 @@ fn by_lot(
                 let lookup = |subject: &Subject| lookups.value(workspace.pending().state(subject));
                 received(&workspace.party(), parcel, &content.lot, &lookup)
             })?;
-            let back = lots.entry((content.lot.clone(), content.quantity.unit)).or_default();
-            let share = wanted.min(held.map_or(0, |(left, _)| left) - back.all);
-            back.all += share;
+            let returned = lots.entry((content.lot.clone(), content.quantity.unit)).or_default();
+            let share = wanted.min(held.map_or(0, |(left, _)| left) - returned.all);
+            returned.all += share;
             if line.restock == Some(false) {
-                back.written_off += share;
+                returned.written_off += share;
             }
             wanted -= share;
         }
@@ -113,21 +113,26 @@ fn by_lot(
             return Err(error.with("most", i64::from(line.quantity) - wanted / PIECE));
         }
     }
-    lots.retain(|_, back| back.all > 0);
+    lots.retain(|_, returned| returned.all > 0);
     Ok(lots)
 }
 
 /// The return of these lots from a parcel.
-fn return_of(lots: BTreeMap<(Subject, Unit), Back>, parcel: &Subject, plan: ShipmentPlanned, at: EventTime) -> Return {
+fn return_of(
+    lots: BTreeMap<(Subject, Unit), ReturnedQuantity>,
+    parcel: &Subject,
+    plan: ShipmentPlanned,
+    at: EventTime,
+) -> Return {
     let mut goods = Vec::new();
     let mut write_offs = Vec::new();
-    for ((lot, unit), back) in lots {
-        if back.written_off > 0 {
-            write_offs.push((lot.clone(), Quantity::from_millionths(back.written_off, unit)));
+    for ((lot, unit), returned) in lots {
+        if returned.written_off > 0 {
+            write_offs.push((lot.clone(), Quantity::from_millionths(returned.written_off, unit)));
         }
         goods.push(Content {
             subject: lot,
-            quantity: Quantity::from_millionths(back.all, unit),
+            quantity: Quantity::from_millionths(returned.all, unit),
             received_in: Some(parcel.clone()),
         });
     }
@@ -239,11 +244,11 @@ pub(super) fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &Parcel
         eta: None,
         ..plan.clone()
     };
-    let back = return_of(by_lot(&pending, order, parcel, entry)?, parcel, plan, at);
+    let goods_return = return_of(by_lot(&pending, order, parcel, entry)?, parcel, plan, at);
     let mut records = Vec::new();
     for payload in payloads {
         records.extend(steps.add(vec![(payload, PrivateValues::new())])?);
     }
-    records.extend(shipment::book(steps, back)?);
+    records.extend(shipment::book(steps, goods_return)?);
     Ok(records)
 }

@@ -44,8 +44,8 @@ pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(
     for decoded in pending.history(&notes_subject(&workspace.party(), order, false))? {
         let record = decoded.stored.record;
         if record.commits().iter().any(|field| field.name == RETURN_FIELD) {
-            let one = read_private_field(workspace, &record.id(), RETURN_FIELD)?;
-            found.push((record.id(), one.ok_or(ErrorCode::DetailsNotHere)?));
+            let entry = read_private_field(workspace, &record.id(), RETURN_FIELD)?;
+            found.push((record.id(), entry.ok_or(ErrorCode::DetailsNotHere)?));
         }
     }
     found.order_by_key(|(_, entry)| entry.at);
@@ -54,7 +54,7 @@ pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(
 
 /// The position of a new return in the order's list. Equal positions reveal returns that were booked concurrently.
 fn next_position(booked: &[(Hash, ParcelReturn)]) -> u32 {
-    let last = booked.iter().filter_map(|(_, earlier)| earlier.position).max();
+    let last = booked.iter().filter_map(|(_, entry)| entry.position).max();
     last.unwrap_or_default().saturating_add(1)
 }
 
@@ -117,14 +117,14 @@ pub(super) fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u3
 fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<Vec<Hash>> {
     let pending = steps.after().pending();
     let mut by_shipment = BTreeMap::new();
-    for back in &entry.lines {
+    for returned in &entry.lines {
         // Goods cannot return to a lot until it is named.
-        if order.is_lot_unknown() && is_in_parcel(order, back.line) {
+        if order.is_lot_unknown() && is_in_parcel(order, returned.line) {
             return Err(ErrorCode::UnknownLotOpen.with("value", &order.sale.number));
         }
-        let sent = as_sent(&pending, order, back.line)?;
+        let sent = as_sent(&pending, order, returned.line)?;
         let (_, lines) = by_shipment.entry(sent.shipment.clone()).or_insert((sent, Vec::new()));
-        lines.push(back.clone());
+        lines.push(returned.clone());
     }
     let mut records = Vec::new();
     for (sent, lines) in by_shipment.into_values() {
@@ -184,7 +184,7 @@ fn proposal(
         None => Reason::Withdrawal,
     };
     // If the clerk enters returned goods, the parcel is not lost, whatever the carrier said.
-    let is_found = reason == Reason::Lost && entry.lines.iter().flatten().any(|back| back.quantity > 0);
+    let is_found = reason == Reason::Lost && entry.lines.iter().flatten().any(|returned| returned.quantity > 0);
     let reason = entry
         .reason
         .unwrap_or(if is_found { Reason::Undelivered } else { reason });
@@ -226,25 +226,23 @@ fn value_of(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelRet
     let unreplaced = order.unreplaced_lines();
     let mut seen = BTreeSet::new();
     let mut sum = 0_i64;
-    for back in lines {
+    for returned in lines {
         if open.is_empty() {
             return Err(ErrorCode::AfterSaleNotShipped.at("lines").with("value", &sale.number));
         }
-        let known = open
-            .iter()
-            .find(|open| open.line == back.line)
-            .filter(|_| seen.insert(back.line));
+        let is_repeated = !seen.insert(returned.line);
+        let known = open.iter().find(|open| open.line == returned.line && !is_repeated);
         let left = known.map_or(0, |open| open.left);
-        let sold = unreplaced.get(back.line as usize);
-        let Some((known, sold)) = known.zip(sold).filter(|_| back.quantity <= left) else {
-            let name = sold.map_or_else(|| back.line.to_string(), |sold| sold.title.clone());
+        let sold = unreplaced.get(returned.line as usize);
+        let Some((known, sold)) = known.zip(sold).filter(|_| returned.quantity <= left) else {
+            let name = sold.map_or_else(|| returned.line.to_string(), |sold| sold.title.clone());
             let error = ErrorCode::AfterSaleQuantity.at("lines").with("name", name);
-            return Err(error.with("value", back.quantity).with("most", left));
+            return Err(error.with("value", returned.quantity).with("most", left));
         };
-        if back.lot.as_ref().is_some_and(|lot| !known.lots.contains(lot)) {
+        if returned.lot.as_ref().is_some_and(|lot| !known.lots.contains(lot)) {
             return Err(restock::lot_error(&known.title, known.lots.clone()));
         }
-        sum = sum.saturating_add(paid_for(sold, left) - paid_for(sold, left - back.quantity));
+        sum = sum.saturating_add(paid_for(sold, left) - paid_for(sold, left - returned.quantity));
     }
     Ok(sum)
 }
@@ -286,16 +284,21 @@ fn earlier_year(workspace: &Workspace, booked: &[(Hash, ParcelReturn)]) -> Resul
 
 /// Fills in whether a returned line is restocked, and its lot if only one is possible. Defective and recalled goods are
 /// not restocked by default. Nor are goods shipped elsewhere, which were never deducted, unless a lot is named.
-fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, open: &[ParcelReturnable]) {
-    let returnable = open.iter().find(|open| open.line == back.line);
+fn fill_in_restocking(
+    returned: &mut ParcelReturnLine,
+    order: &ConsumerOrder,
+    reason: Reason,
+    open: &[ParcelReturnable],
+) {
+    let returnable = open.iter().find(|open| open.line == returned.line);
     let mut recalled = returnable.iter().flat_map(|open| &open.recalled);
-    let is_unsafe = recalled.any(|lot| back.lot.as_ref().is_none_or(|named| named == lot));
+    let is_unsafe = recalled.any(|lot| returned.lot.as_ref().is_none_or(|named| named == lot));
     let is_sound = !is_unsafe && !matches!(reason, Reason::Defect | Reason::Recall);
-    let is_restocked = *back
+    let is_restocked = *returned
         .restock
-        .get_or_insert(is_sound && (order.shipment.is_some() || back.lot.is_some()));
+        .get_or_insert(is_sound && (order.shipment.is_some() || returned.lot.is_some()));
     if is_restocked && let Some([only]) = returnable.map(|open| open.lots.as_slice()) {
-        back.lot.get_or_insert_with(|| only.clone());
+        returned.lot.get_or_insert_with(|| only.clone());
     }
 }
 
@@ -312,6 +315,21 @@ fn is_last_out(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool>
     Ok(true)
 }
 
+/// Whether these lines return all that is left of our parcel.
+fn completes_parcel(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelReturnLine]) -> bool {
+    let is_fully_returned = |open: &ParcelReturnable| {
+        open.left == 0
+            || lines
+                .iter()
+                .any(|returned| (returned.line, returned.quantity) == (open.line, open.left))
+    };
+    lines.iter().any(|returned| is_in_parcel(order, returned.line))
+        && open
+            .iter()
+            .filter(|open| is_in_parcel(order, open.line))
+            .all(is_fully_returned)
+}
+
 /// Works out the next return from what the clerk has entered, and proposes whatever is not entered.
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
     let sale = order.paid_sale();
@@ -325,26 +343,19 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
         .clone()
         .filter(|given| !is_lost || !given.is_empty())
         .unwrap_or(lines);
-    lines.retain(|back| back.quantity > 0);
-    for back in &mut lines {
+    lines.retain(|returned| returned.quantity > 0);
+    for returned in &mut lines {
         // Scripts may name a lot by its number on the ledger.
-        if let Some(number) = &mut back.lot
+        if let Some(number) = &mut returned.lot
             && open.iter().all(|open| !open.lots.contains(number))
             && let Ok(lot) = SubjectType::Lot.subject(&pending.workspace.party(), number.as_str())
         {
             *number = carton_number(pending, &lot)?;
         }
-        complete(back, &as_sent(pending, order, back.line)?, reason, &open);
+        fill_in_restocking(returned, &as_sent(pending, order, returned.line)?, reason, &open);
     }
     let goods = value_of(order, &open, &lines)?;
-    let is_back = |open: &ParcelReturnable| {
-        open.left == 0
-            || lines
-                .iter()
-                .any(|back| (back.line, back.quantity) == (open.line, open.left))
-    };
-    let is_whole = lines.iter().any(|back| is_in_parcel(order, back.line))
-        && open.iter().filter(|open| is_in_parcel(order, open.line)).all(is_back);
+    let is_whole = completes_parcel(order, &open, &lines);
     // A whole return also refunds the delivery charge (Directive 2011/83/EU, Article 13). A consumer who keeps a part
     // would have paid that charge anyway.
     let of_lines = sale.lines.iter().map(|line| paid_for(line, line.quantity));
@@ -360,8 +371,8 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     // A parcel that was refunded as lost may turn up again.
     let for_loss = booked
         .iter()
-        .filter(|(_, earlier)| earlier.reason == Reason::Lost)
-        .map(|(_, earlier)| earlier.refund);
+        .filter(|(_, entry)| entry.reason == Reason::Lost)
+        .map(|(_, entry)| entry.refund);
     let due = for_loss.fold(goods.saturating_add(delivery), i64::saturating_sub);
     if is_lost {
         // The goods are refunded, but none come back.
@@ -369,7 +380,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     }
     let refund = entry.refund.unwrap_or_else(|| due.clamp(0, most));
     // Returns are ordered by time, so the new one follows all others even if this clock is behind.
-    let after = booked.iter().map(|(_, earlier)| earlier.at.plus_millis(1));
+    let after = booked.iter().map(|(_, entry)| entry.at.plus_millis(1));
     Ok(ParcelReturns {
         currency: sale.currency.clone(),
         paid,

@@ -21,7 +21,7 @@ calls!(
         #[ts(optional)]
         make_lots: Option<bool>,
     ) -> Result<ShippedParcels> {
-        super::ship::preview(workspace, &orders, make_lots == Some(true))
+        super::ship::preview(workspace, &orders, make_lots.unwrap_or(false))
     }
 
     /// Pack and sign a parcel for each paid, unshipped order, from the oldest lots. It takes no goods that have expired,
@@ -35,7 +35,7 @@ calls!(
         #[ts(optional)]
         make_lots: Option<bool>,
     ) -> Result<ShippedParcels> {
-        super::ship::ship(workspace, &orders, make_lots == Some(true))
+        super::ship::ship(workspace, &orders, make_lots.unwrap_or(false))
     }
 
     /// Void parcels that have not left, which puts their goods back into stock.
@@ -47,7 +47,7 @@ calls!(
         #[ts(optional)]
         force: Option<bool>,
     ) -> Result<UnshippedParcels> {
-        super::unship::unship(workspace, &orders, force == Some(true))
+        super::unship::unship(workspace, &orders, force.unwrap_or(false))
     }
 
     /// An order's lines without what was split off or sent again.
@@ -111,10 +111,10 @@ calls!(
         let options = NumberOptions {
             carrier,
             shop,
-            replace: replace == Some(true),
-            is_edit: is_edit == Some(true),
-            keep_statuses: keep_statuses == Some(true),
-            share_box: share_box == Some(true),
+            replace: replace.unwrap_or(false),
+            is_edit: is_edit.unwrap_or(false),
+            keep_statuses: keep_statuses.unwrap_or(false),
+            share_box: share_box.unwrap_or(false),
         };
         super::numbers::save(workspace, entries.unwrap_or_default(), sheet.as_deref(), &options)
     }

@@ -26,6 +26,7 @@ use workspace::read_model;
 /// The limits of the messages, in characters.
 const NAME: Rule<'_> = Rule::Text(100);
 const CODE_CHARS: usize = 18;
+const OFFICE_CHARS: usize = 4;
 const ITEM_CHARS: usize = 20;
 const CONTENTS_CHARS: usize = 200;
 // China's codes for modes of transport.
@@ -75,12 +76,12 @@ pub(super) fn particulars(
     let firm = form.firm(ParcelEntryGroup::Export);
     let shop = parcel.shop_owner();
     let known = |name: B| boxes.get(&name).map_or("", String::as_str);
-    let us = form.ask(&firm, "shipper", known(B::Shipper), NAME)?;
-    let code = form.ask(&firm, "credit-code", known(B::CreditCode), Rule::Box(B::CreditCode))?;
+    let our_name = form.ask(&firm, "shipper", known(B::Shipper), NAME)?;
+    let credit_code = form.ask(&firm, "credit-code", known(B::CreditCode), Rule::Box(B::CreditCode))?;
     let office = form.ask(&firm, "office", known(B::Office), Rule::Box(B::Office))?;
     // The border office defaults to the declaring office. While that is missing, only one gap is reported.
     let rule = if office.is_empty() {
-        Rule::Optional(4)
+        Rule::Optional(OFFICE_CHARS)
     } else {
         Rule::Box(B::Border)
     };
@@ -88,9 +89,9 @@ pub(super) fn particulars(
     let exchange = form.ask(&firm, "exchange", known(B::Exchange), Rule::Text(30))?;
     // The declaring agent and the producer default to our firm, and then take our credit code.
     let mut us_or_other = |role: &str, rule| -> Result<NamedParty> {
-        let name = form.ask(&firm, role, &us, NAME)?;
-        let (proposed, rule) = if name == us {
-            (code.as_str(), Rule::Optional(CODE_CHARS))
+        let name = form.ask(&firm, role, &our_name, NAME)?;
+        let (proposed, rule) = if name == our_name {
+            (credit_code.as_str(), Rule::Optional(CODE_CHARS))
         } else {
             ("", rule)
         };
@@ -99,23 +100,11 @@ pub(super) fn particulars(
     let agent = us_or_other("agent", Rule::Text(CODE_CHARS))?;
     let producer = us_or_other("producer", Rule::Optional(CODE_CHARS))?;
     let simplified = form.ask(&firm, "list", "", Rule::Choice(&[SIMPLIFIED_LIST, "B"]))? == SIMPLIFIED_LIST;
-    let carrier = parcel.order.numbers.carrier.as_ref().or(parcel.shop.carrier.as_ref());
-    // These entries are kept for each carrier or, if none is known, for each shop.
-    let of = |name: &str| format!("{name}.{}", carrier.unwrap_or(&parcel.shop.code).to_uppercase());
-    let carrier = party(
-        form.ask(&firm, &of("carrier"), "", NAME)?,
-        form.ask(&firm, &of("carrier-code"), "", Rule::Text(CODE_CHARS))?,
-    );
-    let mode = form.ask(
-        &firm,
-        &of("transport"),
-        BY_AIR,
-        Rule::Choice(&[BY_AIR, BY_POST, BY_ROAD, BY_RAIL, BY_SEA]),
-    )?;
+    let (carrier, mode) = ask_carrier_and_mode(form, parcel)?;
     let country = &parcel.order.sale.country;
     Ok(Particulars {
         at: form.pending.workspace.clock.now(),
-        sender: party(us, code),
+        sender: party(our_name, credit_code),
         exchange,
         platform: party(
             form.ask(&shop, "platform", platform_name(&parcel.shop), NAME)?,
@@ -143,6 +132,25 @@ pub(super) fn particulars(
         units: None,
         zone: None,
     })
+}
+
+/// The carrier, and China's code for its mode of transport.
+fn ask_carrier_and_mode(form: &mut Form<'_>, parcel: &Parcel<'_>) -> Result<(NamedParty, String)> {
+    let firm = form.firm(ParcelEntryGroup::Export);
+    let carrier = parcel.order.numbers.carrier.as_ref().or(parcel.shop.carrier.as_ref());
+    // These entries are kept for each carrier or, if none is known, for each shop.
+    let entry_name = |name: &str| format!("{name}.{}", carrier.unwrap_or(&parcel.shop.code).to_uppercase());
+    let carrier = party(
+        form.ask(&firm, &entry_name("carrier"), "", NAME)?,
+        form.ask(&firm, &entry_name("carrier-code"), "", Rule::Text(CODE_CHARS))?,
+    );
+    let mode = form.ask(
+        &firm,
+        &entry_name("transport"),
+        BY_AIR,
+        Rule::Choice(&[BY_AIR, BY_POST, BY_ROAD, BY_RAIL, BY_SEA]),
+    )?;
+    Ok((carrier, mode))
 }
 
 /// The platforms' order numbers that a run has used.

@@ -199,9 +199,20 @@ pub(super) fn document(
     if document.ioss.is_none() && !header.is_faulty && !header.office.starts_with(vat_state(&sale.country)) {
         return Ok((document, Some(ParcelCause::OtherState)));
     }
-    let needs_taric = packs.item_digits(document.regime, &procedure, form.today) > HS_DIGITS;
+    set_procedure_and_taric(form, parcel, &mut document, &procedure, packs)?;
+    Ok((document, None))
+}
+
+fn set_procedure_and_taric(
+    form: &mut Form<'_>,
+    parcel: &Parcel<'_>,
+    document: &mut DeclarationDocument,
+    procedure: &str,
+    packs: &Packs,
+) -> Result<()> {
+    let needs_taric = packs.item_digits(document.regime, procedure, form.today) > HS_DIGITS;
     for (line, product) in document.lines.iter_mut().zip(&parcel.products) {
-        line.procedures = vec![procedure.clone()];
+        line.procedures = vec![procedure.to_owned()];
         // Some carriers want ten digits without IOSS. China's last four are not the EU's, so nothing is proposed.
         if needs_taric || procedure != IOSS {
             let is_stated = needs_taric || !form.value(&product.subject, "taric", "")?.is_empty();
@@ -216,7 +227,7 @@ pub(super) fn document(
             }
         }
     }
-    Ok((document, None))
+    Ok(())
 }
 
 /// The items of a declaration.
@@ -330,7 +341,7 @@ pub(super) fn describe_goods(
             .view
             .hs
             .as_deref()
-            .or(product.cell(DeclarationCell::Code).get(..6));
+            .or(product.cell(DeclarationCell::Code).get(..HS_DIGITS));
         line.tariff = Some(match hs {
             Some(hs) => hs.to_owned(),
             None => form.ask(&owner, "eu-code", "", Rule::Digits("610910"))?,

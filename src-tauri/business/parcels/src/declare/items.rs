@@ -27,26 +27,30 @@ impl Likeness {
             .map(|code| code.get(..self.digits).unwrap_or(code))
     }
 
-    fn holds(self, one: &DeclaredLine, other: &DeclaredLine) -> bool {
-        let has_same_name = || name(one).to_lowercase() == name(other).to_lowercase();
-        self.tariff(one) == self.tariff(other)
-            && one.origin == other.origin
+    fn are_alike(self, line: &DeclaredLine, other: &DeclaredLine) -> bool {
+        let has_same_name = || name(line).to_lowercase() == name(other).to_lowercase();
+        self.tariff(line) == self.tariff(other)
+            && line.origin == other.origin
             && (!self.needs_same_name || has_same_name())
     }
 }
 
-/// The lines of the products that make one item. There is at least one.
-pub(super) struct Item(Vec<DeclaredLine>);
+pub(super) struct Item {
+    /// One line for each product. There is at least one.
+    lines: Vec<DeclaredLine>,
+}
 
 pub(super) fn group(lines: &[DeclaredLine], likeness: Likeness) -> Vec<Item> {
     let mut items: Vec<Item> = Vec::new();
     for line in lines {
         let alike = items
             .iter_mut()
-            .find(|item| item.0.len() < MAX_PRODUCTS && likeness.holds(&item.0[0], line));
+            .find(|item| item.lines.len() < MAX_PRODUCTS && likeness.are_alike(&item.lines[0], line));
         match alike {
-            Some(item) => item.0.push(line.clone()),
-            None => items.push(Item(vec![line.clone()])),
+            Some(item) => item.lines.push(line.clone()),
+            None => items.push(Item {
+                lines: vec![line.clone()],
+            }),
         }
     }
     items
@@ -74,7 +78,7 @@ fn is_size(word: &str) -> bool {
 impl Item {
     fn distinct(&self, field: fn(&DeclaredLine) -> Option<&str>) -> Vec<&str> {
         let mut values = Vec::new();
-        for value in self.0.iter().filter_map(field) {
+        for value in self.lines.iter().filter_map(field) {
             if !values.contains(&value) {
                 values.push(value);
             }
@@ -102,21 +106,21 @@ impl Item {
 
     /// The item as one line, with the identifiers of each kind in one text.
     pub(super) fn line(&self, number: u32, likeness: Likeness) -> DeclaredLine {
-        let mut joined = self.0[0].clone();
+        let mut joined = self.lines[0].clone();
         joined.number = Some(number);
         joined.description = Some(self.description());
         if self.distinct(|line| line.tariff.as_deref()).len() > 1 {
-            joined.tariff = likeness.tariff(&self.0[0]).map(str::to_owned);
+            joined.tariff = likeness.tariff(&self.lines[0]).map(str::to_owned);
         }
-        joined.quantity = self.0.iter().map(|line| line.quantity).sum();
+        joined.quantity = self.lines.iter().map(|line| line.quantity).sum();
         if self.distinct(|line| line.unit.as_deref()).len() > 1 {
             joined.quantity = None;
             joined.unit = None;
         }
-        joined.total = self.0.iter().map(|line| line.total).sum();
-        joined.customs_value = self.0.iter().map(|line| line.customs_value).sum();
-        joined.net = self.0.iter().map(|line| line.net).sum();
-        joined.gross = self.0.iter().map(|line| line.gross).sum();
+        joined.total = self.lines.iter().map(|line| line.total).sum();
+        joined.customs_value = self.lines.iter().map(|line| line.customs_value).sum();
+        joined.net = self.lines.iter().map(|line| line.net).sum();
+        joined.gross = self.lines.iter().map(|line| line.gross).sum();
         [joined.merchant, joined.manufacturer, joined.standard] = self
             .identifiers()
             .map(|(_, values)| (!values.is_empty()).then(|| values.join("; ")));

@@ -73,21 +73,36 @@ struct Run<'a> {
     output: Output,
 }
 
-/// Orders by cause, border and detail.
+/// The orders that share a key are listed as one exception. The fields' order is that of the list.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct ExceptionKey {
+    cause: Cause,
+    border: Option<Border>,
+    detail: String,
+}
+
 #[derive(Default)]
-struct Exceptions(BTreeMap<(Cause, Option<Border>, String), BTreeSet<Subject>>);
+struct Exceptions {
+    orders: BTreeMap<ExceptionKey, BTreeSet<Subject>>,
+}
 
 impl Exceptions {
     fn add(&mut self, order: &ConsumerOrder, cause: Cause, border: Option<Border>, detail: &str) {
-        self.0
-            .entry((cause, border, detail.to_owned()))
-            .or_default()
-            .insert(order.order.clone());
+        let key = ExceptionKey {
+            cause,
+            border,
+            detail: detail.to_owned(),
+        };
+        self.orders.entry(key).or_default().insert(order.order.clone());
+    }
+
+    fn add_at_both_borders(&mut self, order: &ConsumerOrder, cause: Cause) {
+        self.add(order, cause, None, "");
     }
 
     fn add_box(&mut self, packed: &ParcelBox, cause: Cause) {
         for order in packed.orders() {
-            self.add(order, cause, None, "");
+            self.add_at_both_borders(order, cause);
         }
     }
 }
@@ -108,11 +123,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
     }
     let mut exceptions = Exceptions::default();
     let consignments = read_boxes(&form, selected, &mut exceptions)?;
-    // Counts the boxes of each tracking number, since two boxes with one number cannot be declared.
-    let mut uses: BTreeMap<&Option<String>, u32> = BTreeMap::new();
-    for packed in consignments.iter().filter(|packed| packed.lead.shipment.is_some()) {
-        *uses.entry(&packed.lead.numbers.tracking).or_default() += 1;
-    }
+    let boxes_per_number = count_by_tracking_number(&consignments);
     let (boxes, us) = our_firm(&form.pending)?;
     let mut run = Run {
         form,
@@ -144,8 +155,8 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
         let mut drafts = Vec::new();
         for (packed, (route, declared)) in chunk.iter().zip(known) {
             run.routes.insert(packed.lead.order.clone(), route);
-            let shares_number = uses.get(&packed.lead.numbers.tracking) > Some(&1);
-            drafts.extend(run.add(packed, declared, shares_number)?);
+            let shares_number = boxes_per_number.get(&packed.lead.numbers.tracking) > Some(&1);
+            drafts.extend(run.draft_declarations(packed, declared, shares_number)?);
         }
         run.write(drafts)?;
     }
@@ -162,8 +173,12 @@ fn read_boxes(form: &Form<'_>, selected: BTreeSet<Subject>, exceptions: &mut Exc
         if error.code != ErrorCode::DetailsNotHere {
             return Err(error);
         }
-        let key = (Cause::Format, None, error.message(form.language));
-        exceptions.0.entry(key).or_default().insert(order.clone());
+        let key = ExceptionKey {
+            cause: Cause::Format,
+            border: None,
+            detail: error.message(form.language),
+        };
+        exceptions.orders.entry(key).or_default().insert(order.clone());
         Ok(())
     };
     let selected = Vec::from_iter(selected);
@@ -183,6 +198,15 @@ fn read_boxes(form: &Form<'_>, selected: BTreeSet<Subject>, exceptions: &mut Exc
         }
     }
     Ok(by_lead.into_values().collect())
+}
+
+/// The number of shipped boxes with each tracking number. Two boxes with one number cannot be declared.
+fn count_by_tracking_number(boxes: &[ParcelBox]) -> BTreeMap<&Option<String>, u32> {
+    let mut counts = BTreeMap::new();
+    for packed in boxes.iter().filter(|packed| packed.lead.shipment.is_some()) {
+        *counts.entry(&packed.lead.numbers.tracking).or_default() += 1;
+    }
+    counts
 }
 
 /// What keeps an order from being declared at either border.
@@ -222,7 +246,7 @@ const fn is_blocking(cause: Cause) -> bool {
 
 impl Run<'_> {
     /// Asks for the details of a box's declarations that are due, and returns those that lack none.
-    fn add<'b>(
+    fn draft_declarations<'b>(
         &mut self,
         packed: &'b ParcelBox,
         mut declared: ParcelDeclared,
@@ -241,7 +265,7 @@ impl Run<'_> {
         }
         // This and `PartlyInsideEu` only warn: the parcel is still declared.
         if self.mode == Mode::New && declared::has_arrived(order) {
-            self.exceptions.add(order, Cause::Arrived, None, "");
+            self.exceptions.add_at_both_borders(order, Cause::Arrived);
         }
         if self.add_obstacle(packed, shares_number) {
             return Ok(drafts);
@@ -252,19 +276,19 @@ impl Run<'_> {
         self.form.is_faulty = false;
         let parcel = self.parcels.read(&mut self.form, packed)?;
         if parcel.has_eu_stock && declared.sent_from.is_none() {
-            self.exceptions.add(order, Cause::PartlyInsideEu, None, "");
+            self.exceptions.add_at_both_borders(order, Cause::PartlyInsideEu);
         }
         // A detail that both declarations need stops both. One that only the export needs must not stop the import.
         let lacks_common_details = self.form.is_faulty;
         for border in due {
             self.form.is_faulty = lacks_common_details;
             let known = declared.at(border);
-            let before = known.as_ref().and_then(|known| known.stated.as_ref());
+            let last_stated = known.as_ref().and_then(|known| known.stated.as_ref());
             let checksum = checksum(self.form.pending.workspace, packed, border)?;
-            let repeated = before.filter(|_| self.mode == Mode::Rejected);
+            let repeated = last_stated.filter(|_| self.mode == Mode::Rejected);
             // Only a declaration that we made can be amended, and a rejected amendment is repeated as an amendment.
             let is_change =
-                (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|stated| stated.is_change);
+                (self.mode == Mode::Amend && last_stated.is_some()) || repeated.is_some_and(|stated| stated.is_change);
             // Customs reject a message that they have already, so accepted messages are sent again only if the order
             // has changed.
             let messages: &[AnsweredMessage] = match repeated {
@@ -272,12 +296,12 @@ impl Run<'_> {
                 _ => &ALL_MESSAGES,
             };
             let content = match border {
-                Border::Export => self.export(&parcel, before, messages)?,
+                Border::Export => self.export(&parcel, last_stated, messages)?,
                 Border::Import => {
                     // Somebody else declares it: this run is for a broker, or the import was left to one earlier.
-                    let is_elsewhere =
+                    let is_left_to_broker =
                         self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none());
-                    self.import(&parcel, is_elsewhere)?
+                    self.import(&parcel, is_left_to_broker)?
                 }
             };
             if self.form.is_faulty {
@@ -301,12 +325,12 @@ impl Run<'_> {
         let language = self.form.language;
         let outcomes = read_each(&drafts, |draft| draft.write(packs, language, purpose))?;
         for (draft, written) in drafts.into_iter().zip(outcomes) {
-            let mut list = |cause, detail: &str| {
+            let mut add_exception = |cause, detail: &str| {
                 self.exceptions
                     .add(&draft.packed.lead, cause, Some(draft.border), detail)
             };
             for fault in &written.faults {
-                list(Cause::Format, fault);
+                add_exception(Cause::Format, fault);
             }
             let document = match draft.content {
                 _ if !written.faults.is_empty() => None,
@@ -319,7 +343,7 @@ impl Run<'_> {
                 }
                 Content::Import(import) => {
                     for cause in import::notices(&draft.packed.lead, &import.document, &import.joined) {
-                        list(cause, "");
+                        add_exception(cause, "");
                     }
                     if import.document.regime == Some(Regime::EuH1) {
                         self.output.full_rows.extend(written.rows);
@@ -344,7 +368,7 @@ impl Run<'_> {
         let mut is_stopped = false;
         for order in packed.orders() {
             if let Some(cause) = obstacle(order, shares_number) {
-                self.exceptions.add(order, cause, None, "");
+                self.exceptions.add_at_both_borders(order, cause);
                 is_stopped = true;
             }
         }
@@ -480,17 +504,18 @@ impl Run<'_> {
         }
         let mut due = Vec::new();
         for &border in self.borders {
-            // `None`: undeclared. `Some(None)`: declared by somebody else. `Some(Some(_))`: declared with our files.
-            let known = declared.at(border).as_ref().map(|known| known.stated.as_ref());
-            let is_due = match known {
-                None => true,
-                Some(_) if self.mode == Mode::New => false,
-                Some(_) if self.mode == Mode::Rejected => is_rejected && border == Border::Export,
-                Some(stated) if self.mode == Mode::Broker => stated.is_none(),
-                // An import that is left to a broker has its rows in the sheet.
-                Some(stated) => stated.is_some() || border == Border::Import,
-            };
-            let has_changed = match known.flatten() {
+            let declaration = declared.at(border).as_ref();
+            // What our own files stated. A declaration by somebody else has none.
+            let stated = declaration.and_then(|declaration| declaration.stated.as_ref());
+            let is_due = declaration.is_none()
+                || match self.mode {
+                    Mode::New => false,
+                    Mode::Rejected => is_rejected && border == Border::Export,
+                    Mode::Broker => stated.is_none(),
+                    // An import that is left to a broker has its rows in the sheet.
+                    Mode::Again | Mode::Amend => stated.is_some() || border == Border::Import,
+                };
+            let has_changed = match stated {
                 Some(stated) => stated.checksum != checksum(self.form.pending.workspace, packed, border)?,
                 None => false,
             };
@@ -498,21 +523,21 @@ impl Run<'_> {
                 due.push(border);
             } else if is_due && border == Border::Import {
                 self.exceptions.add(order, Cause::OutsideEu, Some(border), "");
-            } else if route.crosses(border) && self.has_latecomer(packed, border, known.flatten())? {
+            } else if route.crosses(border) && self.has_latecomer(packed, border, stated)? {
                 self.exceptions.add_box(packed, Cause::PartOfBox);
             } else if has_changed && order.consumer.is_some() {
                 // Only a parcel whose consumer is not erased could be declared again.
-                self.exceptions.add(order, Cause::Changed, None, "");
+                self.exceptions.add_at_both_borders(order, Cause::Changed);
             }
         }
         Ok(due)
     }
 
-    /// The box's 9610 messages; `None` if details are missing. `before` is its earlier declaration.
+    /// The box's 9610 messages; `None` if details are missing.
     fn export(
         &mut self,
         parcel: &Parcel<'_>,
-        before: Option<&ParcelStated>,
+        last_stated: Option<&ParcelStated>,
         messages: &[AnsweredMessage],
     ) -> Result<Option<Content>> {
         let leaves = match self.purpose {
@@ -522,7 +547,7 @@ impl Run<'_> {
         };
         let particulars = export::particulars(&mut self.form, &self.boxes, parcel, leaves)?;
         // Customs know a declared order by the number that it had then.
-        let number = match before.and_then(|stated| stated.order.clone()) {
+        let number = match last_stated.and_then(|stated| stated.order.clone()) {
             Some(number) => number,
             None => self.order_numbers.choose(&mut self.form, parcel, &particulars)?,
         };
@@ -541,7 +566,7 @@ impl Run<'_> {
     }
 
     /// The box's H7 or H1; `None` if details are missing or a broker must declare it, who then gets its rows.
-    fn import(&mut self, parcel: &Parcel<'_>, is_elsewhere: bool) -> Result<Option<Content>> {
+    fn import(&mut self, parcel: &Parcel<'_>, is_left_to_broker: bool) -> Result<Option<Content>> {
         let order = parcel.order;
         let language = self.form.language;
         let route = &self.routes[&order.order];
@@ -554,16 +579,16 @@ impl Run<'_> {
                 self.packs,
             )?)),
         };
-        let mut list = |cause, detail: &str| self.exceptions.add(order, cause, Some(Border::Import), detail);
+        let mut add_exception = |cause, detail: &str| self.exceptions.add(order, cause, Some(Border::Import), detail);
         let (mut document, obstacle) = import::document(&mut self.form, parcel, route, header, self.packs)?;
         let joined = match obstacle {
             None | Some(Cause::OtherState) => import::join_items(&mut self.form, &mut document, self.packs)?,
             // The broker has yet to classify these goods beyond six digits.
             Some(_) => Joined::default(),
         };
-        if is_elsewhere || obstacle.is_some() {
-            if let Some(cause) = obstacle.filter(|_| !is_elsewhere) {
-                list(cause, "");
+        if is_left_to_broker || obstacle.is_some() {
+            if let Some(cause) = obstacle.filter(|_| !is_left_to_broker) {
+                add_exception(cause, "");
             }
             if !self.form.is_faulty {
                 self.output.broker_rows.extend(sheet::rows(order, &document));
@@ -577,7 +602,7 @@ impl Run<'_> {
         if let Some(wrong) = reviewed.find(|element| {
             element.name.starts_with("consignee") && (element.problem.is_some() || element.value.contains("**"))
         }) {
-            list(Cause::Address, &element_label(&wrong, language));
+            add_exception(Cause::Address, &element_label(&wrong, language));
             return Ok(None);
         }
         let name = if document.regime == Some(Regime::EuH1) {
@@ -603,7 +628,7 @@ impl Run<'_> {
         let limits = &self.packs.eu.low_value;
         let limit = limits.iter().find(|limit| limit.rule.is_in_force(self.form.today));
         let limit = Decimal::from_minor(limit.map_or(0, |limit| limit.cents), 2).to_string();
-        for ((cause, border, detail), orders) in self.exceptions.0 {
+        for (ExceptionKey { cause, border, detail }, orders) in self.exceptions.orders {
             let key = format!(
                 "parcel-customs.causes.{}",
                 serde_json::json!(cause).as_str().unwrap_or_default()

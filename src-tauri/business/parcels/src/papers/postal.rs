@@ -29,17 +29,24 @@ const CN22_VALUES: [(&str, u32); 14] = [
 const CN22_KILOGRAMS: u32 = 2;
 /// More would not fit the label.
 const CN22_LINES: usize = 5;
+const KILOGRAM_DIGITS: u8 = 3;
 /// The UN/ECE code of the unit "piece", which is not printed.
 const PIECE: &str = "H87";
 const CERTIFICATION: &str = "I, the undersigned, whose name and address are given on the item, certify that the \
     particulars given in this declaration are correct and that this item does not contain any dangerous article or \
     articles prohibited by legislation or by postal or customs regulations.";
 
+struct PostalForm<'a> {
+    parcel: &'a Parcel,
+    packed: ParcelBox,
+    document: DeclarationDocument,
+}
+
 /// Prints one form for each box that crosses a customs border: CN22 where it suffices, else CN23. Parcel post always
 /// needs CN23.
 pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_post: bool) -> Result<()> {
     let workspace = printer.workspace;
-    let f = LocaleFormat::new(Language::En);
+    let format = LocaleFormat::new(Language::En);
     let us = letterhead(workspace, &PartyRef::Party(workspace.party()), None)?;
     let packs = customs::cases::packs(workspace)?;
     let pending = workspace.pending();
@@ -63,32 +70,35 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
             let reason = printer.text("mixed-box", &[]);
             printer.reply.problems.push(problem(&parcel.order, reason));
         } else if leads.insert(packed.lead.order.clone()) {
-            forms.push((parcel, reader.read(&packed)?, packed));
+            let document = reader.read(&packed)?;
+            forms.push(PostalForm {
+                parcel,
+                packed,
+                document,
+            });
         }
     }
     printer.note("no-border", shipped.len() - abroad.len());
     if forms.is_empty() {
         return Ok(());
     }
-    let sender = reader.sender(f.localize(&us.name), us.address.as_deref().unwrap_or_default())?;
-    let sender = format!("{sender}\n{}", f.country(&us.country));
+    let sender = reader.sender(format.localize(&us.name), us.address.as_deref().unwrap_or_default())?;
+    let sender = format!("{sender}\n{}", format.country(&us.country));
     printer.reply.gaps = reader.gaps();
     let (cn22, cn23): (Vec<_>, Vec<_>) = forms
         .into_iter()
-        .partition(|(_, document, _)| !is_parcel_post && fits_cn22(document));
+        .partition(|form| !is_parcel_post && fits_cn22(&form.document));
     for (name, paper, forms) in [("CN22", Paper::Label, cn22), ("CN23", Paper::Portrait, cn23)] {
         let extra_size = if paper == Paper::Label { 0 } else { 4 };
         let layout = Layout {
             name,
             paper,
             sender: &sender,
-            f,
+            format,
             small: Style::Label(12 + extra_size, false),
             plain: Style::Label(15 + extra_size, false),
         };
-        printer.write(name, Language::En, &forms, |(parcel, document, packed)| {
-            layout.sheet(parcel, packed, document)
-        })?;
+        printer.write(name, Language::En, &forms, |form| layout.sheet(form))?;
     }
     Ok(())
 }
@@ -112,7 +122,7 @@ struct Layout<'a> {
     name: &'a str,
     paper: Paper,
     sender: &'a str,
-    f: LocaleFormat,
+    format: LocaleFormat,
     small: Style,
     plain: Style,
 }
@@ -126,11 +136,16 @@ impl Layout<'_> {
     fn figure(&self, value: Option<Decimal>, digits: u8) -> String {
         let minor = known(value).and_then(|value| value.rounded(digits.into()).to_minor(digits.into()));
         minor
-            .map(|minor| self.f.decimal(minor.into(), digits.into(), true))
+            .map(|minor| self.format.decimal(minor.into(), digits.into(), true))
             .unwrap_or_default()
     }
 
-    fn sheet(&self, parcel: &Parcel, packed: &ParcelBox, document: &DeclarationDocument) -> CodedSheet {
+    fn sheet(&self, form: &PostalForm<'_>) -> CodedSheet {
+        let PostalForm {
+            parcel,
+            packed,
+            document,
+        } = form;
         let order = &packed.lead;
         let sale = &order.sale;
         let numbers = Vec::from_iter(packed.orders().map(|own| number_of(&own.order)));
@@ -158,38 +173,15 @@ impl Layout<'_> {
             ],
         );
         sheet.add_table(self.contents(document, &sale.currency));
-        // A total is left blank if one of its parts is.
-        let has_all =
-            |part: fn(&DeclaredLine) -> Option<Decimal>| document.lines.iter().all(|line| known(part(line)).is_some());
-        let gross = self.figure(document.gross.filter(|_| has_all(|line| line.net)), 3);
-        let value = self.figure(
-            document.goods.filter(|_| has_all(|line| line.total)),
-            minor_digits(&sale.currency),
-        );
-        let totals = vec![
-            self.field("Total gross weight (kg)", &gross),
-            self.field(&format!("Total value ({})", sale.currency), &value),
-        ];
-        sheet.add_boxes(&[1.0; 2], totals);
+        sheet.add_boxes(&[1.0; 2], self.totals(document, &sale.currency));
         // Only CN23, which is printed on a full page, has these boxes.
         if self.paper != Paper::Label {
-            let contact = order.consumer.as_ref().map_or("", |person| &person.phone);
-            let postage = self.f.money(packed.freight(), &sale.currency);
-            for row in [
-                [("Postal charges/fees", &*postage), ("Addressee's telephone", contact)],
-                [
-                    ("Comments (quarantine, inspection or other restrictions)", ""),
-                    ("Office of origin/date of posting", ""),
-                ],
-                [
-                    ("Numbers of licences, certificates and invoice", ""),
-                    ("Importer's reference", ""),
-                ],
-            ] {
-                sheet.add_boxes(&[1.0; 2], row.map(|(label, value)| self.field(label, value)).into());
-            }
+            self.add_cn23_boxes(&mut sheet, packed);
         }
-        let day = order.shipped_at.map(|time| self.f.local_day(time)).unwrap_or_default();
+        let day = order
+            .shipped_at
+            .map(|time| self.format.local_day(time))
+            .unwrap_or_default();
         let signature = Cell::new(self.small, CERTIFICATION)
             .with_lines_of(self.field("Date and sender's signature", &format!(" \n{day}")));
         sheet.add_boxes(&[1.0], vec![signature]);
@@ -201,14 +193,48 @@ impl Layout<'_> {
         }
     }
 
+    fn add_cn23_boxes(&self, sheet: &mut Sheet, packed: &ParcelBox) {
+        let order = &packed.lead;
+        let contact = order.consumer.as_ref().map_or("", |person| &person.phone);
+        let postage = self.format.money(packed.freight(), &order.sale.currency);
+        for row in [
+            [("Postal charges/fees", &*postage), ("Addressee's telephone", contact)],
+            [
+                ("Comments (quarantine, inspection or other restrictions)", ""),
+                ("Office of origin/date of posting", ""),
+            ],
+            [
+                ("Numbers of licences, certificates and invoice", ""),
+                ("Importer's reference", ""),
+            ],
+        ] {
+            sheet.add_boxes(&[1.0; 2], row.map(|(label, value)| self.field(label, value)).into());
+        }
+    }
+
+    fn totals(&self, document: &DeclarationDocument, currency: &str) -> Vec<Cell> {
+        // A total is left blank if one of its parts is.
+        let has_all =
+            |part: fn(&DeclaredLine) -> Option<Decimal>| document.lines.iter().all(|line| known(part(line)).is_some());
+        let gross = self.figure(document.gross.filter(|_| has_all(|line| line.net)), KILOGRAM_DIGITS);
+        let value = self.figure(
+            document.goods.filter(|_| has_all(|line| line.total)),
+            minor_digits(currency),
+        );
+        vec![
+            self.field("Total gross weight (kg)", &gross),
+            self.field(&format!("Total value ({currency})"), &value),
+        ]
+    }
+
     fn contents(&self, document: &DeclarationDocument, currency: &str) -> Section {
         let row = |line: &DeclaredLine| {
             let unit = line.unit.as_deref().filter(|unit| *unit != PIECE);
-            let unit = unit.map(|unit| format!(" {}", self.f.message(&format!("unit.{unit}"))));
+            let unit = unit.map(|unit| format!(" {}", self.format.message(&format!("unit.{unit}"))));
             let cells = [
                 line.description.clone().unwrap_or_default(),
                 line.quantity.unwrap_or_default().to_string() + &unit.unwrap_or_default(),
-                self.figure(line.net, 3),
+                self.figure(line.net, KILOGRAM_DIGITS),
                 self.figure(line.total, minor_digits(currency)),
                 line.tariff.clone().unwrap_or_default(),
                 line.origin.clone().unwrap_or_default(),

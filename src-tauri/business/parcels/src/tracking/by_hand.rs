@@ -2,7 +2,7 @@
 //! Signed events are never deleted. A higher *revision* of the same time and status supersedes one: odd removes it, and
 //! even restores it.
 
-use super::history::{Entry, History};
+use super::history::{Entry, History, Wording};
 use super::intake::{resolve, to_minute};
 use super::records;
 use crate::selection::{CHUNK, Exclusive, Run};
@@ -49,9 +49,9 @@ pub struct ParcelEventLine {
 pub(super) fn lines(workspace: &Workspace, order: &Subject, with_earlier: bool) -> Result<Vec<ParcelEventLine>> {
     let pending = workspace.pending();
     let order = consumers::require(&pending, order)?;
-    let history = History::read(&pending, &order, true)?;
+    let history = History::read_with_wording(&pending, &order)?;
     let line = |(entry, status): (&Entry, _)| {
-        let (place, text) = entry.wording.clone();
+        let Wording { place, text } = entry.wording.clone();
         let country = trade::shipments::steps::country_place(entry.country.as_ref().unwrap_or(&order.sale.country));
         ParcelEventLine {
             at: entry.at,
@@ -66,7 +66,7 @@ pub(super) fn lines(workspace: &Workspace, order: &Subject, with_earlier: bool) 
             is_earlier: None,
         }
     };
-    let earlier = history.standing_earlier().into_iter().filter(|_| with_earlier);
+    let earlier = history.standing_superseded().into_iter().filter(|_| with_earlier);
     let earlier = earlier.map(|entry| ParcelEventLine {
         is_earlier: Some(true),
         ..line((entry, None))
@@ -100,7 +100,7 @@ pub(super) fn edit(
     for orders in run.read(&pending, orders)?.chunks(CHUNK) {
         let mut composer = Composer::new(workspace);
         let mut sign = |order: &ConsumerOrder| {
-            let mut history = History::read(&pending, order, true)?;
+            let mut history = History::read_with_wording(&pending, order)?;
             change(order, &mut history)?;
             records::sign(&pending, &mut composer, order, &history)
         };
@@ -120,7 +120,7 @@ fn entry(at: Time, status: ParcelStatus, revision: u32) -> Entry {
         label: None,
         revision,
         reading: None,
-        wording: Default::default(),
+        wording: Wording::default(),
         source: String::new(),
         record: None,
     }
@@ -181,7 +181,5 @@ pub(super) fn remove(
 
 /// Whether a carrier has reported anything of the parcel.
 pub(crate) fn is_reported(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
-    Ok(History::read(pending, order, false)?
-        .standing()
-        .any(|known| !known.by_hand))
+    Ok(History::read(pending, order)?.standing().any(|known| !known.by_hand))
 }

@@ -77,7 +77,7 @@ fn contradicting<'a>(first: &Entry, rest: &[&'a Entry]) -> Option<(ConflictKind,
             later.retain(|entry| entry.status == Returned);
             ConflictKind::SuddenReturn
         }
-        (AtPickupPoint, InTransit) if words::read(&next.wording.1, &[]).is_pick_up => {
+        (AtPickupPoint, InTransit) if words::read(&next.wording.text, &[]).is_pick_up => {
             later.truncate(1);
             ConflictKind::Collection
         }
@@ -147,7 +147,7 @@ pub fn find<'a>(
     let mut conflicts = Vec::new();
     for (subject, reports) in by_order {
         let order = consumers::require(&pending, subject)?;
-        let Some(mut history) = if_on_this_device(History::read(&pending, &order, false))? else {
+        let Some(mut history) = if_on_this_device(History::read(&pending, &order))? else {
             continue;
         };
         let mut new_rows = Vec::new();

@@ -54,7 +54,7 @@ impl DerivationHooks for ParcelTracking {
         if is_consumer_order(derivation)
             && let Some(order) = derived_order(derivation)?
         {
-            let history = History::read(derivation.pending, &order, false)?;
+            let history = History::read(derivation.pending, &order)?;
             for reading in history.standing().filter_map(|entry| entry.reading.as_ref()) {
                 derivation.relate(PARCEL_READING, &reading.key());
             }

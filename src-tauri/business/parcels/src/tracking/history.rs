@@ -54,9 +54,9 @@ pub(super) struct Entry {
     pub(super) revision: u32,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) reading: Option<UsedReading>,
-    /// The place and the carrier's words: the element of `parcel_places` with the same index.
+    /// The element of `parcel_places` with the same index.
     #[serde(skip)]
-    pub(super) wording: (String, String),
+    pub(super) wording: Wording,
     /// The name of the file that reported it. It is stored in `parcel_places`, after the wordings of all entries, so
     /// that every release erases it.
     #[serde(skip)]
@@ -64,6 +64,13 @@ pub(super) struct Entry {
     /// The record that holds it; none until it is signed.
     #[serde(skip)]
     pub(super) record: Option<Hash>,
+}
+
+/// A report in the carrier's own words.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Wording {
+    pub(super) place: String,
+    pub(super) text: String,
 }
 
 impl Entry {
@@ -103,27 +110,37 @@ fn labels(pending: &PendingView<'_>, notes: &[DecodedRecord]) -> Result<Vec<(u64
     Ok(labels)
 }
 
+#[derive(Clone, Copy)]
+enum Wordings {
+    Read,
+    Skip,
+}
+
 #[derive(Default)]
 pub(super) struct History {
     pub(super) label: Label,
     /// The entries that count: the reports of the current number, and all that a person has entered.
     pub(super) entries: BTreeMap<(Time, ParcelStatus), Entry>,
     /// The reports of replaced numbers, in all their revisions.
-    pub(super) earlier: Vec<Entry>,
+    pub(super) superseded: Vec<Entry>,
     /// The delivery on the ledger, if it was signed for a status.
     pub(super) delivery: Option<Hash>,
 }
 
 impl History {
-    pub(super) fn read(pending: &PendingView<'_>, order: &ConsumerOrder, with_wording: bool) -> Result<Self> {
-        Self::read_of(pending, &order.order, order.shipment.as_ref(), with_wording)
+    pub(super) fn read(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Self> {
+        Self::read_of(pending, &order.order, order.shipment.as_ref(), Wordings::Skip)
+    }
+
+    pub(super) fn read_with_wording(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Self> {
+        Self::read_of(pending, &order.order, order.shipment.as_ref(), Wordings::Read)
     }
 
     fn read_of(
         pending: &PendingView<'_>,
         order: &Subject,
         shipment: Option<&Subject>,
-        with_wording: bool,
+        wordings: Wordings,
     ) -> Result<Self> {
         let workspace = pending.workspace;
         let mut history = Self::default();
@@ -144,20 +161,22 @@ impl History {
             }
             let entries: Vec<Entry> =
                 read_private_field(workspace, &id, EVENTS_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
-            let wordings: Option<Vec<(String, String)>> = if with_wording {
-                read_private_field(workspace, &id, PLACES_FIELD)?
-            } else {
-                None
+            let stored: Option<Vec<(String, String)>> = match wordings {
+                Wordings::Read => read_private_field(workspace, &id, PLACES_FIELD)?,
+                Wordings::Skip => None,
             };
-            let mut wordings = wordings.unwrap_or_default();
-            let mut sources = wordings.split_off(entries.len().min(wordings.len())).into_iter();
-            let mut wordings = wordings.into_iter();
-            let then = labels.iter().rfind(|(height, _)| *height < decoded.stored.height);
+            let mut stored = stored.unwrap_or_default();
+            let sources = stored.split_off(entries.len().min(stored.len()));
+            let mut sources = sources.into_iter().map(|(_, file_name)| file_name);
+            let mut wordings = stored.into_iter().map(|(place, text)| Wording { place, text });
+            let label_at_signing = labels.iter().rfind(|(height, _)| *height < decoded.stored.height);
             for entry in entries {
                 history.insert(Entry {
-                    label: entry.label.or(Some(then.map_or(0, |(_, label)| label.current))),
+                    label: entry
+                        .label
+                        .or(Some(label_at_signing.map_or(0, |(_, label)| label.current))),
                     wording: wordings.next().unwrap_or_default(),
-                    source: sources.next().unwrap_or_default().1,
+                    source: sources.next().unwrap_or_default(),
                     record: Some(id),
                     ..entry
                 });
@@ -171,7 +190,7 @@ impl History {
     pub(super) fn insert(&mut self, mut entry: Entry) -> bool {
         let label = *entry.label.get_or_insert(self.label.current);
         if !entry.by_hand && !(self.label.oldest..=self.label.current).contains(&label) {
-            self.earlier.push(entry);
+            self.superseded.push(entry);
             return false;
         }
         let key = (entry.at, entry.status);
@@ -189,7 +208,7 @@ impl History {
     pub(super) fn replace_number(&mut self, keeps_reports: bool) {
         let entries = std::mem::take(&mut self.entries);
         // An undone replacement may have left events behind.
-        let used = entries.values().chain(&self.earlier).filter_map(|entry| entry.label);
+        let used = entries.values().chain(&self.superseded).filter_map(|entry| entry.label);
         self.label.current = used.fold(self.label.current, u32::max).saturating_add(1);
         if !keeps_reports {
             self.label.oldest = self.label.current;
@@ -200,9 +219,9 @@ impl History {
     }
 
     /// The reports of replaced numbers that were not removed.
-    pub(super) fn standing_earlier(&self) -> Vec<&Entry> {
+    pub(super) fn standing_superseded(&self) -> Vec<&Entry> {
         let mut newest = BTreeMap::new();
-        for entry in &self.earlier {
+        for entry in &self.superseded {
             let known = newest.entry((entry.at, entry.status, entry.label)).or_insert(entry);
             if known.revision < entry.revision {
                 *known = entry;
@@ -292,7 +311,7 @@ impl History {
 
 /// A parcel's events by time. The last is its status.
 pub fn events(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelEvent>> {
-    Ok(History::read(pending, order, false)?.events())
+    Ok(History::read(pending, order)?.events())
 }
 
 /// The day since which the status of a parcel is *lost*.
@@ -301,7 +320,7 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]
         return Ok(None);
     };
     // Most parcels have no such event, and reading an order costs more than its events.
-    let Some(history) = if_on_this_device(History::read_of(pending, subject, Some(shipment), false))? else {
+    let Some(history) = if_on_this_device(History::read_of(pending, subject, Some(shipment), Wordings::Skip))? else {
         return Ok(None);
     };
     if history.standing().all(|entry| entry.status != ParcelStatus::Lost) {

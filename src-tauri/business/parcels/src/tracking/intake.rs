@@ -3,7 +3,7 @@
 //! *mere notice* is a report with neither a status nor trouble.
 
 use super::conflicts::EventKey;
-use super::history::{Entry, History};
+use super::history::{Entry, History, Wording};
 use super::{MINUTE_MILLIS, records};
 use crate::selection::{CHUNK, Exclusive, Run};
 use base::error::{ErrorCode, Result};
@@ -55,7 +55,10 @@ impl ParcelReport {
             label: None,
             revision: history.reported_revision((at, self.status)),
             reading: self.reading.clone(),
-            wording: (cut(&self.place), cut(&self.text)),
+            wording: Wording {
+                place: cut(&self.place),
+                text: cut(&self.text),
+            },
             source: String::new(),
             record: None,
         }
@@ -216,7 +219,12 @@ pub fn take_in(workspace: &Workspace, source: &str, reports: &[ParcelReport], si
         let orders = chunk.iter().map(|(order, _)| consumers::require(&pending, order));
         let orders = orders.collect::<Result<Vec<_>>>()?;
         for (order, (_, reports)) in orders.iter().zip(chunk) {
-            let history = History::read(&pending, order, signs).and_then(|mut history| {
+            let history = if signs {
+                History::read_with_wording(&pending, order)
+            } else {
+                History::read(&pending, order)
+            };
+            let history = history.and_then(|mut history| {
                 let rows = intake.add(&run, order, &mut history, source, reports);
                 if rows.len() > MAX_NEW {
                     Err(ErrorCode::StatusTooMany.with("most", MAX_NEW))

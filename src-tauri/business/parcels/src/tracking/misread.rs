@@ -69,12 +69,12 @@ fn replacements(history: &History, changed: &ChangedReadings) -> Vec<(Entry, Ent
 }
 
 pub fn list(pending: &PendingView<'_>, order: &ConsumerOrder, changed: &ChangedReadings) -> Result<Vec<MisreadEvent>> {
-    let found = replacements(&History::read(pending, order, true)?, changed);
+    let found = replacements(&History::read_with_wording(pending, order)?, changed);
     let event = |(wrong, right): (Entry, Entry)| MisreadEvent {
         at: wrong.at,
         signed: wrong.name(),
         meant: right.name(),
-        text: wrong.wording.1,
+        text: wrong.wording.text,
     };
     Ok(found.into_iter().map(event).collect())
 }

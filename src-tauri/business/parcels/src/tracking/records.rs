@@ -24,7 +24,11 @@ use workspace::signing::plan::Plan;
 fn fields(order: &ConsumerOrder, entries: &[&Entry]) -> PrivateValues {
     let mut private = PrivateValues::new();
     private.insert(EVENTS_FIELD.to_owned(), json!(entries));
-    let mut wordings = Vec::from_iter(entries.iter().map(|entry| [entry.wording.0.as_str(), &entry.wording.1]));
+    let mut wordings = Vec::from_iter(
+        entries
+            .iter()
+            .map(|entry| [entry.wording.place.as_str(), &entry.wording.text]),
+    );
     // The file names follow the wordings in the same field, so that one erasure destroys both.
     wordings.extend(entries.iter().map(|entry| ["", entry.source.as_str()]));
     if order.consumer.is_some() && wordings.iter().flatten().any(|text| !text.is_empty()) {
@@ -113,7 +117,7 @@ fn wrong_delivery(order: &ConsumerOrder, history: &History) -> Option<Hash> {
 
 /// The fields of the unsigned entries, and of those on a record that is voided.
 fn unsigned_fields(order: &ConsumerOrder, history: &History, voided: Option<Hash>) -> PrivateValues {
-    let all = history.entries.values().chain(&history.earlier);
+    let all = history.entries.values().chain(&history.superseded);
     let entries = all.filter(|entry| entry.record.is_none() || entry.record == voided);
     fields(order, &Vec::from_iter(entries))
 }
@@ -153,34 +157,47 @@ pub(crate) fn sign_movements(
     composer: &mut Composer<'_>,
     order: &ConsumerOrder,
 ) -> Result<Signed> {
-    let history = History::read(pending, order, false)?;
+    let history = History::read(pending, order)?;
     if movements(pending, order, &history.events())?.is_empty() {
         return Ok(Signed::default());
     }
     sign(pending, composer, order, &history)
 }
 
-/// The annotation with an order's new numbers, and the resulting history if a number is replaced.
+struct Renumbering {
+    /// The annotation with the order's new numbers.
+    note: Change,
+    /// The resulting history, if a number is replaced.
+    history: Option<History>,
+}
+
 fn renumber(
     pending: &PendingView<'_>,
     order: &ConsumerOrder,
     numbers: &ParcelNumbers,
     keeps_reports: bool,
-) -> Result<(Change, Option<History>)> {
-    let mut note = consumers::set_numbers(order, numbers);
+) -> Result<Renumbering> {
+    let (annotation, mut private) = consumers::set_numbers(order, numbers);
     if lost_number(order, numbers).is_none() {
-        return Ok((note, None));
+        return Ok(Renumbering {
+            note: (annotation, private),
+            history: None,
+        });
     }
-    let mut history = History::read(pending, order, true)?;
+    let mut history = History::read_with_wording(pending, order)?;
     history.replace_number(keeps_reports);
-    note.1.insert(LABEL_FIELD.to_owned(), json!(history.label));
-    Ok((note, Some(history)))
+    private.insert(LABEL_FIELD.to_owned(), json!(history.label));
+    Ok(Renumbering {
+        note: (annotation, private),
+        history: Some(history),
+    })
 }
 
 /// The annotation with numbers that a shop reports. The parcel keeps its status until one is reported for the new
 /// number.
 pub fn set_numbers(pending: &PendingView<'_>, order: &ConsumerOrder, numbers: &ParcelNumbers) -> Result<Change> {
-    Ok(renumber(pending, order, numbers, true)?.0)
+    let keeps_reports = true;
+    Ok(renumber(pending, order, numbers, keeps_reports)?.note)
 }
 
 /// The records of an order's new numbers. A delivery that was reported for a replaced one is voided.
@@ -191,11 +208,12 @@ pub(crate) fn sign_numbers(
     numbers: &ParcelNumbers,
     keeps_reports: bool,
 ) -> Result<Signed> {
-    let (mut note, history) = renumber(pending, order, numbers, keeps_reports)?;
+    let Renumbering { mut note, history } = renumber(pending, order, numbers, keeps_reports)?;
     if let Some(history) = history
         && let Some(delivery) = wrong_delivery(order, &history)
     {
-        note.1.extend(unsigned_fields(order, &history, Some(delivery)));
+        let (_, private) = &mut note;
+        private.extend(unsigned_fields(order, &history, Some(delivery)));
         return void_delivery(pending.workspace, &delivery, note);
     }
     selection::sign(pending.workspace, composer, &[note])

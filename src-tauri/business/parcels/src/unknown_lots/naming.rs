@@ -77,7 +77,7 @@ fn take_all(
     let mut contents = Vec::new();
     for goods in all {
         let quantity = goods.quantity(goods.sent, unit_of(pending, &goods.product)?);
-        contents.extend(shelf.take(&goods.product, &quantity, None, taken)?);
+        contents.extend(shelf.deduct(&goods.product, &quantity, None, taken)?);
     }
     Ok(contents)
 }

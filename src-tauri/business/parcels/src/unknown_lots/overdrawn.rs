@@ -25,7 +25,7 @@ fn refill(shelf: &mut Shelf, range: &Package, overdrafts: &mut [Overdraft], take
             overdraft.excess -= moved;
             content.quantity = Quantity::from_millionths(packed - moved, overdraft.unit);
             let quantity = Quantity::from_millionths(moved, overdraft.unit);
-            for named in shelf.take(&overdraft.product, &quantity, None, taken)? {
+            for named in shelf.deduct(&overdraft.product, &quantity, None, taken)? {
                 add_content(&mut contents, named);
             }
         }

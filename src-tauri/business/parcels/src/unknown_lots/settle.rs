@@ -31,15 +31,19 @@ use workspace::signing::plan::Plan;
 /// Shipments in one correction of later counts. Each step is checked on top of all before it.
 const CORRECTION_SIZE: usize = 20;
 
-/// A shipment or order, and its goods of unknown lot. The list is never empty.
-type Entry = (Subject, Vec<UnknownGoods>);
+/// A shipment or order with goods of unknown lot.
+struct Entry {
+    subject: Subject,
+    /// Never empty.
+    goods: Vec<UnknownGoods>,
+}
 
 fn goods_of(pending: &PendingView<'_>, subject: &Subject, products: Option<&[Subject]>) -> Result<Vec<UnknownGoods>> {
     let goods = if subject.is_a(SubjectType::Shipment) {
         unknown::of_shipment(pending, subject)?
     } else {
         let mut goods = unknown::of_order(pending, &consumers::require(pending, subject)?)?;
-        goods.retain(|one| products.is_none_or(|products| products.contains(&one.product)));
+        goods.retain(|item| products.is_none_or(|products| products.contains(&item.product)));
         goods
     };
     if goods.is_empty() {
@@ -49,8 +53,11 @@ fn goods_of(pending: &PendingView<'_>, subject: &Subject, products: Option<&[Sub
 }
 
 /// The consumer's order of a parcel.
-fn parcel_order(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Option<ConsumerOrder>> {
-    let order = goods.iter().flat_map(|one| &one.orders).find(|order| *order != subject);
+fn parcel_order(pending: &PendingView<'_>, Entry { subject, goods }: &Entry) -> Result<Option<ConsumerOrder>> {
+    let order = goods
+        .iter()
+        .flat_map(|item| &item.orders)
+        .find(|order| *order != subject);
     order.map_or(Ok(None), |order| consumers::read(pending, order))
 }
 
@@ -75,7 +82,7 @@ fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) ->
         steps.into_records()
     });
     if signed.is_err() && namings.len() > 1 {
-        return namings.chunks(1).map(|one| sign_before_counts(run, one)).sum();
+        return namings.chunks(1).map(|single| sign_before_counts(run, single)).sum();
     }
     // The batch is one correction, submitted under its first subject: all succeed or none.
     let first = namings.first().map(|(subject, _)| (*subject, signed));
@@ -111,13 +118,13 @@ fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<
     let mut signed = Vec::new();
     let mut counted = Vec::new();
     let mut returned = Vec::new();
-    for (subject, goods) in entries {
+    for Entry { subject, goods } in entries {
         match naming::name(&pending, shelf, goods) {
             Ok(naming) if naming.has_returns => returned.push((subject, naming)),
             Ok(naming) if naming.is_counted_since => counted.push((subject, naming.changes)),
             naming => signed.push((
                 subject,
-                naming.and_then(|one| sign(workspace, &mut composer, &one.changes)),
+                naming.and_then(|naming| sign(workspace, &mut composer, &naming.changes)),
             )),
         }
     }
@@ -136,7 +143,7 @@ fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<
 fn replace_packings(run: &mut Run<'_>, shelf: &mut Shelf, overdrafts: &[Overdraft]) -> Result<usize> {
     let mut replaced = BTreeSet::new();
     let mut settled = 0;
-    for overdraft in overdrafts.iter().filter(|one| replaced.insert(one.record)) {
+    for overdraft in overdrafts.iter().filter(|overdraft| replaced.insert(overdraft.record)) {
         let signed = overdrawn::replace(run.workspace, shelf, overdraft, overdrafts);
         settled += submit(run, vec![(&overdraft.packed.shipment, signed)])?;
     }
@@ -150,16 +157,19 @@ fn follow_tracking(run: &mut Run<'_>, entries: &[Entry]) -> Result<()> {
     let mut signed = Vec::new();
     for entry in entries {
         if let Some(order) = parcel_order(&pending, entry)? {
-            signed.push((&entry.0, tracking::sign_movements(&pending, &mut composer, &order)));
+            signed.push((
+                &entry.subject,
+                tracking::sign_movements(&pending, &mut composer, &order),
+            ));
         }
     }
     submit(run, signed).map(drop)
 }
 
 /// Makes the goods of an order ours to ship again.
-fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Change>> {
+fn reopen(pending: &PendingView<'_>, Entry { subject, goods }: &Entry) -> Result<Vec<Change>> {
     let order = consumers::require(pending, subject)?;
-    let is_meant = |product: &Subject| goods.iter().any(|one| one.product == *product);
+    let is_meant = |product: &Subject| goods.iter().any(|item| item.product == *product);
     let mut sale = order.sale.clone();
     let mut products = sale.lines.iter().filter_map(|line| line.product.as_ref());
     // An order cannot be reopened once a part of it is booked on a lot.
@@ -187,7 +197,7 @@ fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Cha
 /// Undoes a dispatch whose goods never left. This is refused once the carrier has reported the parcel.
 fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
     let pending = workspace.pending();
-    let subject = &entry.0;
+    let subject = &entry.subject;
     if let Some(order) = parcel_order(&pending, entry)? {
         if order.shipment.as_ref() == Some(subject) && unship::has_left(&pending, &order)? {
             return Err(ErrorCode::UnknownLotTracked.into());
@@ -204,12 +214,14 @@ fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
 
 fn take_all_back(run: &mut Run<'_>, entries: &[Entry]) -> Result<usize> {
     let workspace = run.workspace;
-    let signed = entries.iter().map(|entry| (&entry.0, take_back(workspace, entry)));
+    let signed = entries
+        .iter()
+        .map(|entry| (&entry.subject, take_back(workspace, entry)));
     let settled = submit(run, signed.collect())?;
     let orders = entries
         .iter()
-        .flat_map(|(_, goods)| goods)
-        .flat_map(|one| one.orders.clone());
+        .flat_map(|entry| &entry.goods)
+        .flat_map(|item| item.orders.clone());
     consumers::align(workspace, &Vec::from_iter(BTreeSet::from_iter(orders)))?;
     Ok(settled)
 }
@@ -218,7 +230,7 @@ fn take_all_back(run: &mut Run<'_>, entries: &[Entry]) -> Result<usize> {
 fn mark_deducted(run: &mut Run<'_>, entries: &[Entry], is_deducted: bool) -> Result<usize> {
     let mut composer = Composer::new(run.workspace);
     let mut signed = Vec::new();
-    for (subject, goods) in entries {
+    for Entry { subject, goods } in entries {
         if !subject.is_a(SubjectType::Order) {
             signed.push((
                 subject,
@@ -226,7 +238,7 @@ fn mark_deducted(run: &mut Run<'_>, entries: &[Entry], is_deducted: bool) -> Res
             ));
             continue;
         }
-        let deducted = goods.iter().map(|one| (one.product.clone(), is_deducted)).collect();
+        let deducted = goods.iter().map(|item| (item.product.clone(), is_deducted)).collect();
         let change = Booked {
             deducted,
             ..Booked::default()
@@ -252,20 +264,23 @@ pub(super) fn settle(
     let mut unread = Vec::new();
     // A shipment that took more than its lot held has a packing already. Naming lots replaces that packing.
     let mut overdrafts = dispatches::overdrawn::all(workspace)?;
-    overdrafts.retain(|one| answer == UnknownLotAnswer::Named && subjects.contains(&one.packed.shipment));
-    let overdrawing = BTreeSet::from_iter(overdrafts.iter().map(|one| &one.packed.shipment));
+    overdrafts.retain(|overdraft| answer == UnknownLotAnswer::Named && subjects.contains(&overdraft.packed.shipment));
+    let overdrawing = BTreeSet::from_iter(overdrafts.iter().map(|overdraft| &overdraft.packed.shipment));
     for subject in &BTreeSet::from_iter(subjects) - &overdrawing {
         match goods_of(&pending, subject, products) {
-            Ok(goods) => entries.push((subject.clone(), goods)),
+            Ok(goods) => entries.push(Entry {
+                subject: subject.clone(),
+                goods,
+            }),
             Err(error) => unread.push((subject, Err(error))),
         }
     }
     submit(&mut run, unread)?;
     // What left first takes from the named lots first.
-    entries.order_by_key(|(_, goods)| goods.first().map(|one| one.at));
+    entries.order_by_key(|entry| entry.goods.first().map(|item| item.at));
     let mut shelf = Shelf::default();
     if answer == UnknownLotAnswer::Named {
-        let shipped = entries.iter().flat_map(|(_, goods)| goods).map(|one| &one.product);
+        let shipped = entries.iter().flat_map(|entry| &entry.goods).map(|item| &item.product);
         for product in shipped.chain(lots.iter().map(|named| &named.product)) {
             shelf.add_product(&pending, product, lots)?;
         }
@@ -275,8 +290,10 @@ pub(super) fn settle(
         settled += match answer {
             UnknownLotAnswer::Named => name_lots(&mut run, &mut shelf, entries)?,
             UnknownLotAnswer::Stayed => take_all_back(&mut run, entries)?,
-            UnknownLotAnswer::Deducted => mark_deducted(&mut run, entries, true)?,
-            UnknownLotAnswer::NotDeducted => mark_deducted(&mut run, entries, false)?,
+            UnknownLotAnswer::Deducted | UnknownLotAnswer::NotDeducted => {
+                let is_deducted = answer == UnknownLotAnswer::Deducted;
+                mark_deducted(&mut run, entries, is_deducted)?
+            }
         };
     }
     workspace.node.wait_for_views();

@@ -26,21 +26,27 @@ pub(super) struct Held {
     pub(super) unit: Unit,
     pub(super) left: i64,
     pub(super) made: Option<Time>,
-    /// The time of each stock count and the quantity that it found missing, oldest first.
-    pub(super) counts: Vec<(Time, i64)>,
+    /// Oldest first.
+    counts: Vec<StockCount>,
+}
+
+#[derive(Clone)]
+struct StockCount {
+    at: Time,
+    missing: i64,
 }
 
 impl Held {
     /// How much can have left this stock at `at`: what is on hand, plus what later counts found missing.
     fn available(&self, at: Time) -> i64 {
-        let later = self.counts.iter().filter(|(time, _)| *time > at);
+        let later = self.counts.iter().filter(|count| count.at > at);
         later
-            .map(|(_, missing)| (*missing).max(0))
+            .map(|count| count.missing.max(0))
             .fold(self.left, i64::saturating_add)
     }
 
     pub(super) fn can_be_named(&self) -> bool {
-        self.left > 0 || self.counts.iter().any(|(_, missing)| *missing > 0)
+        self.left > 0 || self.counts.iter().any(|count| count.missing > 0)
     }
 }
 
@@ -57,7 +63,12 @@ pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<
         let entries = stock.entries(pending)?.into_iter();
         let counts = entries.filter(|(_, entry)| entry.counted.is_some());
         all.push(Held {
-            counts: counts.map(|(_, entry)| (entry.at.time, entry.taken())).collect(),
+            counts: counts
+                .map(|(_, entry)| StockCount {
+                    at: entry.at.time,
+                    missing: entry.taken(),
+                })
+                .collect(),
             stock,
             unit: balance.unit,
             left: balance.millionths,
@@ -78,7 +89,9 @@ struct Choice {
 
 /// A working copy of our stocks by product, from which shipped goods are deducted while their records are built.
 #[derive(Default)]
-pub(super) struct Shelf(BTreeMap<Subject, Choice>);
+pub(super) struct Shelf {
+    by_product: BTreeMap<Subject, Choice>,
+}
 
 /// What was taken from the shelf for one packing. It decides the time of the packing and how it is signed.
 pub(super) struct Taken {
@@ -113,7 +126,7 @@ impl Shelf {
         product: &Subject,
         lots: &[NamedLot],
     ) -> Result<()> {
-        if self.0.contains_key(product) {
+        if self.by_product.contains_key(product) {
             return Ok(());
         }
         let mut all = stocks_of(pending, product)?;
@@ -136,29 +149,28 @@ impl Shelf {
         }
         let is_named = !stocks.is_empty();
         let stocks = if is_named { stocks } else { all };
-        self.0.insert(product.clone(), Choice { is_named, stocks });
+        self.by_product.insert(product.clone(), Choice { is_named, stocks });
         Ok(())
     }
 
     /// A copy of these products' stocks, to try a packing on.
     pub(super) fn part<'a>(&self, products: impl Iterator<Item = &'a Subject>) -> Self {
-        Self(
-            products
-                .filter_map(|product| Some((product.clone(), self.0.get(product)?.clone())))
-                .collect(),
-        )
+        let copies = products.filter_map(|product| Some((product.clone(), self.by_product.get(product)?.clone())));
+        Self {
+            by_product: copies.collect(),
+        }
     }
 
     pub(super) fn update(&mut self, part: Self) {
-        self.0.extend(part.0);
+        self.by_product.extend(part.by_product);
     }
 
     pub(super) fn is_named(&self, product: &Subject) -> bool {
-        self.0.get(product).is_some_and(|choice| choice.is_named)
+        self.by_product.get(product).is_some_and(|choice| choice.is_named)
     }
 
     /// Takes a quantity from the named lots of a product or, if none is named, from the lot on the pick list.
-    pub(super) fn take(
+    pub(super) fn deduct(
         &mut self,
         product: &Subject,
         quantity: &Quantity,
@@ -167,7 +179,7 @@ impl Shelf {
     ) -> Result<Vec<Content>> {
         let is_named = self.is_named(product);
         let stocks = self
-            .0
+            .by_product
             .get_mut(product)
             .into_iter()
             .flat_map(|choice| &mut choice.stocks);
@@ -181,8 +193,8 @@ impl Shelf {
             }
             needed = Quantity::from_millionths(wanted - share, held.unit);
             // A later count has already deducted these goods, so they explain its shortfall and the stock stays.
-            if let Some((_, missing)) = held.counts.iter_mut().find(|(time, _)| *time > taken.left_at) {
-                *missing -= share;
+            if let Some(count) = held.counts.iter_mut().find(|count| count.at > taken.left_at) {
+                count.missing -= share;
                 taken.is_counted_since = true;
             } else {
                 held.left -= share;
@@ -222,7 +234,7 @@ impl Shelf {
                 // Contents that are no lot, such as serial items, stay as picked unless lots are named for their
                 // product.
                 if picked.subject.is_a(SubjectType::Lot) || self.is_named(product) {
-                    let found = self.take(product, &picked.quantity, Some(&picked.subject), taken)?;
+                    let found = self.deduct(product, &picked.quantity, Some(&picked.subject), taken)?;
                     for content in found {
                         add_content(&mut contents, content);
                     }
