@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
 /// Stores a customer's answer to our recall. Its newest answer counts, and the same file again signs nothing.
-pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
+pub(super) fn import_answer(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
     let id = body["recall"].as_str().unwrap_or_default();
     let case = recall_cases::find(intake.plan.after(), id)?.filter(|case| case.details.id == id);
     let case = case.ok_or_else(|| ErrorCode::RecallUnknown.with("value", id))?;
@@ -56,7 +56,7 @@ pub(crate) fn follow_reports(workspace: &Workspace) {
 }
 
 /// Keeps a customer's own recall of our goods, which is a task until we recall them too.
-pub(super) fn take_report(intake: &mut Intake<'_>, recall: &BuyerRecall) -> Result<()> {
+pub(super) fn import_report(intake: &mut Intake<'_>, recall: &BuyerRecall) -> Result<()> {
     let report = Report {
         buyer: intake.sender.clone(),
         as_of: intake.file.as_of,

@@ -32,7 +32,7 @@ calls!(
         #[ts(optional)]
         choices: Option<PartnerFileChoices>,
     ) -> Result<PartnerFileReport> {
-        let report = super::take(
+        let report = super::import_bytes(
             workspace,
             &name,
             decode_base64(&file, "file")?,

@@ -20,7 +20,7 @@ use workspace::read_model::Derivation;
 /// The space for the values of single units in one advice. A private field holds at most one megabyte.
 const UNIT_BYTES: usize = 600_000;
 
-pub(super) fn describe(workspace: &Workspace, advice: &mut Advice, partner: &Subject) -> Result<()> {
+pub(super) fn add_to_advice(workspace: &Workspace, advice: &mut Advice, partner: &Subject) -> Result<()> {
     if advice.lots.is_empty() || !travel::is_used(workspace)? {
         return Ok(());
     }
@@ -45,7 +45,7 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice, partner: &Sub
     Ok(())
 }
 
-/// Reads what [`describe`] depends on, so that a corrected sheet is sent again.
+/// Reads what [`add_to_advice`] depends on, so that a corrected sheet is sent again.
 pub(super) fn watch(derivation: &Derivation<'_>) -> Result<()> {
     if travel::is_used(derivation.workspace)? {
         for lot in lots_in(derivation.pending, derivation.subject)? {
@@ -55,7 +55,7 @@ pub(super) fn watch(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
+pub(super) fn import_sheets(intake: &mut Intake<'_>) -> Result<()> {
     let advice = &intake.file.advice;
     for sheet in &advice.sheets {
         let bought = intake.bought.iter().find(|lot| lot.id == sheet.lot);

@@ -279,7 +279,7 @@ impl<'a> Outgoing<'a> {
     /// Adds the invoices of a sale. A member reads them on the ledger, so only files have them.
     pub fn add_invoices(&mut self) -> Result<()> {
         if let Some(order) = self.advice.order.as_mut().filter(|order| order.sender_sells) {
-            super::invoices::describe(self.workspace, order)?;
+            super::invoices::add_to_order(self.workspace, order)?;
         }
         Ok(())
     }
@@ -287,7 +287,7 @@ impl<'a> Outgoing<'a> {
     /// Lets the recipient notice what a restore has made us forget. A member's ledger is the alliance's, so only files
     /// have this.
     pub fn add_document_ids(&mut self) -> Result<()> {
-        super::documents::describe(self.workspace, &mut self.advice)
+        super::documents::add_ids_to_advice(self.workspace, &mut self.advice)
     }
 
     /// What we have counted in these shipments of each order that the recipient knows.
@@ -315,11 +315,12 @@ impl<'a> Outgoing<'a> {
 
     /// Forwarder and consignee need not be connected, so the consignor passes the count of either on to the other.
     fn reported_count(&self, ours: &Subject, sides: &[Side; 2]) -> Result<Option<Receipt>> {
+        let [_, consignee] = sides;
         let mut counts = ReportedCounts::read(self.workspace, ours)?;
+        // The consignee is not told its own count.
         counts
             .0
-            // The consignee is not told its own count.
-            .retain(|_, count| !count.by_consignee || sides[1] != Side::Recipient);
+            .retain(|_, count| !count.by_consignee || *consignee != Side::Recipient);
         let standing = counts.into_final().filter(|(partner, _)| partner != self.key.as_str());
         Ok(standing.map(|(_, count)| Receipt {
             packages: Some(count),
@@ -376,9 +377,9 @@ impl<'a> Outgoing<'a> {
     fn name_supplied(&self, lots: &mut [Lot]) -> Result<()> {
         for lot in lots {
             lot.yours = if_on_this_device(self.ids(&lot.id))?.and_then(|ids| ids.yours);
-            if let Some(theirs) = &lot.yours {
-                let (_, deliveries) = Deliveries::read(self.workspace, &self.key, theirs)?;
-                let delivery = deliveries.0.into_iter().find(|(_, ours)| *ours == lot.id);
+            if let Some(their_lot) = &lot.yours {
+                let (_, Deliveries(deliveries)) = Deliveries::read(self.workspace, &self.key, their_lot)?;
+                let delivery = deliveries.into_iter().find(|(_, ours)| *ours == lot.id);
                 lot.your_shipment = delivery.map(|(shipment, _)| parse_subject(&shipment)).transpose()?;
             }
         }
@@ -471,7 +472,9 @@ impl<'a> Outgoing<'a> {
             repeated_events: Vec::new(),
             events: Vec::new(),
         };
-        if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
+        if let Some(version) = next_version(self.workspace, subject)?
+            && !shipment.cancelled
+        {
             self.add_contents(&mut shipment, version.details, &sides)?;
         }
         // Notes the role in which the recipient got a booking, or was shown a third firm by a person's choice.

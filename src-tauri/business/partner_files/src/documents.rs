@@ -25,7 +25,7 @@ fn id_of(workspace: &Workspace, subject: &Subject) -> Result<Option<String>> {
 }
 
 /// Adds the ids of the advice's documents, and the periods that our ledger has lost.
-pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()> {
+pub(super) fn add_ids_to_advice(workspace: &Workspace, advice: &mut Advice) -> Result<()> {
     advice.head.lost = restores::lost_periods(workspace)?;
     if let Some(shipment) = &mut advice.shipment {
         shipment.ids.document = id_of(workspace, &shipment.ids.id)?;
@@ -122,8 +122,8 @@ pub(super) fn forgotten_by_sender(intake: &Intake<'_>) -> Result<Option<String>>
 /// Whether the import changes or takes back anything that an earlier file has said. If the sender has forgotten that
 /// file, the change may be unintended, so a person must confirm it.
 pub(super) fn revises(intake: &Intake<'_>) -> bool {
-    // The second list has all of the file's statuses, and merely adding one revises nothing.
-    let [corrected_statuses, _] = &intake.events;
+    // Merely adding a status revises nothing; only corrections do.
     let mut outcomes = intake.report.entries.iter().map(|entry| entry.outcome);
-    outcomes.any(|outcome| matches!(outcome, Outcome::Changed | Outcome::Cancelled)) || !corrected_statuses.is_empty()
+    outcomes.any(|outcome| matches!(outcome, Outcome::Changed | Outcome::Cancelled))
+        || !intake.statuses.corrections.is_empty()
 }

@@ -36,13 +36,27 @@ pub(super) struct Intake<'a> {
     /// The file's lots without our own goods that come back.
     pub bought: Vec<Lot>,
     pub plan: &'a mut Plan,
-    /// The sender's corrections of its own statuses, and all that it states; applied once the plan is signed.
-    pub events: [Vec<StatusEvent>; 2],
+    /// Applied once the plan is signed.
+    pub statuses: SenderStatuses,
     /// The sender's counts of our orders; signed after the statuses.
     pub receipts: Vec<Received>,
     /// Signed last, each as a correction of its own.
     pub late_orders: Vec<LateOrder>,
     pub report: PartnerFileReport,
+}
+
+/// The sender's statuses, under the number of our shipment.
+#[derive(Default)]
+pub(super) struct SenderStatuses {
+    /// The movements of an earlier file that this one redates or withdraws.
+    pub corrections: Vec<StatusEvent>,
+    pub stated: Vec<StatusEvent>,
+}
+
+impl PartnerFileChoices {
+    pub(super) fn overrides_conflict(&self) -> bool {
+        self.replace == Some(true)
+    }
 }
 
 pub(super) fn entry(kind: EntryKind, ours: &Subject, outcome: PartnerFileOutcome) -> PartnerFileEntry {
@@ -67,13 +81,13 @@ impl<'a> Intake<'a> {
         // The tables and the read model must not see planned records, so they are read first.
         let namesake = senders::known_partner(workspace, &advice.head.sender)?;
         // Our partners for the consignor and the consignee, where these are third firms that we know.
-        let mut others = [None, None];
-        for (known, side) in others.iter_mut().zip(advice.head.sides.iter().flatten()) {
+        let mut third_parties = [None, None];
+        for (known, side) in third_parties.iter_mut().zip(advice.head.sides.iter().flatten()) {
             if let Side::Other(firm) = side {
                 *known = senders::known_partner(workspace, firm)?;
             }
         }
-        let ours = if advice.products.is_empty() {
+        let our_products = if advice.products.is_empty() {
             Vec::new()
         } else {
             catalog::products(workspace, None)?
@@ -85,7 +99,7 @@ impl<'a> Intake<'a> {
             as_of: file.as_of.to_string(),
             ..PartnerFileReport::default()
         };
-        let partner = senders::identify(plan, (file, choices), namesake, &mut report)?;
+        let partner = senders::identify(plan, file, choices, namesake, &mut report)?;
         let sender = names::survivor(plan.after(), &PartyRef::Partner(partner.clone()))?;
         let mut intake = Self {
             file,
@@ -94,7 +108,7 @@ impl<'a> Intake<'a> {
             products: BTreeMap::new(),
             bought: advice.lots.clone(),
             plan,
-            events: Default::default(),
+            statuses: SenderStatuses::default(),
             receipts: Vec::new(),
             late_orders: Vec::new(),
             report,
@@ -102,49 +116,51 @@ impl<'a> Intake<'a> {
         if intake.report.conflict.is_none() {
             intake.report.conflict = documents::reused_number(&intake)?;
         }
-        if intake.report.conflict.is_some() && choices.replace != Some(true) {
+        if intake.report.conflict.is_some() && !choices.overrides_conflict() {
             return Ok(intake);
         }
         let forgotten = documents::forgotten_by_sender(&intake)?;
-        products::take(&mut intake, ours, &choices.products.clone().unwrap_or_default())?;
+        products::map_to_ours(&mut intake, our_products, &choices.products.clone().unwrap_or_default())?;
         if let Some(order) = &advice.order {
-            intake.take_order(order)?;
+            intake.import_order(order)?;
         }
         lots::choose_numbers(&mut intake, choices.own_lot_numbers)?;
         if let Some(shipment) = &advice.shipment {
-            shipments::take(&mut intake, shipment, others, choices)?;
+            shipments::import_shipment(&mut intake, shipment, third_parties, choices)?;
         }
-        lots::take_all(&mut intake)?;
-        crate::data_sheets::take(&mut intake)?;
-        crate::statements::take(&mut intake)?;
-        notices::take(&mut intake)?;
+        lots::import_lots(&mut intake)?;
+        crate::data_sheets::import_sheets(&mut intake)?;
+        crate::statements::import_statements(&mut intake)?;
+        notices::import_notices(&mut intake)?;
         if let Some(answer) = &advice.answer {
-            answers::take(&mut intake, answer)?;
+            answers::import_answer(&mut intake, answer)?;
         }
         if let Some(report) = &advice.report {
-            answers::take_report(&mut intake, report)?;
+            answers::import_report(&mut intake, report)?;
         }
         // A sender that has lost its last file in a restore may undo it unawares, so a person must confirm.
-        if let Some(number) = forgotten.filter(|_| documents::revises(&intake)) {
+        if let Some(number) = forgotten
+            && documents::revises(&intake)
+        {
             let conflict = ErrorCode::PartnerFileSenderRestored.with("number", number);
             intake.report.conflict.get_or_insert(conflict);
         }
-        // An invoice's entry has the id of its order, and a file has one order, so the first entry serves for all.
-        if let Some(invoice) = intake
-            .report
-            .entries
-            .iter()
-            .find(|entry| entry.kind == EntryKind::Invoice)
-        {
-            intake.report.invoice_differences =
-                invoice_match::warnings(intake.plan.after(), &parse_subject(&invoice.id)?)?;
-        }
+        intake.report_invoice_differences()?;
         Ok(intake)
     }
 
-    fn take_order(&mut self, order: &Order) -> Result<()> {
+    fn report_invoice_differences(&mut self) -> Result<()> {
+        // An invoice's entry has the id of its order, and a file has one order, so the first entry serves for all.
+        let mut entries = self.report.entries.iter();
+        if let Some(invoice) = entries.find(|entry| entry.kind == EntryKind::Invoice) {
+            self.report.invoice_differences = invoice_match::warnings(self.plan.after(), &parse_subject(&invoice.id)?)?;
+        }
+        Ok(())
+    }
+
+    fn import_order(&mut self, order: &Order) -> Result<()> {
         let is_first = self.find(&order.ids)?.is_none();
-        orders::take(self, order)?;
+        orders::import_order(self, order)?;
         if is_first && !order.cancelled {
             late_orders::plan(self, &order.ids)?;
         }
@@ -186,7 +202,7 @@ impl<'a> Intake<'a> {
     /// copy of another document with the same number is returned last, so that the conflict can be reported.
     pub fn find(&self, ids: &Ids) -> Result<Option<Subject>> {
         let workspace = self.plan.after();
-        let target = details::read::<Target>(workspace, &self.key(&ids.id)?)?.map(|target| target.0);
+        let target = details::read::<Target>(workspace, &self.key(&ids.id)?)?.map(|Target(ours)| ours);
         let named = documents::named_copy(workspace, ids)?;
         let mut with_reused_number = None;
         for ours in target.iter().chain(&named) {

@@ -23,7 +23,7 @@ use workspace::records::details;
 const MAX_BOOKINGS: usize = 10_000;
 
 /// Adds the order's invoices, except void ones. If this computer cannot read an amount of any of them, none is stated.
-pub(super) fn describe(workspace: &Workspace, order: &mut Order) -> Result<()> {
+pub(super) fn add_to_order(workspace: &Workspace, order: &mut Order) -> Result<()> {
     let pending = workspace.pending();
     let Some(book) = OrderBook::find(&pending, &order.ids.id)? else {
         return Ok(());
@@ -108,7 +108,7 @@ pub(super) fn newest_statement(
 }
 
 /// Replaces the invoices of our purchase, and reports those that differ.
-pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link: &mut Link) -> Result<()> {
+pub(super) fn import_invoices(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link: &mut Link) -> Result<()> {
     let Some(invoices) = order.invoices.as_ref().filter(|_| order.sender_sells) else {
         return Ok(());
     };

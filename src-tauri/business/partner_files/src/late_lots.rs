@@ -43,7 +43,8 @@ impl Details for Statement {
 pub(super) fn stated_lots(workspace: &Workspace, link: &Link) -> Result<Vec<Lot>> {
     let mut lots = Vec::new();
     for key in link.with_further().filter_map(|one| one.late.statement.as_ref()) {
-        lots.extend(details::read::<Statement>(workspace, key)?.unwrap_or_default().0);
+        let Statement(stated) = details::read(workspace, key)?.unwrap_or_default();
+        lots.extend(stated);
     }
     Ok(lots)
 }
@@ -68,8 +69,8 @@ struct ReceivedLot {
 }
 
 impl ReceivedLot {
-    fn bears_number_of(&self, theirs: &Lot) -> bool {
-        self.number.as_deref().map(number_key) == Some(number_key(&theirs.carton_number()))
+    fn bears_number_of(&self, their_lot: &Lot) -> bool {
+        self.number.as_deref().map(number_key) == Some(number_key(&their_lot.carton_number()))
     }
 }
 
@@ -123,7 +124,7 @@ fn received_in(workspace: &Workspace, shipment: &Subject) -> Result<BTreeSet<Sub
     Ok(lots)
 }
 
-fn describe(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) -> Result<Vec<ReceivedLot>> {
+fn read_received_lots(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) -> Result<Vec<ReceivedLot>> {
     let pending = workspace.pending();
     let mut found = Vec::new();
     for lot in lots {
@@ -145,33 +146,38 @@ fn describe(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) 
 }
 
 /// The sender's lots that our lot may contain. `all` are our received lots of the product, and `sent` the sender's.
-fn contents<'a>(ours: &ReceivedLot, all: &[&ReceivedLot], sent: &[&'a Lot]) -> Vec<&'a Lot> {
+fn possible_contents<'a>(ours: &ReceivedLot, all: &[&ReceivedLot], sent: &[&'a Lot]) -> Vec<&'a Lot> {
     let unit = ours.quantity.unit;
     let sent_under = |number: &str| {
         let same = sent.iter().filter(|one| one.carton_number() == number);
         same.map(|one| i128::from(one.quantity.millionths_in(unit)))
             .sum::<i128>()
     };
-    let received_of = |theirs: &Lot| {
-        let same = all.iter().filter(|one| one.bears_number_of(theirs));
+    let received_of = |their_lot: &Lot| {
+        let same = all.iter().filter(|one| one.bears_number_of(their_lot));
         same.map(|one| i128::from(one.quantity.millionths_in(unit)))
             .sum::<i128>()
     };
-    let excess = |theirs: &Lot| received_of(theirs) - sent_under(&theirs.carton_number());
-    let namesake = sent.iter().find(|theirs| ours.bears_number_of(theirs));
+    let excess = |their_lot: &Lot| received_of(their_lot) - sent_under(&their_lot.carton_number());
+    let namesake = sent.iter().find(|their_lot| ours.bears_number_of(their_lot));
     // If we received more under this number than was sent, the excess must come from lots of which we received less.
-    let has_others = namesake.is_none_or(|theirs| excess(theirs) > 0);
-    let is_inside = |theirs: &&Lot| ours.bears_number_of(theirs) || (has_others && excess(theirs) < 0);
+    let has_others = namesake.is_none_or(|their_lot| excess(their_lot) > 0);
+    let is_inside = |their_lot: &&Lot| ours.bears_number_of(their_lot) || (has_others && excess(their_lot) < 0);
     sent.iter().copied().filter(is_inside).collect()
 }
 
 /// Notes the supplier's numbers of our lot, and tells a person what differs.
-fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], numbers: &BTreeSet<String>) -> Result<()> {
+fn note_lot_numbers(
+    intake: &mut Intake<'_>,
+    ours: &ReceivedLot,
+    inside: &[&Lot],
+    numbers: &BTreeSet<String>,
+) -> Result<()> {
     let workspace = intake.plan.after();
     let mut changes = vec![may_hold(workspace, &ours.lot, numbers.clone())?];
     let shown = carton_number(&workspace.pending(), &ours.lot)?;
     if numbers.len() > 1 {
-        let stated = BTreeSet::from_iter(inside.iter().map(|theirs| theirs.carton_number()));
+        let stated = BTreeSet::from_iter(inside.iter().map(|their_lot| their_lot.carton_number()));
         let warning = ErrorCode::PartnerFileLotMixed.with("number", &shown);
         intake
             .report
@@ -183,7 +189,7 @@ fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], number
     {
         changes.extend(renumber(workspace, &ours.lot, number)?);
     }
-    let mut origins = inside.iter().map(|theirs| &theirs.origin);
+    let mut origins = inside.iter().map(|their_lot| &their_lot.origin);
     if let Some(origin) = origins.find(|origin| !origin.is_empty() && Some(*origin) != ours.origin.as_ref()) {
         let warning = ErrorCode::PartnerFileLotOrigin.with("number", &shown);
         intake.report.warnings.push(warning.with("value", origin));
@@ -194,12 +200,12 @@ fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], number
 /// The advised numbers and quantities of the lots inside ours, if their total differs from what we have received.
 fn advised_otherwise(ours: &ReceivedLot, inside: &[&Lot]) -> Vec<(String, Quantity)> {
     let amount = |quantity: &Quantity| i128::from(quantity.millionths_in(ours.quantity.unit));
-    if inside.iter().map(|theirs| amount(&theirs.quantity)).sum::<i128>() == amount(&ours.quantity) {
+    if inside.iter().map(|their_lot| amount(&their_lot.quantity)).sum::<i128>() == amount(&ours.quantity) {
         return Vec::new();
     }
     inside
         .iter()
-        .map(|theirs| (theirs.carton_number(), theirs.quantity.clone()))
+        .map(|their_lot| (their_lot.carton_number(), their_lot.quantity.clone()))
         .collect()
 }
 
@@ -213,8 +219,8 @@ fn adopt(
     cause: Cause,
 ) -> Result<String> {
     let steps = intake.plan.added.len();
-    let mut numbers = BTreeSet::from_iter(inside.iter().map(|theirs| theirs.carton_number()));
-    if !inside.iter().any(|theirs| ours.bears_number_of(theirs)) {
+    let mut numbers = BTreeSet::from_iter(inside.iter().map(|their_lot| their_lot.carton_number()));
+    if !inside.iter().any(|their_lot| ours.bears_number_of(their_lot)) {
         numbers.extend(ours.number.clone());
     }
     // Part of the lot is in no file, so no list of numbers would be complete.
@@ -225,11 +231,11 @@ fn adopt(
     // A match that is unchanged is neither signed nor reported again.
     let is_new = !before.holds.contains(&(ours.lot.clone(), holds.clone()));
     if is_new {
-        identify(intake, ours, inside, &numbers)?;
+        note_lot_numbers(intake, ours, inside, &numbers)?;
     }
     let days = inside
         .iter()
-        .map(|theirs| theirs.expiry())
+        .map(|their_lot| their_lot.expiry())
         .collect::<Result<Vec<_>>>()?;
     let earliest = days.into_iter().flatten().min();
     let known = expiry::of(&intake.plan.after().pending(), &ours.lot)?;
@@ -250,29 +256,29 @@ fn adopt(
         ..entry(EntryKind::Lot, &ours.lot, outcome)
     });
     // Only a lot that is exactly one of the sender's takes over its link and serial numbers.
-    if let ([theirs], 1) = (inside, numbers.len()) {
+    if let ([their_lot], 1) = (inside, numbers.len()) {
         let mut link = intake.stored_link(&ours.lot)?;
-        link.number.clone_from(&theirs.number);
+        link.number.clone_from(&their_lot.number);
         if !intake.file.is_plain {
-            link.serials.clone_from(&theirs.serials);
-            link.omitted_serials = theirs.omitted_serials;
+            link.serials.clone_from(&their_lot.serials);
+            link.omitted_serials = their_lot.omitted_serials;
         }
-        intake.save_link(&ours.lot, &theirs.id, link, None)?;
+        intake.save_link(&ours.lot, &their_lot.id, link, None)?;
     }
     Ok(holds)
 }
 
-/// Records which of our lots holds what the sender's `shipment` brought of its lot `theirs`. `None` removes the entry.
+/// Records which of our lots holds what the sender's `shipment` brought of its lot `their_lot`. `None` removes the entry.
 pub(super) fn set_delivery(
     intake: &mut Intake<'_>,
-    theirs: &Subject,
+    their_lot: &Subject,
     shipment: &Subject,
     ours: Option<&Subject>,
 ) -> Result<()> {
-    let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, theirs)?;
+    let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, their_lot)?;
     // Unlike `deliveries`, the stored value includes void lots, whose subjects may be reused for other goods.
-    let stored: Deliveries = details::read(intake.plan.after(), &key)?.unwrap_or_default();
-    if stored.0.get(shipment.as_str()) == ours {
+    let Deliveries(stored) = details::read(intake.plan.after(), &key)?.unwrap_or_default();
+    if stored.get(shipment.as_str()) == ours {
         return Ok(());
     }
     deliveries.0.remove(shipment.as_str());
@@ -286,12 +292,12 @@ pub(super) fn set_delivery(
 pub(super) fn keep_statement(intake: &mut Intake<'_>, link: &mut Link, shipment: &Subject) -> Result<()> {
     link.late.lots.clear();
     link.late.statement = None;
-    let mut statement = Statement::default();
+    let mut stated = Vec::new();
     for lot in &intake.bought {
         if !link.lots.contains(&lot.id) {
             link.late.lots.push(lot.id.clone());
         }
-        statement.0.push(Lot {
+        stated.push(Lot {
             product: intake.product(&lot.product)?,
             ..lot.clone()
         });
@@ -299,12 +305,21 @@ pub(super) fn keep_statement(intake: &mut Intake<'_>, link: &mut Link, shipment:
     if link.late.is_empty() {
         return Ok(());
     }
+    let statement = Statement(stated);
     let key = foreign_key(intake.plan.after(), &format!("lots {} {shipment}", intake.partner))?;
     if details::read::<Statement>(intake.plan.after(), &key)?.as_ref() != Some(&statement) {
         intake.store(&key, &statement)?;
     }
     link.late.statement = Some(key);
     Ok(())
+}
+
+/// Of our lots that may hold the sender's, the one with the same number, or else one with none. Tying another would
+/// draw all deliveries of its number into a recall, so the recall asks a person instead.
+fn certain_holder<'a>(their_lot: &Lot, holders: &[&'a ReceivedLot]) -> Option<&'a Subject> {
+    let namesake = holders.iter().find(|holder| holder.bears_number_of(their_lot));
+    let certain = namesake.or_else(|| holders.iter().find(|holder| holder.number.is_none()));
+    certain.map(|holder| &holder.lot)
 }
 
 /// Ties the late lots of `link` to those that we have received with our shipment and its parts.
@@ -318,7 +333,7 @@ pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut
     let mut received = Vec::new();
     let mut goods = Vec::new();
     for part in std::iter::once(shipment).chain(&link.parts) {
-        received.extend(describe(workspace, part, received_in(workspace, part)?)?);
+        received.extend(read_received_lots(workspace, part, received_in(workspace, part)?)?);
         goods.extend(goods_of(workspace, part)?);
     }
     let before = link.late.clone();
@@ -335,41 +350,42 @@ pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut
     for ours in &received {
         let all = Vec::from_iter(received.iter().filter(|one| one.product == ours.product));
         let sent = Vec::from_iter(stated.iter().filter(|lot| lot.product == ours.product));
-        let inside = contents(ours, &all, &sent);
-        if inside.iter().any(|theirs| link.is_late(theirs)) {
+        let inside = possible_contents(ours, &all, &sent);
+        if inside.iter().any(|their_lot| link.is_late(their_lot)) {
             let holds = adopt(intake, ours, &inside, &before, cause)?;
             link.late.holds.push((ours.lot.clone(), holds));
         }
-        holders.extend(inside.into_iter().map(|theirs| (&theirs.id, ours)));
+        holders.extend(inside.into_iter().map(|their_lot| (&their_lot.id, ours)));
     }
-    for theirs in &stated {
-        if !link.is_late(theirs) {
+    for their_lot in &stated {
+        if !link.is_late(their_lot) {
             continue;
         }
-        let holding = holders.iter().filter(|(id, _)| **id == theirs.id);
+        let holding = holders.iter().filter(|(id, _)| **id == their_lot.id);
         let ours = Vec::from_iter(holding.map(|(_, ours)| *ours));
-        // Only a lot with the same number, or with none, is tied for certain. Tying another would draw all deliveries
-        // of its number into a recall, so the recall asks a person instead.
-        let namesake = ours.iter().find(|one| one.bears_number_of(theirs));
-        let certain = namesake.or_else(|| ours.iter().find(|one| one.number.is_none()));
-        set_delivery(intake, &theirs.id, &theirs.shipment, certain.map(|one| &one.lot))?;
+        set_delivery(
+            intake,
+            &their_lot.id,
+            &their_lot.shipment,
+            certain_holder(their_lot, &ours),
+        )?;
         let lacks_lots = goods
             .iter()
-            .any(|one| one.lot.is_none() && one.our_product == theirs.product);
+            .any(|one| one.lot.is_none() && one.our_product == their_lot.product);
         // The lot has arrived if one of ours holds it, or if the receipt made no lot and a person entered it by hand.
         if !ours.is_empty()
-            || (lacks_lots && same_numbered(intake.plan.after(), &intake.partner, &theirs.id)?.is_some())
+            || (lacks_lots && same_numbered(intake.plan.after(), &intake.partner, &their_lot.id)?.is_some())
         {
             continue;
         }
-        if !before.absent.contains(&theirs.id) {
-            let warning = ErrorCode::PartnerFileLotNotReceived.with("number", theirs.carton_number());
+        if !before.absent.contains(&their_lot.id) {
+            let warning = ErrorCode::PartnerFileLotNotReceived.with("number", their_lot.carton_number());
             intake
                 .report
                 .warnings
-                .push(warning.with("value", number_of(&theirs.product)));
+                .push(warning.with("value", number_of(&their_lot.product)));
         }
-        link.late.absent.push(theirs.id.clone());
+        link.late.absent.push(their_lot.id.clone());
     }
     Ok(())
 }

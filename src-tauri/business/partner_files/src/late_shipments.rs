@@ -77,6 +77,13 @@ enum Likeness {
     Unlikely,
 }
 
+/// How a field of our plan compares with the file's.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Agreement {
+    Same,
+    Different,
+}
+
 /// A shipment of ours that may be the one in the file.
 struct Candidate {
     likeness: Likeness,
@@ -125,10 +132,15 @@ impl<'a> Stated<'a> {
         Ok(stated)
     }
 
-    /// Whether our plan and the file have the same value in a field such as `container`. `None` if either lacks it.
-    fn agrees_on(&self, plan: &Value, name: &str) -> Option<bool> {
+    /// Compares a field such as `container`. `None` if our plan or the file lacks it.
+    fn compare_field(&self, plan: &Value, name: &str) -> Option<Agreement> {
         let theirs = self.shipment.plan.get(name)?.as_str()?;
-        Some(number_key(plan.get(name)?.as_str()?) == number_key(theirs))
+        let ours = plan.get(name)?.as_str()?;
+        if number_key(ours) == number_key(theirs) {
+            Some(Agreement::Same)
+        } else {
+            Some(Agreement::Different)
+        }
     }
 
     /// Whether the file has more than twice the quantity that our orders still await of some product.
@@ -225,25 +237,29 @@ fn compare(
     let came_before =
         stated.departed.is_some() && delivered.is_some_and(|time| time.millis() + TOLERANCE_MILLIS < sent);
     let document = stated
-        .agrees_on(&plan, "bill_of_lading")
-        .or_else(|| stated.agrees_on(&plan, "tracking"));
-    let container = stated.agrees_on(&plan, "container");
+        .compare_field(&plan, "bill_of_lading")
+        .or_else(|| stated.compare_field(&plan, "tracking"));
+    let container = stated.compare_field(&plan, "container");
     let holds_all = beyond(&stated.goods, &goods).is_empty();
     let is_near = deviation.is_none_or(|percent| percent <= NEAR_TOLERANCE);
-    let has_lots = has_file || !stated.lacks_lots_of(ours, &received);
+    let lots_fit = has_file || !stated.lacks_lots_of(ours, &received);
     // The lot numbers must not contradict, and the quantities be near. A larger receipt fits too if the file far
     // exceeds what the order still awaits, since its goods must then be booked already.
-    let has_goods = has_lots && (is_near || (has_order && holds_all && stated.exceeds_orders(&pending)?));
+    let goods_fit = lots_fit && (is_near || (has_order && holds_all && stated.exceeds_orders(&pending)?));
     // A forwarder's file has no goods, and a supplier's first file has articles that are not tied to ours yet.
     let is_unclear = stated.goods.is_empty() || intake.report.products.iter().any(|one| one.known_as.is_none());
+    let has_same_document = document == Some(Agreement::Same);
+    let has_other_document = document == Some(Agreement::Different);
+    let has_same_container = container == Some(Agreement::Same);
+    let has_other_container = container == Some(Agreement::Different);
     // Transport documents weigh most, then the container, and then orders, goods and dates.
-    let likeness = if document == Some(true) && container != Some(false) {
+    let likeness = if has_same_document && !has_other_container {
         Likeness::Certain
-    } else if document == Some(false) || container == Some(false) || (has_file && !is_near && !holds_all) {
+    } else if has_other_document || has_other_container || (has_file && !is_near && !holds_all) {
         Likeness::Unlikely
-    } else if !came_before && (container == Some(true) || (is_ordered && has_goods)) {
+    } else if !came_before && (has_same_container || (is_ordered && goods_fit)) {
         Likeness::Likely
-    } else if (is_ordered && has_goods) || (!came_before && (is_ordered || is_unclear || orders.is_empty())) {
+    } else if (is_ordered && goods_fit) || (!came_before && (is_ordered || is_unclear || orders.is_empty())) {
         Likeness::Possible
     } else {
         Likeness::Unlikely
@@ -262,7 +278,7 @@ fn compare(
         likeness,
         has_order,
         deviation,
-        may_be_part: likeness != Likeness::Unlikely && is_ordered && has_lots && !came_before && !goods.is_empty(),
+        may_be_part: likeness != Likeness::Unlikely && is_ordered && lots_fit && !came_before && !goods.is_empty(),
         goods,
         has_file,
         shown,
@@ -288,10 +304,10 @@ fn candidates(intake: &Intake<'_>, stated: &Stated<'_>, known_consignor: Option<
             found.extend(compare(intake, stated, &ours, state, link)?);
         }
     }
-    found.sort_by_cached_key(|one| {
-        let age = (one.shown.delivered.clone(), one.shown.number.clone());
-        let deviation = one.deviation.unwrap_or(AWAITED_DEVIATION);
-        (one.likeness, Reverse(one.has_order), deviation, age)
+    found.sort_by_cached_key(|candidate| {
+        let age = (candidate.shown.delivered.clone(), candidate.shown.number.clone());
+        let deviation = candidate.deviation.unwrap_or(AWAITED_DEVIATION);
+        (candidate.likeness, Reverse(candidate.has_order), deviation, age)
     });
     Ok(found)
 }

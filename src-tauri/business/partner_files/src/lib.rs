@@ -102,7 +102,7 @@ fn read(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> 
     }
 }
 
-/// What [`take`] would do.
+/// What [`import_bytes`] would do.
 fn preview(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
     let file = read(workspace, bytes, choices)?;
     preview_file(workspace, &file, choices)
@@ -115,12 +115,19 @@ fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFile
 }
 
 /// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
-fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
-    take_file(workspace, name, &read(workspace, bytes, choices)?, choices, true)
+fn import_bytes(
+    workspace: &Workspace,
+    name: &str,
+    bytes: Vec<u8>,
+    choices: &PartnerFileChoices,
+) -> Result<PartnerFileReport> {
+    let file = read(workspace, bytes, choices)?;
+    let can_ask = true;
+    import_file(workspace, name, &file, choices, can_ask)
 }
 
 /// Imports a verified file. With `can_ask`, goods that may be a return stop the import until the user has answered.
-fn take_file(
+fn import_file(
     workspace: &Workspace,
     name: &str,
     file: &PartnerFile,
@@ -132,12 +139,14 @@ fn take_file(
     let mut plan = Plan::new(workspace);
     let Intake {
         mut report,
-        events,
+        statuses,
         receipts,
         late_orders,
         ..
     } = Intake::plan(&mut plan, file, choices)?;
-    if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
+    if let Some(conflict) = report.conflict.take()
+        && !choices.overrides_conflict()
+    {
         return Err(conflict);
     }
     // Anybody can sign a file under any name, so a new sender needs its compared code or its network's anchor.
@@ -158,8 +167,7 @@ fn take_file(
             review::sign(workspace, &prepared.review, None)?;
         }
         // The sender's corrections overwrite what we have; its other statuses do not.
-        let [corrections, statuses] = &events;
-        for (events, overwrite) in [(corrections, true), (statuses, false)] {
+        for (events, overwrite) in [(&statuses.corrections, true), (&statuses.stated, false)] {
             if events.is_empty() {
                 continue;
             }
@@ -197,7 +205,9 @@ pub fn take_unattended(
     let choices = PartnerFileChoices::default();
     let planned = preview(workspace, bytes.clone(), &choices)?;
     let is_clear = !needs_person(&planned) && (!confirmed_only || planned.warnings.is_empty());
-    is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
+    is_clear
+        .then(|| import_bytes(workspace, name, bytes, &choices))
+        .transpose()
 }
 
 /// Does what follows from the files that were taken, and from our own changes to their subjects.

@@ -21,7 +21,7 @@ use goods::supply_chain::stocks::{Stock, lot_state};
 use goods::supply_chain::suppliers::{self, Deliveries};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, json};
+use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
@@ -46,7 +46,7 @@ impl Details for OwnLotNumbers {
 /// Decides whether this supplier's lots get our own numbers: as the user has chosen, or else as for its last file.
 pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> Result<()> {
     let key = foreign_key(intake.plan.after(), intake.partner.as_str())?;
-    let before = details::read::<OwnLotNumbers>(intake.plan.after(), &key)?.is_some_and(|own| own.0);
+    let before = details::read::<OwnLotNumbers>(intake.plan.after(), &key)?.is_some_and(|OwnLotNumbers(is_own)| is_own);
     let is_own = chosen.unwrap_or(before);
     intake.report.own_lot_numbers = is_own.then_some(true);
     if is_own != before {
@@ -135,8 +135,12 @@ fn at_least_received(workspace: &Workspace, ours: &Subject, stated: &Quantity) -
     let pending = workspace.pending();
     let mut received = 0_i64;
     if let Some(shipment) = receipts::delivery_of(&pending, &Stock::new(ours, None))? {
-        let all = receipts::read(&pending, &shipment)?;
-        for line in all.iter().flat_map(|one| &one.lines).filter(|line| line.lot == *ours) {
+        let goods_receipts = receipts::read(&pending, &shipment)?;
+        for line in goods_receipts
+            .iter()
+            .flat_map(|receipt| &receipt.lines)
+            .filter(|line| line.lot == *ours)
+        {
             received = received.saturating_add(line.received.millionths_in(stated.unit));
         }
     }
@@ -174,7 +178,7 @@ fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, shipment: Option<&Subj
     };
     let known = details::read::<ArrivesIn>(intake.plan.after(), ours)?;
     let must_store = match known {
-        Some(known) => known.0 != shipment,
+        Some(ArrivesIn(known)) => known != shipment,
         None => outcome == Outcome::New,
     };
     if must_store {
@@ -183,11 +187,13 @@ fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, shipment: Option<&Subj
     Ok(())
 }
 
-/// Takes the file's lots, except those that our receipt had booked first.
-pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
+/// Imports the file's lots, except those that our receipt had booked first.
+pub(super) fn import_lots(intake: &mut Intake<'_>) -> Result<()> {
     let file = intake.file;
-    let stated = file.advice.shipment.as_ref();
-    let shipment = stated.map(|one| intake.find(&one.ids)).transpose()?.flatten();
+    let our_shipment = match &file.advice.shipment {
+        Some(stated) => intake.find(&stated.ids)?,
+        None => None,
+    };
     for lot in &intake.bought.clone() {
         if lot.omitted_serials.is_some() {
             let warning = ErrorCode::PartnerFileSerialsOmitted.with("number", lot.carton_number());
@@ -197,14 +203,44 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
         let links = intake.find(&ids)?.map(|ours| Links::read(intake.plan.after(), &ours));
         let links = links.transpose()?.unwrap_or_default();
         if links.of(&intake.partner).is_none_or(|link| !link.is_late(lot)) {
-            take(intake, lot, shipment.as_ref())?;
+            import_lot(intake, lot, our_shipment.as_ref())?;
         }
     }
     Ok(())
 }
 
+/// The values of the sender's lot whose changes we follow.
+fn stated_values(lot: &Lot, quantity: &Quantity) -> Map<String, Value> {
+    Map::from_iter([
+        ("quantity".to_owned(), json!(quantity)),
+        ("origin".to_owned(), json!(lot.origin)),
+    ])
+}
+
+/// Applies what the sender has changed of a lot that an earlier file brought, and returns the link to store.
+fn correct(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, quantity: &Quantity) -> Result<(Link, Outcome)> {
+    let before = intake.link(ours)?;
+    let steps_before = intake.plan.added.len();
+    let mut link = before.clone();
+    let changed = link.restate(stated_values(lot, quantity));
+    let origin = Some(lot.origin.clone()).filter(|origin| changed.contains_key("origin") && !origin.is_empty());
+    let made = changed
+        .contains_key("quantity")
+        .then_some(at_least_received(intake.plan.after(), ours, quantity)?);
+    // If our own records forbid the correction, the old link stays, so that the next file tries again.
+    let corrected = restate_lot(intake.plan, ours, made, origin);
+    let corrected = corrected.and(follow_labels(intake, ours, lot, &mut link));
+    if !intake.or_warn(ours, corrected)? {
+        Ok((before, Outcome::Same))
+    } else if intake.plan.added.len() > steps_before {
+        Ok((link, Outcome::Changed))
+    } else {
+        Ok((link, Outcome::Same))
+    }
+}
+
 /// Creates or corrects our lot for one of the sender's. `shipment` is our shipment that brings it.
-pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
+pub(super) fn import_lot(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
     let product = intake.product(&lot.product)?;
     // A mass is converted to the unit of our product.
     let unit = match intake.plan.after().pending().state(&product)?.as_deref() {
@@ -212,31 +248,10 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
         _ => lot.quantity.unit,
     };
     let quantity = Quantity::from_millionths(lot.quantity.millionths_in(unit), unit);
-    let stated = Map::from_iter([
-        ("quantity".to_owned(), json!(quantity)),
-        ("origin".to_owned(), json!(lot.origin)),
-    ]);
     let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, &lot.id)?;
     let (ours, mut link, outcome) = if let Some(ours) = deliveries.0.get(lot.shipment.as_str()).cloned() {
-        let before = intake.link(&ours)?;
-        let steps = intake.plan.added.len();
-        let mut link = before.clone();
-        let changed = link.restate(stated);
-        let origin = Some(lot.origin.clone()).filter(|origin| changed.contains_key("origin") && !origin.is_empty());
-        let made =
-            changed
-                .contains_key("quantity")
-                .then_some(at_least_received(intake.plan.after(), &ours, &quantity)?);
-        // If our own records forbid the correction, the old link stays, so that the next file tries again.
-        let corrected = restate_lot(intake.plan, &ours, made, origin);
-        let corrected = corrected.and(follow_labels(intake, &ours, lot, &mut link));
-        if !intake.or_warn(&ours, corrected)? {
-            (ours, before, Outcome::Same)
-        } else if intake.plan.added.len() > steps {
-            (ours, link, Outcome::Changed)
-        } else {
-            (ours, link, Outcome::Same)
-        }
+        let (link, outcome) = correct(intake, &ours, lot, &quantity)?;
+        (ours, link, outcome)
     } else {
         // A lot that was entered by hand can stand only for the first delivery.
         let entered = if deliveries.0.is_empty() {
@@ -249,7 +264,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
             None => (create(intake, lot, &quantity)?, Outcome::New),
         };
         let mut link = Link::default();
-        link.restate(stated);
+        link.restate(stated_values(lot, &quantity));
         follow_labels(intake, &ours, lot, &mut link)?;
         deliveries.0.insert(lot.shipment.to_string(), ours.clone());
         intake.store(&key, &deliveries)?;

@@ -108,7 +108,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
     Ok(())
 }
 
-pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
+pub(super) fn import_notices(intake: &mut Intake<'_>) -> Result<()> {
     let file = intake.file;
     let mut known = SupplierNotice::all(intake.plan.after())?;
     known.retain(|notice| notice.supplier == intake.partner);

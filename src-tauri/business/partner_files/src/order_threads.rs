@@ -59,7 +59,12 @@ pub(super) fn register(workspace: &Workspace, order: &Subject, thread: &Hash) ->
 }
 
 /// Notes the sender's thread of our order.
-pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, thread: Option<Hash>, link: &mut Link) -> Result<()> {
+pub(super) fn note_thread(
+    intake: &mut Intake<'_>,
+    ours: &Subject,
+    thread: Option<Hash>,
+    link: &mut Link,
+) -> Result<()> {
     let Some(thread) = thread else { return Ok(()) };
     link.order_threads.insert(thread);
     intake.plan.add(register(intake.plan.after(), ours, &thread)?).map(drop)

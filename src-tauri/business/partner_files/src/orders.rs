@@ -224,7 +224,7 @@ fn version_of(sheet: OrderSheet) -> OrderVersion {
     }
 }
 
-pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
+pub(super) fn import_order(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     let mut pricing = stated_pricing(intake, order);
     for line in &mut pricing.lines {
         line.product = intake.product(&line.product)?;
@@ -293,7 +293,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
         versions: (outcome == Outcome::Changed).then(|| [version_of(before), after]),
         ..entry(kind, &ours, outcome)
     });
-    invoices::take(intake, &ours, order, &mut link)?;
-    order_threads::take(intake, &ours, order.thread, &mut link)?;
+    invoices::import_invoices(intake, &ours, order, &mut link)?;
+    order_threads::note_thread(intake, &ours, order.thread, &mut link)?;
     intake.save_link(&ours, &order.ids.id, link, None)
 }

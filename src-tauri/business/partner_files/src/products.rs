@@ -68,7 +68,7 @@ fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<
 }
 
 /// Maps each product of the file to ours: by the user's choice (`chosen`), by an earlier file, or else by [`propose`].
-pub(super) fn take(
+pub(super) fn map_to_ours(
     intake: &mut Intake<'_>,
     mut ours: Vec<CatalogProduct>,
     chosen: &BTreeMap<String, String>,

@@ -4,7 +4,7 @@
 
 use super::advice::Advice;
 use super::file::PartnerFile;
-use super::intake::Intake;
+use super::intake::{Intake, SenderStatuses};
 use super::late_lots::{self, Cause};
 use super::links::{Link, Links};
 use super::types::PartnerFileReport;
@@ -77,7 +77,7 @@ fn apply_again(plan: &mut Plan, shipment: &Subject, partner: Subject, mut link: 
         products: products.collect(),
         bought: file.advice.lots.clone(),
         plan,
-        events: Default::default(),
+        statuses: SenderStatuses::default(),
         receipts: Vec::new(),
         late_orders: Vec::new(),
         report: PartnerFileReport::default(),
@@ -85,7 +85,7 @@ fn apply_again(plan: &mut Plan, shipment: &Subject, partner: Subject, mut link: 
     lots::choose_numbers(&mut intake, None)?;
     if late_lots::received(intake.plan.after(), shipment, &link)?.is_none() {
         advise(&mut intake, shipment, &mut link)?;
-        notices::take(&mut intake)?;
+        notices::import_notices(&mut intake)?;
     } else if may_sign(intake.plan.after(), KindId::PartiesAnnotated)? {
         late_lots::match_lots(&mut intake, shipment, &mut link, Cause::Receipt)?;
     }
@@ -111,7 +111,7 @@ fn advise(intake: &mut Intake<'_>, shipment: &Subject, link: &mut Link) -> Resul
         late_lots::set_delivery(intake, &lot.id, &lot.shipment, None)?;
     }
     for lot in late {
-        lots::take(intake, lot, Some(shipment))?;
+        lots::import_lot(intake, lot, Some(shipment))?;
     }
     link.lots.extend(std::mem::take(&mut link.late).lots);
     for further in &mut link.further {

@@ -31,15 +31,37 @@ use workspace::signing::plan::{Plan, Step};
 /// Products named in one exception, whose note is limited.
 const MAX_NAMED: usize = 8;
 
+/// A goods receipt with the id of its record.
+struct SignedReceipt {
+    record: Hash,
+    receipt: Received,
+}
+
+/// What all receipts say of one product, in millionths of `unit`.
+struct ProductSum {
+    received: i64,
+    rejected: i64,
+    unit: Unit,
+}
+
+struct Finding<'a> {
+    code: ExceptionCode,
+    note: String,
+    at: &'a EventTime,
+}
+
 /// The standing receipts of an order for one shipment, oldest first.
-fn signed(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<Vec<(Hash, Received)>> {
+fn standing_receipts(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<Vec<SignedReceipt>> {
     let mut found = Vec::new();
     for decoded in workspace.pending().history(order)? {
         if let Payload::GoodsReceived(receipt) = decoded.payload
             && receipt.order == *order
             && receipt.shipment == *shipment
         {
-            found.push((decoded.stored.record.id(), receipt));
+            found.push(SignedReceipt {
+                record: decoded.stored.record.id(),
+                receipt,
+            });
         }
     }
     Ok(found)
@@ -53,30 +75,32 @@ pub(super) fn counted(
 ) -> Result<Option<(EventTime, Vec<ReceivedLine>)>> {
     let mut receipts = Vec::new();
     for shipment in shipments {
-        receipts.extend(signed(workspace, order, shipment)?);
+        receipts.extend(standing_receipts(workspace, order, shipment)?);
     }
     Ok(add_up(&receipts))
 }
 
-fn add_up(receipts: &[(Hash, Received)]) -> Option<(EventTime, Vec<ReceivedLine>)> {
+fn add_up(receipts: &[SignedReceipt]) -> Option<(EventTime, Vec<ReceivedLine>)> {
     let mut sums = BTreeMap::new();
-    for (_, receipt) in receipts {
+    for SignedReceipt { receipt, .. } in receipts {
         for (line, (product, received, rejected)) in receipt.lines.iter().zip(receipt.quantity_deltas()) {
-            let sum = sums
-                .entry(product.clone())
-                .or_insert((0_i64, 0_i64, line.received.unit));
-            sum.0 = sum.0.saturating_add(received);
-            sum.1 = sum.1.saturating_add(rejected);
+            let sum = sums.entry(product.clone()).or_insert(ProductSum {
+                received: 0,
+                rejected: 0,
+                unit: line.received.unit,
+            });
+            sum.received = sum.received.saturating_add(received);
+            sum.rejected = sum.rejected.saturating_add(rejected);
         }
     }
-    let lines = sums
-        .into_iter()
-        .map(|(product, (received, rejected, unit))| ReceivedLine {
-            product,
-            received: Quantity::from_millionths(received.max(0), unit),
-            rejected: (rejected > 0).then(|| Quantity::from_millionths(rejected, unit)),
-        });
-    receipts.first().map(|(_, first)| (first.at.clone(), lines.collect()))
+    let lines = sums.into_iter().map(|(product, sum)| ReceivedLine {
+        product,
+        received: Quantity::from_millionths(sum.received.max(0), sum.unit),
+        rejected: (sum.rejected > 0).then(|| Quantity::from_millionths(sum.rejected, sum.unit)),
+    });
+    receipts
+        .first()
+        .map(|first| (first.receipt.at.clone(), lines.collect()))
 }
 
 /// The sum of our counts of packages in these shipments.
@@ -191,7 +215,7 @@ fn divide(view: &OrderView, shipments: &[Subject], lines: Vec<ReceivedLine>) -> 
 }
 
 /// The sender's count as receipts of our order. Adds the products of which it accepted less than we packed to `short`.
-fn as_ours(
+fn as_our_receipts(
     intake: &Intake<'_>,
     shipments: &[Subject],
     count: &Counted,
@@ -239,9 +263,15 @@ fn as_ours(
 }
 
 /// Raises an exception for each new finding, and resolves those that the sender no longer states.
-fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[String], link: &mut Link) -> Result<()> {
-    let mut findings = Vec::new();
+fn raise_findings(
+    intake: &mut Intake<'_>,
+    ours: &Subject,
+    receipt: &Receipt,
+    short: &[String],
+    link: &mut Link,
+) -> Result<()> {
     let language = settings::language(&intake.plan.after().local_store)?;
+    let mut findings = Vec::new();
     if let Some(packages) = &receipt.packages {
         for (code, name, count) in [
             (ExceptionCode::Shortage, "short", packages.short),
@@ -256,19 +286,29 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
                 &[("n", n.as_str()), ("all", all.as_str())],
             );
             if count > 0 {
-                findings.push((code, note, &packages.at));
+                findings.push(Finding {
+                    code,
+                    note,
+                    at: &packages.at,
+                });
             }
         }
     }
-    if let Some(first) = receipt.counts().next().filter(|_| !short.is_empty()) {
+    if let Some(first) = receipt.counts().next()
+        && !short.is_empty()
+    {
         let mut named = short[..short.len().min(MAX_NAMED)].join(", ");
         if short.len() > MAX_NAMED {
             named.push('…');
         }
         let note = translate(language, "partner-file.counted-less", &[("value", named.as_str())]);
-        findings.push((ExceptionCode::Shortage, note, &first.at));
+        findings.push(Finding {
+            code: ExceptionCode::Shortage,
+            note,
+            at: &first.at,
+        });
     }
-    let notes: Vec<String> = findings.iter().map(|(_, note, _)| note.clone()).collect();
+    let notes: Vec<String> = findings.iter().map(|finding| finding.note.clone()).collect();
     let view = shipment_view(&intake.plan.after().pending(), ours)?;
     for open in &view.exceptions {
         if link.findings.contains(&open.note) && !notes.contains(&open.note) {
@@ -280,7 +320,7 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
         }
     }
     let end = view.legs.last().ok_or(ErrorCode::BadRecord)?;
-    for (code, note, at) in findings {
+    for Finding { code, note, at } in findings {
         if !link.findings.contains(&note) && view.exceptions.iter().all(|open| open.note != note) {
             intake.add(Payload::ExceptionRaised(ExceptionRaised {
                 shipment: ours.clone(),
@@ -303,8 +343,8 @@ fn digest(receipt: &Received) -> Hash {
 }
 
 /// The note that a file has entered the current receipt. `None` if we have typed or corrected that receipt.
-fn imported<'a>(links: &'a Links, standing: &[(Hash, Received)]) -> Option<&'a ImportedReceipt> {
-    let [(_, only)] = standing else {
+fn import_note<'a>(links: &'a Links, standing: &[SignedReceipt]) -> Option<&'a ImportedReceipt> {
+    let [SignedReceipt { receipt: only, .. }] = standing else {
         return None;
     };
     links
@@ -315,23 +355,21 @@ fn imported<'a>(links: &'a Links, standing: &[(Hash, Received)]) -> Option<&'a I
 
 /// Voids a receipt that a file has entered, and enters again what we had typed before it. Returns whether a receipt
 /// of our own is left.
-fn withdraw(
-    intake: &mut Intake<'_>,
-    order: &Subject,
-    shipment: &Subject,
-    standing: &[(Hash, Received)],
-) -> Result<bool> {
+fn withdraw(intake: &mut Intake<'_>, order: &Subject, shipment: &Subject, standing: &[SignedReceipt]) -> Result<bool> {
     let mut links = Links::read(intake.plan.after(), shipment)?;
-    let Some(noted) = imported(&links, standing) else {
+    let Some(noted) = import_note(&links, standing) else {
         return Ok(true);
     };
     let mut typed = Vec::new();
     for record in &noted.replaced {
         if let Payload::GoodsReceived(receipt) = Step::read(intake.plan.after(), record)?.payload {
-            typed.push((*record, receipt));
+            typed.push(SignedReceipt {
+                record: *record,
+                receipt,
+            });
         }
     }
-    for (record, _) in standing {
+    for SignedReceipt { record, .. } in standing {
         intake.plan.take_back(record)?;
     }
     if let Some((at, lines)) = add_up(&typed) {
@@ -360,7 +398,7 @@ fn void_withdrawn(
     for pair in withdrawn {
         let (order, shipment) = &pair;
         let has_own_file = shipment != ours && intake.stored_link(shipment)?.counted.contains(&pair);
-        let receipts = signed(intake.plan.after(), order, shipment)?;
+        let receipts = standing_receipts(intake.plan.after(), order, shipment)?;
         // A count that the other shipment's own file states is not this file's to withdraw.
         if has_own_file || receipts.is_empty() {
             continue;
@@ -399,7 +437,12 @@ fn note_count(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt) -> Res
 }
 
 /// Plans what follows from the sender's receipt, and returns whether that is new.
-pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<bool> {
+pub(super) fn import_receipt(
+    intake: &mut Intake<'_>,
+    ours: &Subject,
+    shipment: &Shipment,
+    link: &mut Link,
+) -> Result<bool> {
     // Plain evidence says nothing of a receipt.
     if shipment.cancelled || intake.file.is_plain {
         return Ok(false);
@@ -421,7 +464,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
     }
     let counted_before = std::mem::take(&mut link.counted);
     for count in receipt.counts() {
-        for received in as_ours(intake, &shipments, count, &mut short)? {
+        for received in as_our_receipts(intake, &shipments, count, &mut short)? {
             link.counted.insert((received.order.clone(), received.shipment.clone()));
             let known = counted(
                 intake.plan.after(),
@@ -437,7 +480,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
     void_withdrawn(intake, ours, &counted_before - &link.counted, link)?;
     if is_new {
         note_count(intake, ours, receipt)?;
-        let raised = raise(intake, ours, receipt, &short, link);
+        let raised = raise_findings(intake, ours, receipt, &short, link);
         if intake.or_warn(ours, raised)? {
             link.receipt = stated;
         }
@@ -448,13 +491,13 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
 /// Signs a receipt in place of the earlier ones. Call it after the statuses: the rules require the delivery first.
 pub(super) fn sign(workspace: &Workspace, receipt: Received) -> Result<()> {
     let mut plan = Plan::new(workspace);
-    let standing = signed(workspace, &receipt.order, &receipt.shipment)?;
+    let standing = standing_receipts(workspace, &receipt.order, &receipt.shipment)?;
     let mut links = Links::read(workspace, &receipt.shipment)?;
-    let replaced = match imported(&links, &standing) {
-        Some(earlier) => earlier.replaced.clone(),
-        None => standing.iter().map(|(record, _)| *record).collect(),
+    let replaced = match import_note(&links, &standing) {
+        Some(noted) => noted.replaced.clone(),
+        None => standing.iter().map(|signed| signed.record).collect(),
     };
-    for (record, _) in standing.iter().rev() {
+    for SignedReceipt { record, .. } in standing.iter().rev() {
         plan.take_back(record)?;
     }
     let noted = ImportedReceipt {

@@ -152,7 +152,8 @@ fn role_of(file: &PartnerFile) -> Role {
 /// identifiers), or else a new one.
 pub(super) fn identify(
     plan: &mut Plan,
-    (file, choices): (&PartnerFile, &PartnerFileChoices),
+    file: &PartnerFile,
+    choices: &PartnerFileChoices,
     namesake: Option<Subject>,
     report: &mut PartnerFileReport,
 ) -> Result<Subject> {

@@ -141,8 +141,8 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
         return Err(ErrorCode::DetailsNotHere.into());
     }
     let partner = outgoing.recipient();
-    crate::data_sheets::describe(workspace, &mut outgoing.advice, &partner)?;
-    crate::statements::describe(workspace, outgoing)?;
+    crate::data_sheets::add_to_advice(workspace, &mut outgoing.advice, &partner)?;
+    crate::statements::add_to_advice(workspace, outgoing)?;
     add_recalls(workspace, &mut outgoing.advice, &partner)
 }
 

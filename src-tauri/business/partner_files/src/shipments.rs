@@ -1,12 +1,12 @@
 //! Enters the shipment in a partner's file as our own, and follows its plan and its statuses in later files. `ours` is
 //! our subject for it and `theirs` the sender's. A `Link` remembers what this sender stated last, so that only its
 //! changes are applied; `is_source` means that its file created our shipment. The *thread* identifies a shipment across
-//! ledgers. Pairs (`sides`, `others`) hold the consignor and then the consignee.
+//! ledgers. Pairs (`sides`, `third_parties`) hold the consignor and then the consignee.
 
 use super::advice::{Lot, PLAN_FIELDS, Shipment, Side};
 use super::describe::next_version;
 use super::file::unreadable;
-use super::intake::{Intake, entry};
+use super::intake::{Intake, SenderStatuses, entry};
 use super::late_lots::Cause;
 use super::links::{Link, Links, Standing, Target, is_among};
 use super::plans::{self, Adopted};
@@ -79,11 +79,11 @@ fn adopt(intake: &mut Intake<'_>, shipment: &Shipment, values: &Map<String, Valu
 fn sides_and_orders(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
-    others: [Option<Subject>; 2],
+    third_parties: [Option<Subject>; 2],
 ) -> Result<([Option<PartyRef>; 2], BTreeSet<Subject>)> {
     let file = intake.file;
     let stated = file.advice.head.sides.iter().flatten();
-    let mut sides = others.map(|known| known.map(PartyRef::Partner));
+    let mut sides = third_parties.map(|known| known.map(PartyRef::Partner));
     for (side, ours) in stated.clone().zip(&mut sides) {
         match side {
             Side::Sender => *ours = Some(intake.sender.clone()),
@@ -105,12 +105,13 @@ fn sides_and_orders(
 fn create(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
-    others: [Option<Subject>; 2],
+    third_parties: [Option<Subject>; 2],
     returned: &Returned,
 ) -> Result<Subject> {
-    let (mut sides, mut orders) = sides_and_orders(intake, shipment, others)?;
+    let (mut sides, mut orders) = sides_and_orders(intake, shipment, third_parties)?;
     if let Some(customer) = returned.customer(intake.plan.after())? {
-        sides[0] = Some(customer);
+        let [consignor, _] = &mut sides;
+        *consignor = Some(customer);
     }
     for order in &shipment.orders {
         match intake.find(order)? {
@@ -159,9 +160,9 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         return Ok(Outcome::Same);
     };
     let mut changed = link.restate(shipment.plan.clone());
-    let own = json!(next.details);
+    let our_plan = json!(next.details);
     let freight = plans::freight(workspace, ours)?;
-    let current = |name: &String| freight.get(name).unwrap_or(&own[name]).clone();
+    let current = |name: &String| freight.get(name).unwrap_or(&our_plan[name]).clone();
     // A value that only echoes what we told the sender may be out of date, so it changes nothing.
     changed.retain(|name, value| !shipment.repeated.contains(name) && current(name) != *value);
     if before.is_empty() {
@@ -179,7 +180,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         changed.remove("marks");
         changed.remove("dangerous_goods");
     }
-    let mut plan = patched(own, changed.clone())?;
+    let mut plan = patched(our_plan, changed.clone())?;
     if shipment.is_booking && link.is_source {
         plan.forwarder = Some(PartyRef::Party(workspace.party()));
     }
@@ -223,7 +224,7 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
 }
 
 /// A delivery can only be voided, which no status does. One that we have counted ourselves stays.
-fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
+fn void_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
     let view = shipments::shipment_view(&intake.plan.after().pending(), ours)?;
     let delivery = view
         .movements
@@ -241,14 +242,13 @@ fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
 /// Collects the sender's statuses under our shipment number, to apply after signing. A movement that an earlier file
 /// stated and this one lacks becomes a correction: it is redated or withdrawn.
 fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<()> {
-    let own = |event: &StatusEvent, withdrawn: bool| StatusEvent {
+    let as_ours = |event: &StatusEvent| StatusEvent {
         number: Some(names::number_of(ours)),
         container: event.container.clone(),
         kind: event.kind,
         place: event.place.clone(),
         time: event.time.clone(),
         conveyance: event.conveyance.clone(),
-        withdrawn,
         ..StatusEvent::default()
     };
     let held = shipping::containers::events::as_events(&intake.plan.after().pending(), ours)?;
@@ -281,18 +281,23 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         let mut new = shipment.events.iter().filter(is_new);
         let redated =
             new.find(|event| (event.kind, &event.place, &event.container) == (old.kind, &old.place, &old.container));
-        own(redated.unwrap_or(old), redated.is_none())
+        StatusEvent {
+            withdrawn: redated.is_none(),
+            ..as_ours(redated.unwrap_or(old))
+        }
     };
     let corrections: Vec<_> = dropped.map(correction).collect();
     let withdraws_delivery = corrections
         .iter()
         .any(|event| event.withdrawn && event.kind == StatusKind::Delivered);
-    // The corrections, and then the statuses as stated.
-    intake.events = [corrections, stated.map(|event| own(event, false)).collect()];
+    intake.statuses = SenderStatuses {
+        corrections,
+        stated: stated.map(as_ours).collect(),
+    };
     if withdraws_delivery {
-        take_back_delivery(intake, ours)?;
+        void_delivery(intake, ours)?;
     }
-    if !intake.events[0].is_empty() {
+    if !intake.statuses.corrections.is_empty() {
         intake
             .report
             .warnings
@@ -321,7 +326,7 @@ fn is_forwarder(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
 }
 
 /// Takes the lots of a shipment that we have received together with another. Plan and statuses stay the other's.
-fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut link: Link) -> Result<()> {
+fn import_further_lots(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut link: Link) -> Result<()> {
     let received = late_lots::received(intake.plan.after(), ours, &link)?;
     let mut further = link.about(theirs).cloned().unwrap_or_default();
     intake.require_newer(further.as_of, &names::number_of(ours))?;
@@ -343,12 +348,12 @@ fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut l
     intake.store_link(ours, link, None)
 }
 
-/// Applies the file to our linked shipment, to one that a person has entered, or else to a new one. `others` are our
-/// partners for the consignor and the consignee, where these are third firms that we know.
-pub(super) fn take(
+/// Applies the file to our linked shipment, to one that a person has entered, or else to a new one. `third_parties`
+/// are our partners for the consignor and the consignee, where these are third firms that we know.
+pub(super) fn import_shipment(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
-    others: [Option<Subject>; 2],
+    third_parties: [Option<Subject>; 2],
     choices: &PartnerFileChoices,
 ) -> Result<()> {
     let theirs = &shipment.ids.id;
@@ -359,12 +364,12 @@ pub(super) fn take(
         }
         let is_standing = !is_cancelled(intake, &ours)?;
         if is_standing && link.further.iter().any(|one| one.theirs.as_ref() == Some(theirs)) {
-            return take_further(intake, &ours, theirs, link);
+            return import_further_lots(intake, &ours, theirs, link);
         }
         intake.require_newer(link.as_of, &names::number_of(&ours))?;
         if is_standing {
             let returned = returns::divide(intake, shipment, Some((&ours, &link)), choices)?;
-            return follow(intake, shipment, others, Some((ours, link)), returned);
+            return apply_file(intake, shipment, third_parties, Some((ours, link)), returned);
         }
         if !shipment.cancelled {
             let warning = ErrorCode::PartnerFileCancelledHere.with("number", names::number_of(&ours));
@@ -377,12 +382,13 @@ pub(super) fn take(
     // No shipment in force is linked. Look for one that a person has entered, as a return or as a delivery. If it was
     // received in parts, the first carries the link.
     let returned = returns::divide(intake, shipment, None, choices)?;
+    let [consignor, _] = &third_parties;
     let entered = match &returned.typed {
         Some(typed) => typed.clone(),
-        None => late_shipments::find(intake, shipment, others[0].as_ref(), choices.shipment.as_deref())?,
+        None => late_shipments::find(intake, shipment, consignor.as_ref(), choices.shipment.as_deref())?,
     };
     let Some((ours, parts)) = entered.split_first() else {
-        return follow(intake, shipment, others, None, returned);
+        return apply_file(intake, shipment, third_parties, None, returned);
     };
     let mut link = intake.stored_link(ours)?;
     for part in parts {
@@ -391,11 +397,11 @@ pub(super) fn take(
     }
     // Ours already stands for another of the sender's shipments, so both were received as one.
     if link.theirs.is_some() && returned.typed.is_none() {
-        return take_further(intake, ours, theirs, link);
+        return import_further_lots(intake, ours, theirs, link);
     }
     let thread = foreign_key(intake.plan.after(), &shipment.thread.to_string())?;
     intake.store(&thread, &Target(ours.clone()))?;
-    follow(intake, shipment, others, Some((ours.clone(), link)), returned)
+    apply_file(intake, shipment, third_parties, Some((ours.clone(), link)), returned)
 }
 
 /// `None` if the file says nothing of the packing.
@@ -415,10 +421,10 @@ fn packing_of(shipment: &Shipment, lots: &[Lot]) -> Option<AdvisedPacking> {
 }
 
 /// Applies the file to our `known` shipment, or to a new one.
-fn follow(
+fn apply_file(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
-    others: [Option<Subject>; 2],
+    third_parties: [Option<Subject>; 2],
     known: Option<(Subject, Link)>,
     returned: Returned,
 ) -> Result<()> {
@@ -429,7 +435,11 @@ fn follow(
                 ..Link::default()
             };
             link.restate(shipment.plan.clone());
-            (Outcome::New, create(intake, shipment, others.clone(), &returned)?, link)
+            (
+                Outcome::New,
+                create(intake, shipment, third_parties.clone(), &returned)?,
+                link,
+            )
         }
         Some((ours, link)) if shipment.cancelled => (cancel(intake, &ours, &link)?, ours, link),
         Some((ours, mut link)) => (amend(intake, &ours, shipment, &mut link)?, ours, link),
@@ -443,9 +453,9 @@ fn follow(
     if !shipment.cancelled && !is_typed {
         note_events(intake, &ours, shipment, &mut link)?;
     }
-    let mut has_news = receipts::take(intake, &ours, shipment, &mut link)?;
+    let mut has_news = receipts::import_receipt(intake, &ours, shipment, &mut link)?;
     if !shipment.cancelled {
-        has_news |= third_firms::follow(intake, &ours, &others, &mut link)?;
+        has_news |= third_firms::follow(intake, &ours, &third_parties, &mut link)?;
     }
     // Plain evidence lacks sealed values, so it must not erase what an advice has stated.
     if !intake.file.is_plain {
@@ -454,8 +464,7 @@ fn follow(
         has_news |= link.recalled != shipment.recalled;
         link.recalled = shipment.recalled;
     }
-    let [corrected_statuses, _] = &intake.events;
-    has_news |= intake.report.events > 0 || !corrected_statuses.is_empty();
+    has_news |= intake.report.events > 0 || !intake.statuses.corrections.is_empty();
     let outcome = if outcome == Outcome::Same && has_news {
         Outcome::Changed
     } else {

@@ -59,7 +59,7 @@ fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -
 }
 
 /// Adds our statements to the advice of a shipment. After a consent has ended, it says that there are none.
-pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Result<()> {
+pub(crate) fn add_to_advice(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Result<()> {
     let firm = PartyRef::Partner(outgoing.recipient());
     let consent = Permissions::read(workspace)?.of(workspace, &firm)?.witnesses;
     // `None` means that no consent was ever stated, so the advice is silent. An empty list withdraws earlier
@@ -80,7 +80,7 @@ pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Re
     Ok(())
 }
 
-/// Reads what [`describe`] depends on, so that a new statement makes a letter.
+/// Reads what [`add_to_advice`] depends on, so that a new statement makes a letter.
 pub(crate) fn watch(derivation: &Derivation<'_>, partner: &Subject) -> Result<()> {
     let firm = PartyRef::Partner(partner.clone());
     let permissions = Permissions::read(derivation.workspace)?.of(derivation.workspace, &firm)?;
@@ -91,7 +91,7 @@ pub(crate) fn watch(derivation: &Derivation<'_>, partner: &Subject) -> Result<()
 }
 
 /// Keeps the sender's statements. Whether they are shown is our own choice.
-pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
+pub(crate) fn import_statements(intake: &mut Intake<'_>) -> Result<()> {
     let advice = &intake.file.advice;
     let Some((statements, theirs)) = advice.statements.as_ref().zip(advice.shipment.as_ref()) else {
         return Ok(());

@@ -9,7 +9,7 @@ use super::{documents, entries_of, key_of, notes};
 use crate::file::PartnerFile;
 use crate::links::Target;
 use crate::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
-use crate::{preview_file, take_file};
+use crate::{import_file, preview_file};
 use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -235,7 +235,7 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
         question.report = json!(report);
         return Ok(false);
     }
-    take_file(workspace, &title(&file, &question.topic), &file, &choices, false).map(|_| true)
+    import_file(workspace, &title(&file, &question.topic), &file, &choices, false).map(|_| true)
 }
 
 /// Returns the question if the letter cannot be entered without a person.
@@ -365,7 +365,7 @@ fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, deci
         replace: Some(!question.report["conflict"].is_null()),
         ..choices_for(&question.partner, decision.choices)
     };
-    match take_file(workspace, &title(&file, &question.topic), &file, &choices, true) {
+    match import_file(workspace, &title(&file, &question.topic), &file, &choices, true) {
         Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(()),
         taken => taken.map(drop),
     }

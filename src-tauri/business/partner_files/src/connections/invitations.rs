@@ -75,7 +75,7 @@ fn take_card(workspace: &Workspace, card: &str, partner: Option<Subject>, replac
         ..PartnerFileChoices::default()
     };
     let name = any_language(&planned.sender);
-    crate::take(workspace, name, decode_base64(card, "card")?, &choices)?;
+    crate::import_bytes(workspace, name, decode_base64(card, "card")?, &choices)?;
     let pinned = preview_card(workspace, card, partner)?.partner;
     pinned.ok_or_else(|| ErrorCode::BadSubject.at("subject").with("value", ""))
 }

@@ -33,7 +33,7 @@ pub(super) fn has_connected(workspace: &Workspace) -> Result<bool> {
 }
 
 /// `None` once we have disconnected.
-fn describe(channel: &Channel) -> Result<Option<PartnerConnection>> {
+fn connection_of(channel: &Channel) -> Result<Option<PartnerConnection>> {
     let text = |time: Option<Time>| time.map(|time| time.to_string());
     let (stage, acceptance) = match &channel.stage {
         Stage::Invited { .. } => (ConnectionStage::Invited, None),
@@ -74,7 +74,7 @@ fn forget_connected(workspace: &Workspace, partner: &Subject) -> Result<()> {
 pub(super) fn publish(workspace: &Workspace, channel: &Channel) -> Result<()> {
     let store = &workspace.local_store;
     let partner = &channel.partner;
-    let Some(connection) = describe(channel)? else {
+    let Some(connection) = connection_of(channel)? else {
         return withdraw(workspace, partner);
     };
     let firm = PartyRef::Partner(partner.clone());

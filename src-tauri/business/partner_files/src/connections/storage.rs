@@ -63,13 +63,14 @@ pub(super) fn current_upload(uploads: &[Upload], now: Time) -> Result<&Upload> {
 }
 
 /// Our own storage.
-pub(super) struct Own(LetterStorage);
+pub(super) struct Own {
+    storage: LetterStorage,
+}
 
 impl Own {
     pub fn open(workspace: &Workspace) -> Result<Self> {
-        Ok(Self(
-            LetterStorage::open(workspace)?.ok_or(ErrorCode::ConnectionsNoStorage)?,
-        ))
+        let storage = LetterStorage::open(workspace)?.ok_or(ErrorCode::ConnectionsNoStorage)?;
+        Ok(Self { storage })
     }
 
     /// `None` if the partner has invited us.
@@ -85,19 +86,22 @@ impl Own {
     }
 
     pub fn location(&self) -> String {
-        self.0.access.location()
+        self.storage.access.location()
     }
 
     pub fn address(&self, action: Action, writer: Writer, name: &Hash) -> Result<Address<'_>> {
         Ok(Address {
-            url: self.0.access.sign_now(action, &path(writer, name))?,
-            refusal: Box::new(|response| self.0.access.refusal(response)),
+            url: self.storage.access.sign_now(action, &path(writer, name))?,
+            refusal: Box::new(|response| self.storage.access.refusal(response)),
         })
     }
 
     /// An address of the invited firm's file that this firm may use for a week.
     pub fn grant(&self, action: Action, name: &Hash, from: Time) -> Result<Upload> {
-        let url = self.0.access.sign_from(action, &path(Writer::Invited, name), from)?;
+        let url = self
+            .storage
+            .access
+            .sign_from(action, &path(Writer::Invited, name), from)?;
         Ok(Upload {
             from,
             url: url.as_str().to_owned(),
@@ -134,7 +138,10 @@ impl Own {
             return Err(ErrorCode::StorageDenied.at("access_key").with("url", self.location()));
         }
         // The bucket's own address comes first: it has no cache, and outlasts a change of the website's domain.
-        for address in [Some(self.location()), self.0.base_url.clone()].into_iter().flatten() {
+        for address in [Some(self.location()), self.storage.base_url.clone()]
+            .into_iter()
+            .flatten()
+        {
             let link = InvitationLink {
                 public: address,
                 secret: Hash(node::random()?),
@@ -147,7 +154,7 @@ impl Own {
     }
 
     pub fn not_public(&self) -> UserError {
-        let url = self.0.base_url.clone().unwrap_or_else(|| self.location());
+        let url = self.storage.base_url.clone().unwrap_or_else(|| self.location());
         ErrorCode::ConnectionsNotPublic.with("url", url)
     }
 }
@@ -155,9 +162,11 @@ impl Own {
 /// Tests a storage, and keeps letters there from now on.
 pub(super) fn connect(workspace: &Workspace, setting: &StorageSetting, secret: Option<&str>) -> Result<()> {
     require_root(workspace)?;
-    let own = Own(LetterStorage::typed(workspace, setting, secret)?);
+    let own = Own {
+        storage: LetterStorage::typed(workspace, setting, secret)?,
+    };
     own.test(&Post::for_call(workspace))?;
-    own.0.save(workspace)
+    own.storage.save(workspace)
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC, is_done, mar
 use crate::file::{PartnerFile, unreadable};
 use crate::senders::Pin;
 use crate::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
-use crate::{preview_file, take_file};
+use crate::{import_file, preview_file};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -84,7 +84,7 @@ fn take(
         shipment,
         ..PartnerFileChoices::default()
     };
-    take_file(workspace, &name, file, &choices, false)
+    import_file(workspace, &name, file, &choices, false)
 }
 
 /// Imports an advice and returns `None`, or returns its preview if a person must decide.
