@@ -60,8 +60,8 @@ pub(super) struct Planner<'a> {
     names: BTreeMap<String, String>,
     /// The subject and unit of each new lot, by its identifier.
     pub(super) created: BTreeMap<String, (Subject, Unit)>,
-    /// The subjects of the new lots, so that no two get the same number.
-    taken: BTreeSet<Subject>,
+    /// So that no two lots get the same number.
+    new_lot_subjects: BTreeSet<Subject>,
     pub(super) plan: GoodsPlan,
 }
 
@@ -88,7 +88,7 @@ impl<'a> Planner<'a> {
             products: BTreeMap::new(),
             names: BTreeMap::new(),
             created: BTreeMap::new(),
-            taken: BTreeSet::new(),
+            new_lot_subjects: BTreeSet::new(),
             plan: GoodsPlan::new(language),
         })
     }
@@ -97,7 +97,7 @@ impl<'a> Planner<'a> {
     pub(super) fn plan(mut self, log: &EventLog, file: &BTreeSet<Subject>) -> Result<GoodsPlan> {
         let named = totals::named_by(log, file);
         let mut new_lots = Vec::new();
-        let lots = named.iter().filter_map(|one| one.goods.lot.as_deref());
+        let lots = named.iter().filter_map(|named| named.goods.lot.as_deref());
         let names = lots.filter_map(|lot| lot.product_key().cloned().zip(lot.product_name.clone()));
         self.names = names.collect();
         for lot in totals::lots(log, &named) {
@@ -110,8 +110,10 @@ impl<'a> Planner<'a> {
         let containers = log
             .events
             .iter()
-            .filter(|one| one.is_containment() && file.contains(&one.subject));
-        let containers: BTreeSet<&String> = containers.filter_map(|one| Some(&one.parent.as_ref()?.id)).collect();
+            .filter(|event| event.is_containment() && file.contains(&event.subject));
+        let containers: BTreeSet<&String> = containers
+            .filter_map(|event| Some(&event.parent.as_ref()?.id))
+            .collect();
         self.plan.containers = saturating_u32(containers.len() as u64);
         let runs = processing::runs(&mut self, log, &new_lots)?;
         self.plan.check(self.workspace, &new_lots, runs)?;
@@ -166,12 +168,15 @@ impl<'a> Planner<'a> {
         let (subject, unit) = match self.resolver.products(name).first() {
             Some((subject, row)) => {
                 self.plan.add_line("product", Matched, &row.number, &label);
-                (subject.clone(), row.quantity.as_ref().map_or(unit, |one| one.unit))
+                (
+                    subject.clone(),
+                    row.quantity.as_ref().map_or(unit, |quantity| quantity.unit),
+                )
             }
             None => {
                 // The article number becomes the product's number, unless another product has it.
                 let article = name.article.as_ref();
-                let number = article.filter(|one| self.resolver.with_article(one).is_none());
+                let number = article.filter(|article| self.resolver.with_article(article).is_none());
                 let number = number.unwrap_or(&key).clone();
                 let subject = SubjectType::Product.subject(&self.workspace.party(), &number);
                 let line = self.plan.add_line("product", New, &number, &label);
@@ -238,7 +243,8 @@ impl<'a> Planner<'a> {
         let numbers = [name.number.clone(), qualified_number(&name.number, name.product_key()?)];
         numbers.into_iter().find_map(|number| {
             let subject = SubjectType::Lot.subject(&self.workspace.party(), &number).ok()?;
-            let is_free = !self.taken.contains(&subject) && lookups.value(self.resolver.lot_state(&subject)).is_none();
+            let is_free =
+                !self.new_lot_subjects.contains(&subject) && lookups.value(self.resolver.lot_state(&subject)).is_none();
             is_free.then_some((number, subject))
         })
     }
@@ -290,7 +296,7 @@ impl<'a> Planner<'a> {
         }
         let serials = self.new_serials(lot)?;
         self.add_series(lot, &subject, serials, (&product.name, product.unit), Some(line));
-        self.taken.insert(subject.clone());
+        self.new_lot_subjects.insert(subject.clone());
         self.created.insert(name.id.clone(), (subject.clone(), product.unit));
         Ok(Some(NewLot {
             id: name.id.clone(),
@@ -334,19 +340,7 @@ impl<'a> Planner<'a> {
             return Ok(());
         }
         let serials = self.new_serials(lot)?;
-        let mut kept = Vec::new();
-        for serial in &lot.retracted_serials {
-            if self.resolver.lot_of_unit(lot.name, serial)?.is_some() {
-                kept.push((*serial).clone());
-            }
-        }
-        if !kept.is_empty() {
-            self.plan.remark(
-                line,
-                "mapping.serials-kept",
-                &formats::table::join_names(kept.into_iter()),
-            );
-        }
+        self.remark_on_retracted_serials(lot, line)?;
         let is_managed = steps::is_managed(self.workspace, &subject, &state)?;
         // A lot holds at least as many pieces as it has serial numbers, old and new.
         let units = pieces(
@@ -381,10 +375,28 @@ impl<'a> Planner<'a> {
         Ok(())
     }
 
+    /// Serial numbers that are issued stay, although their events are retracted.
+    fn remark_on_retracted_serials(&mut self, lot: &LotTotals<'_>, line: usize) -> Result<()> {
+        let mut kept = Vec::new();
+        for serial in &lot.retracted_serials {
+            if self.resolver.lot_of_unit(lot.name, serial)?.is_some() {
+                kept.push((*serial).clone());
+            }
+        }
+        if !kept.is_empty() {
+            self.plan.remark(
+                line,
+                "mapping.serials-kept",
+                &formats::table::join_names(kept.into_iter()),
+            );
+        }
+        Ok(())
+    }
+
     /// Corrects a lot to a quantity and its first event, or voids it.
     fn correct(&mut self, line: usize, lot: &Subject, state: &LotState, to: Option<(Quantity, &Event)>) {
         let (quantity, first) = to.unzip();
-        let earlier = first.filter(|first| first.at.time < state.at);
+        let earlier_event = first.filter(|first| first.at.time < state.at);
         let (outcome, reason) = match quantity {
             Some(_) => (Changed, CorrectionReason::IncorrectEntry),
             None => (Voided, CorrectionReason::DidNotOccur),
@@ -400,9 +412,11 @@ impl<'a> Planner<'a> {
             reason,
             quantity,
             // An earlier event replaces only what the lot states; a lot from stocktaking has a time of counting.
-            place: earlier.filter(|_| state.place.is_some()).map(|first| self.place(first)),
-            at: earlier.filter(|_| !state.counted).map(|first| first.at.clone()),
-            counted: earlier.filter(|_| state.counted).map(|first| first.at.clone()),
+            place: earlier_event
+                .filter(|_| state.place.is_some())
+                .map(|first| self.place(first)),
+            at: earlier_event.filter(|_| !state.counted).map(|first| first.at.clone()),
+            counted: earlier_event.filter(|_| state.counted).map(|first| first.at.clone()),
             note: i18n::translate(self.plan.language, "mapping.correction-note", &[]),
         };
         self.plan
@@ -449,17 +463,17 @@ impl<'a> Planner<'a> {
     }
 
     /// Accounts for the goods that are in no lot, with one line for each product.
-    fn add_goods_without_lot(&mut self, log: &EventLog, named: &[&Named]) -> Result<()> {
+    fn add_goods_without_lot(&mut self, log: &EventLog, all_named: &[&Named]) -> Result<()> {
         let mut products = BTreeMap::<&String, (&Goods, Vec<Option<Quantity>>)>::new();
-        for one in named.iter().copied().filter(|one| one.goods.lot.is_none()) {
-            let is_container = one.goods.is_instance && one.goods.gtin.is_none();
-            if is_container || self.resolver.lot_of(&one.goods)?.is_some() {
+        for named in all_named.iter().copied().filter(|named| named.goods.lot.is_none()) {
+            let is_container = named.goods.is_instance && named.goods.gtin.is_none();
+            if is_container || self.resolver.lot_of(&named.goods)?.is_some() {
                 continue;
             }
             let is_active = |event: usize| log.events.get(event).is_some_and(|event| event.retraction.is_none());
-            let made = (one.mentions.iter()).filter(|mention| mention.role == Role::Made && is_active(mention.event));
-            let key = one.goods.gtin.as_ref().unwrap_or(&one.goods.id);
-            let (_, amounts) = products.entry(key).or_insert((&one.goods, Vec::new()));
+            let made = (named.mentions.iter()).filter(|mention| mention.role == Role::Made && is_active(mention.event));
+            let key = named.goods.gtin.as_ref().unwrap_or(&named.goods.id);
+            let (_, amounts) = products.entry(key).or_insert((&named.goods, Vec::new()));
             amounts.extend(made.map(|mention| mention.quantity.clone()));
         }
         for (key, (goods, amounts)) in products {

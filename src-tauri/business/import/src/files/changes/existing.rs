@@ -262,10 +262,10 @@ fn repeats_plan(row: &ValidRow, stored: &Payload) -> bool {
 fn apply_progress(row: &ValidRow, found: &PendingSubject, amendment: &mut Payload, changes: &mut Vec<ImportChange>) {
     let events = row.progress.events.iter();
     let day = |event: &StatusEvent| event.time.get(..10).map(|day| ImportValue::Day(day.to_owned()));
-    let mut news = Vec::from_iter(events.map(|event| (actual_dates::field_of(event), day(event))));
+    let mut new_values = Vec::from_iter(events.map(|event| (actual_dates::field_of(event), day(event))));
     // The same sheet does not cancel again what somebody has restored.
     let was_restored = found.records.iter().any(|record| {
-        matches!(&record.payload, Payload::ShipmentAmended(earlier) if earlier.lifecycle == Lifecycle::Cancelled)
+        matches!(&record.payload, Payload::ShipmentAmended(amended) if amended.lifecycle == Lifecycle::Cancelled)
     });
     let has_new_status = changes
         .iter()
@@ -276,12 +276,12 @@ fn apply_progress(row: &ValidRow, found: &PendingSubject, amendment: &mut Payloa
     {
         amendment.lifecycle = Lifecycle::Cancelled;
         let mut words = field_values::private_values(&row.private);
-        news.push((
+        new_values.push((
             "job_status",
             words.remove("job_status").or_else(|| words.remove("remarks")),
         ));
     }
-    for (field, new) in news {
+    for (field, new) in new_values {
         if changes.iter().all(|change| change.field != field) {
             changes.push(ImportChange {
                 field: field.to_owned(),

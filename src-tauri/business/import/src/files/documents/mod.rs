@@ -63,7 +63,7 @@ pub(super) struct Document {
     /// Records that refer to those of `build` by their ids, and so are signed after them.
     pub(super) follow_up: Option<Build>,
     /// A consumer's order that is then cancelled or changed on the ledger, as its sale says.
-    pub(super) to_align: Option<Subject>,
+    pub(super) order_to_match_sale: Option<Subject>,
     /// The user's answer whether later stock counts included these goods. A document with an answer is signed alone,
     /// together with what follows for those counts.
     pub(super) in_count: Option<bool>,

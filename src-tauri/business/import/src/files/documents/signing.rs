@@ -185,6 +185,9 @@ fn sign_follow_ups(workspace: &Workspace, signed: &[Document]) -> Result<()> {
     if !changes.is_empty() {
         sign_screened_changes(workspace, changes)?;
     }
-    let orders: Vec<Subject> = signed.iter().filter_map(|document| document.to_align.clone()).collect();
+    let orders: Vec<Subject> = signed
+        .iter()
+        .filter_map(|document| document.order_to_match_sale.clone())
+        .collect();
     consumers::align(workspace, &orders)
 }

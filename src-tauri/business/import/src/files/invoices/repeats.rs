@@ -27,15 +27,29 @@ const FIELDS: [&str; 8] = [
 const ONCE: &str = "once";
 const SUM: &str = "sum";
 
+/// How a figure counts that several rows of an invoice have.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Counted {
+    /// It is that of the whole invoice.
+    Once,
+    PerRow,
+}
+
+impl Counted {
+    const fn once_if(is_of_invoice: bool) -> Self {
+        if is_of_invoice { Self::Once } else { Self::PerRow }
+    }
+}
+
 struct Sheet<'a> {
     table: &'a Table,
     columns: &'a Columns<'a>,
     /// The unread columns of numbers.
     operands: Vec<&'a [Decimal]>,
     /// The columns that tell one row from another, which a counter of the rows or a status does not.
-    telling: Vec<usize>,
+    distinguishing_columns: Vec<usize>,
     /// The fields that differ within some invoice, and so belong to its rows.
-    of_rows: BTreeSet<&'static str>,
+    row_level_fields: BTreeSet<&'static str>,
     /// A digest of the headers, so that a remembered answer applies only to lists with this layout.
     layout: String,
 }
@@ -65,10 +79,10 @@ pub(super) fn count_once<'a>(table: &'a Table, columns: &'a Columns<'a>, groups:
         table,
         columns,
         operands: operands.into_iter().map(|(_, values)| values).collect(),
-        telling: (0..table.headers.len())
+        distinguishing_columns: (0..table.headers.len())
             .filter(|column| !ignored.contains(column))
             .collect(),
-        of_rows: BTreeSet::new(),
+        row_level_fields: BTreeSet::new(),
         layout: headers.chars().rev().take(8).collect(),
     };
     for field in FIELDS {
@@ -76,7 +90,7 @@ pub(super) fn count_once<'a>(table: &'a Table, columns: &'a Columns<'a>, groups:
             .iter()
             .any(|group| sheet.values(group, field).windows(2).any(|pair| pair[0] != pair[1]))
         {
-            sheet.of_rows.insert(field);
+            sheet.row_level_fields.insert(field);
         }
     }
     for group in split {
@@ -152,7 +166,6 @@ impl Sheet<'_> {
         let Some(adds_doubles) = adds_doubles else {
             return;
         };
-        // By field, whether its repeated figure counts once (true) or is added up (false).
         let mut decided = BTreeMap::new();
         for field in FIELDS {
             // A tax rate is the same on each line without being a repeated sum.
@@ -163,37 +176,38 @@ impl Sheet<'_> {
             };
             let proved = match field {
                 // The lines are in unread columns, so the figure is the invoice's; only a tax may be per line.
-                _ if has_lines => Some(field != "tax" || !self.of_rows.contains(field)),
+                _ if has_lines => Some(Counted::once_if(
+                    field != "tax" || !self.row_level_fields.contains(field),
+                )),
                 // The user has said that equal rows are added up.
                 "amount" | "balance"
                     if adds_doubles
                         && decided.is_empty()
                         && self.values(group, "amount").windows(2).all(|pair| pair[0] == pair[1]) =>
                 {
-                    Some(false)
+                    Some(Counted::PerRow)
                 }
-                _ => self.is_of_invoice(group, field, value, &decided),
+                _ => self.infer_counting(group, field, value, &decided),
             };
-            let Some(is_once) = proved.or_else(|| self.ask(group, field)) else {
+            let Some(counted) = proved.or_else(|| self.ask(group, field)) else {
                 return;
             };
-            decided.insert(field, is_once);
-            if is_once {
+            decided.insert(field, counted);
+            if counted == Counted::Once {
                 let filled = group.rows.iter_mut().filter(|row| row.cell(field).is_some());
                 filled.skip(1).for_each(|row| row.replace_cell(field, None));
             }
         }
     }
 
-    /// Whether a repeated figure is that of the whole invoice (true) or of each row (false); `None` if the other
-    /// figures do not show it. The first arm that applies decides.
-    fn is_of_invoice(
+    /// `None` if the other figures do not show how a repeated one counts. The first arm that applies decides.
+    fn infer_counting(
         &self,
         group: &RowGroup<'_>,
         field: &str,
         value: Decimal,
-        decided: &BTreeMap<&str, bool>,
-    ) -> Option<bool> {
+        decided: &BTreeMap<&str, Counted>,
+    ) -> Option<Counted> {
         let amounts = self.values(group, "amount");
         let balances = self.values(group, "balance");
         let is_shared_out =
@@ -205,35 +219,39 @@ impl Sheet<'_> {
         let is_on_line = |row: &RowParser<'_>| row.cell("number").is_none() && row.cell(field).is_some();
         match field {
             // A figure of the whole invoice would be in its first row too.
-            "paid" | "credited" if group.rows[0].cell(field).is_none() => Some(false),
+            "paid" | "credited" if group.rows[0].cell(field).is_none() => Some(Counted::PerRow),
             // The open amounts of the instalments add up to this amount.
-            "amount" if is_shared_out && has_instalments(group) => Some(true),
-            _ if group.rows.iter().any(is_on_line) && (field == "amount" || amounts.is_empty()) => Some(false),
+            "amount" if is_shared_out && has_instalments(group) => Some(Counted::Once),
+            _ if group.rows.iter().any(is_on_line) && (field == "amount" || amounts.is_empty()) => {
+                Some(Counted::PerRow)
+            }
             // An open amount equals the sum of the rows.
-            "amount" if balances.iter().any(|open| is_near(*open, self.sum(group, field))) => Some(false),
+            "amount" if balances.iter().any(|open| is_near(*open, self.sum(group, field))) => Some(Counted::PerRow),
             // Amount less balance is what was paid: either the figure once, or (next arm) the sum of the rows.
-            _ if is_payment && is_near(settled, value) => Some(true),
-            _ if self.of_rows.contains(field) || (is_payment && is_near(settled, self.sum(group, field))) => {
-                Some(false)
+            _ if is_payment && is_near(settled, value) => Some(Counted::Once),
+            _ if self.row_level_fields.contains(field) || (is_payment && is_near(settled, self.sum(group, field))) => {
+                Some(Counted::PerRow)
             }
             // A tax or foreign amount counts as the amount does.
-            "tax" | "foreign_amount" if !amounts.is_empty() => Some(decided.get("amount") != Some(&false)),
-            "tax" => Some(true),
+            "tax" | "foreign_amount" if !amounts.is_empty() => {
+                Some(decided.get("amount").copied().unwrap_or(Counted::Once))
+            }
+            "tax" => Some(Counted::Once),
             "foreign_balance" => decided.get("balance").copied(),
             "balance" if amounts.is_empty() => None,
             // Added up, more would be open than was invoiced.
-            "balance" if settled < Decimal::ZERO => Some(true),
-            "balance" if has_instalments(group) => (settled == Decimal::ZERO).then_some(false),
+            "balance" if settled < Decimal::ZERO => Some(Counted::Once),
+            "balance" if has_instalments(group) => (settled == Decimal::ZERO).then_some(Counted::PerRow),
             // No line can have more open than its own amount.
-            "balance" if amounts.iter().any(|amount| amount.abs() < value) => Some(true),
-            "balance" if amounts.len() == 1 || settled == Decimal::ZERO => Some(amounts.len() == 1),
+            "balance" if amounts.iter().any(|amount| amount.abs() < value) => Some(Counted::Once),
+            "balance" if amounts.len() == 1 || settled == Decimal::ZERO => Some(Counted::once_if(amounts.len() == 1)),
             _ if is_payment => decided.get("balance").copied(),
             _ => None,
         }
     }
 
     /// Asks whether the column's repeated figure counts once; `None` until the user answers.
-    fn ask(&self, group: &mut RowGroup<'_>, field: &str) -> Option<bool> {
+    fn ask(&self, group: &mut RowGroup<'_>, field: &str) -> Option<Counted> {
         let value = format!("{}/{}", group.first().column(field), self.layout);
         let question = Question {
             topic: "invoice-rows",
@@ -242,7 +260,7 @@ impl Sheet<'_> {
             is_remembered: true,
             ..Question::default()
         };
-        Some(group.first().ask_with(field, question)? == ONCE)
+        Some(Counted::once_if(group.first().ask_with(field, question)? == ONCE))
     }
 
     /// Asks about rows that are the same in every cell. Returns whether such rows are added up; none while they wait.
@@ -252,7 +270,9 @@ impl Sheet<'_> {
         let mut is_open = false;
         for row in &mut group.rows {
             let cells = &self.table.rows[position(self.table, row)].1;
-            let is_new = seen.insert(Vec::from_iter(self.telling.iter().map(|column| cells.text(*column))));
+            let is_new = seen.insert(Vec::from_iter(
+                self.distinguishing_columns.iter().map(|column| cells.text(*column)),
+            ));
             if is_new || FIELDS.iter().all(|field| row.cell(field).is_none()) {
                 continue;
             }

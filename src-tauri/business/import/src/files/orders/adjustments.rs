@@ -44,6 +44,13 @@ impl Base<'_> {
     }
 }
 
+/// The tax that a row's other figures imply, and the net figure on which it is charged.
+#[derive(Clone, Copy)]
+pub(in crate::files) struct ImpliedTax {
+    pub(in crate::files) tax: i64,
+    pub(in crate::files) net: i64,
+}
+
 /// A cell of discount or surcharge.
 pub(in crate::files) struct Adjustment {
     pub(in crate::files) field: &'static str,
@@ -75,15 +82,17 @@ impl Adjustment {
         let text = row
             .given_text(field)
             .filter(|text| !is_among("no nein kein keiner net netto 无折扣 不打折 原价", text))?;
-        let off = chinese_discount(&text).or_else(|| millionths(text.to_lowercase().strip_suffix("% off")?));
+        let percent_off = chinese_discount(&text).or_else(|| millionths(text.to_lowercase().strip_suffix("% off")?));
         let shown = row.shown_percent(field);
-        let number = off.or(shown).or_else(|| Some(row.parse_money(field, currency, 6)?.0))?;
+        let number = percent_off
+            .or(shown)
+            .or_else(|| Some(row.parse_money(field, currency, 6)?.0))?;
         // Under a header with 折 or 扣率 the number may be the share that is paid.
         let may_be_paid = row.header_has(field, "折 扣率");
         // By whether the cell shows a percentage and whether the header names a rate. Even a rate is ambiguous if it is
         // small (0.1 may be 10%) or, as a share that is paid, large (90 may be 10% off). One reading needs no topic.
         let (topic, likely): (&str, &[&str]) = match (shown.is_some(), row.states_rate(field)) {
-            _ if off.is_some() => ("", &["percent"]),
+            _ if percent_off.is_some() => ("", &["percent"]),
             (false, false) if row.states_sum(field) && row.header_has(field, "unit stuck 单位") => {
                 ("", &["per-unit"])
             }
@@ -196,12 +205,12 @@ impl RowParser<'_> {
             || self.header_has(field, SUM_WORDS)
     }
 
-    /// The tax of a row as a rate, or else as a sum in minor units. `proven` is the tax and the net amount that the
-    /// row's other figures imply, which tell whether a bare number is a rate or a sum.
-    pub(in crate::files) fn parse_tax(&mut self, currency: &str, proven: Option<(i64, i64)>) -> Option<Discount> {
+    /// The tax of a row as a rate, or else as a sum in minor units. `implied` tells which a bare number is.
+    pub(in crate::files) fn parse_tax(&mut self, currency: &str, implied: Option<ImpliedTax>) -> Option<Discount> {
         let digits = minor_digits(currency);
         let Some(text) = self.given_text("tax_rate").filter(|text| !is_tax_number(text)) else {
-            return Some(Discount::Amount(self.parse_money("tax", currency, digits)?.0));
+            let (sum, _) = self.parse_money("tax", currency, digits)?;
+            return Some(Discount::Amount(sum));
         };
         // The column `tax_rate` may hold sums, unless it is marked as a rate or the row has its sum in `tax`.
         let is_rate = self.states_rate("tax_rate")
@@ -209,15 +218,15 @@ impl RowParser<'_> {
             || text.contains(char::is_alphabetic)
             || self.cell("tax").is_some();
         if !is_rate {
-            let sum = self.parse_money("tax_rate", currency, digits)?.0;
+            let (sum, _) = self.parse_money("tax_rate", currency, digits)?;
             // Allowing for rounding, a sum must fit the implied tax within a minor unit, a rate within half a point.
-            let is_sum = match proven {
+            let is_sum = match implied {
                 _ if self.states_sum("tax_rate") || sum == 0 => true,
-                Some((tax, _)) if tax.abs_diff(sum) <= 1 => true,
-                Some((tax, net))
+                Some(ImpliedTax { tax, .. }) if tax.abs_diff(sum) <= 1 => true,
+                Some(ImpliedTax { tax, net })
                     if parse_tax_rate(&text)
                         .zip(fraction(tax, 10_000, net))
-                        .is_some_and(|(rate, implied)| implied.abs_diff(rate.0.into()) <= 50) =>
+                        .is_some_and(|(rate, implied_bps)| implied_bps.abs_diff(rate.0.into()) <= 50) =>
                 {
                     false
                 }

@@ -2,7 +2,7 @@
 //! amount is the check on all the rest: it chooses among the readings of an ambiguous discount, and a row whose figures
 //! cannot give it is refused.
 
-use super::adjustments::{Adjustment, Base, rate_of_tax};
+use super::adjustments::{Adjustment, Base, ImpliedTax, rate_of_tax};
 use crate::files::field_values::{self, FieldValues};
 use crate::files::products::catalog::Product;
 use crate::files::rows::money::{ONE, fraction, is_among};
@@ -152,19 +152,26 @@ struct Priced<'a> {
     unit_price: Option<UnitPrice>,
     /// How far an amount may be off because the price was rounded, in minor units.
     rounding: u64,
-    /// The price as written in millionths, and what it is for. None for a lump sum.
-    written: Option<(i64, PriceBasis)>,
+    /// None for a lump sum.
+    written: Option<WrittenPrice>,
+}
+
+#[derive(Clone, Copy)]
+struct WrittenPrice {
+    /// In millionths.
+    price: i64,
+    basis: PriceBasis,
 }
 
 /// The selling unit of a finished line. It gets the written price if that gives the line's value.
 fn read_selling_unit(
     row: &mut RowParser<'_>,
     line: &CommercialLine,
-    written: Option<(i64, PriceBasis)>,
+    written: Option<WrittenPrice>,
     currency: &str,
 ) -> Option<SellingUnit> {
-    let mut unit = row.selling_unit(written.map(|(_, basis)| basis), line.quantity.unit)?;
-    let (price, basis) = match written {
+    let mut unit = row.selling_unit(written.map(|written| written.basis), line.quantity.unit)?;
+    let WrittenPrice { price, basis } = match written {
         Some(written) if line.price.is_none() => written,
         _ => return Some(unit),
     };
@@ -205,7 +212,7 @@ fn read_price<'a>(row: &mut RowParser<'_>, quantity: &Quantity, columns: PriceCo
             },
             unit_price: fraction(price, prices, units * 100).filter(|_| is_exact).map(UnitPrice),
             rounding: fraction(50, count, divisor)?.unsigned_abs(),
-            written: Some((price, basis)),
+            written: Some(WrittenPrice { price, basis }),
         })
     };
     let priced = calculate();
@@ -284,6 +291,40 @@ struct Fit {
     surcharge: Option<Discount>,
 }
 
+/// The pair of a discount and a surcharge that comes closest to one of the `expected` amounts, within rounding.
+fn best_fit(
+    priced: &Priced<'_>,
+    discounts: &[Option<Discount>],
+    surcharges: &[Option<Discount>],
+    expected: &[i64],
+    is_converted: bool,
+) -> Option<Fit> {
+    let base = priced.base;
+    let pairs = discounts
+        .iter()
+        .flat_map(|discount| surcharges.iter().map(move |surcharge| (*discount, *surcharge)));
+    let mut fitting = Vec::new();
+    for (discount, surcharge) in pairs {
+        let result = (base.value - base.size_of(discount)).saturating_add(base.size_of(surcharge));
+        // Some systems round the discounted unit price: allow half a minor unit for each unit sold, but at most a
+        // twentieth of the discount.
+        let rounding = if discount.is_some() {
+            (base.count / ONE / 2).min(base.size_of(discount) / 20).unsigned_abs() + 1
+        } else {
+            priced.rounding
+        };
+        let near = expected
+            .iter()
+            .filter(|amount| amount.abs_diff(result) <= rounding + u64::from(is_converted));
+        fitting.extend(near.map(|amount| Fit {
+            gap: amount - result,
+            discount,
+            surcharge,
+        }));
+    }
+    fitting.into_iter().min_by_key(|fit| fit.gap.abs())
+}
+
 /// Applies the reading of the discount and surcharge that best gives one of the `expected` amounts. It is an error if
 /// no reading does. `is_converted` allows one more minor unit, for an amount that may have been converted by its tax.
 fn adjust(
@@ -294,38 +335,16 @@ fn adjust(
     is_converted: bool,
 ) -> Option<()> {
     let base = priced.base;
-    let rate = Adjustment::read(row, "discount", base.currency);
-    let sum = Adjustment::read(row, "discount_amount", base.currency);
-    let surcharge = Adjustment::read(row, "surcharge", base.currency);
+    let rate_cell = Adjustment::read(row, "discount", base.currency);
+    let sum_cell = Adjustment::read(row, "discount_amount", base.currency);
+    let surcharge_cell = Adjustment::read(row, "surcharge", base.currency);
     let readings = |cells: &[&Option<Adjustment>]| -> Vec<Option<Discount>> {
         let all = cells.iter().copied().flatten().flat_map(|cell| cell.readings(base));
         all.map(Some).chain([None]).collect()
     };
-    let discounts = readings(&[&rate, &sum]);
-    let surcharges = readings(&[&surcharge]);
-    let pairs = discounts
-        .iter()
-        .flat_map(|off| surcharges.iter().map(move |on| (*off, *on)));
-    let mut fitting = Vec::new();
-    for (off, on) in pairs {
-        let result = (base.value - base.size_of(off)).saturating_add(base.size_of(on));
-        // Some systems round the discounted unit price: allow half a minor unit for each unit sold, but at most a
-        // twentieth of the discount.
-        let rounding = if off.is_some() {
-            (base.count / ONE / 2).min(base.size_of(off) / 20).unsigned_abs() + 1
-        } else {
-            priced.rounding
-        };
-        let near = expected
-            .iter()
-            .filter(|amount| amount.abs_diff(result) <= rounding + u64::from(is_converted));
-        fitting.extend(near.map(|amount| Fit {
-            gap: amount - result,
-            discount: off,
-            surcharge: on,
-        }));
-    }
-    let best = fitting.into_iter().min_by_key(|fit| fit.gap.abs());
+    let discounts = readings(&[&rate_cell, &sum_cell]);
+    let surcharges = readings(&[&surcharge_cell]);
+    let best = best_fit(priced, &discounts, &surcharges, expected, is_converted);
     if best.is_none() && !expected.is_empty() {
         let field = if row.cell("amount").is_some() {
             "amount"
@@ -338,26 +357,27 @@ fn adjust(
     let is_confirmed_by_amount = best.is_some();
     let Fit {
         gap,
-        discount: mut off,
-        surcharge: mut on,
+        mut discount,
+        mut surcharge,
     } = best.unwrap_or_default();
     // The stated amount wins: the discount absorbs the gap, or else the amount replaces the unit price.
     if gap.abs() > i64::from(is_converted) {
-        if off.is_some() {
-            off = Some(Discount::Amount(base.size_of(off) - gap));
+        if discount.is_some() {
+            discount = Some(Discount::Amount(base.size_of(discount) - gap));
         } else {
             line.agreed.price = None;
             line.agreed.amount = Some(base.value + gap);
         }
     }
     // A rate and a sum usually state one discount twice, so one of the sum's first readings must match the rate.
-    let same = |rate: &Discount| {
-        sum.iter()
-            .flat_map(|sum| sum.readings(base))
+    let matches_sum = |rate: &Discount| {
+        sum_cell
+            .iter()
+            .flat_map(|cell| cell.readings(base))
             .take(4)
             .any(|sum| base.size_of(Some(sum)).abs_diff(base.size_of(Some(*rate))) <= 1)
     };
-    if let Some(cell) = rate.as_ref().or(sum.as_ref()).filter(|_| off.is_none()) {
+    if let Some(cell) = rate_cell.as_ref().or(sum_cell.as_ref()).filter(|_| discount.is_none()) {
         // The row has a discount that is not deducted yet. Its amount and its header each hint whether the price
         // includes it; if they disagree, the user is asked.
         let is_included = match (is_confirmed_by_amount, is_after_discount(row, priced.field)) {
@@ -365,20 +385,20 @@ fn adjust(
             (false, false) => false,
             _ => row.ask_of_column(cell.field, "discount-included", &["included", "deduct"])? == "included",
         };
-        off = match (is_included, rate.is_some() && sum.is_some()) {
+        discount = match (is_included, rate_cell.is_some() && sum_cell.is_some()) {
             (true, _) => None,
             (false, false) => Some(cell.decide(row, base)?),
-            (false, true) => cell.readings(base).into_iter().find(same).or_else(|| {
+            (false, true) => cell.readings(base).into_iter().find(matches_sum).or_else(|| {
                 row.add_error(cell.field, &row.text(cell.field)?, "import.discounts-differ");
                 None
             }),
         };
     }
-    if let Some(cell) = surcharge.filter(|_| on.is_none()) {
-        on = Some(cell.decide(row, base)?);
+    if let Some(cell) = surcharge_cell.filter(|_| surcharge.is_none()) {
+        surcharge = Some(cell.decide(row, base)?);
     }
-    line.agreed.discount = if base.size_of(off) > 0 { off } else { None };
-    line.surcharge = base.size_of(on);
+    line.agreed.discount = if base.size_of(discount) > 0 { discount } else { None };
+    line.surcharge = base.size_of(surcharge);
     Some(())
 }
 
@@ -436,22 +456,22 @@ fn tax_rate(
 }
 
 /// The tax and the net figure that a row implies, from its gross and net amounts or else from its gross and net prices.
-fn implied_tax(row: &mut RowParser<'_>, amounts: &Amounts, value: Option<i64>, currency: &str) -> Option<(i64, i64)> {
+fn implied_tax(row: &mut RowParser<'_>, amounts: &Amounts, value: Option<i64>, currency: &str) -> Option<ImpliedTax> {
     let net = amounts
         .net
         .or(value.filter(|_| row.cell("discount").or(row.cell("discount_amount")).is_none()));
-    let proven = amounts
+    let by_amounts = amounts
         .gross
         .or(amounts.plain)
         .zip(net)
-        .map(|(gross, net)| (gross - net, net));
+        .map(|(gross, net)| ImpliedTax { tax: gross - net, net });
     let by_prices = || {
         row.cell("gross_price")?;
         let (net, _) = row.parse_money("price", currency, 6)?;
         let (gross, _) = row.parse_money("gross_price", currency, 6)?;
-        Some((gross - net, net))
+        Some(ImpliedTax { tax: gross - net, net })
     };
-    proven.filter(|(tax, _)| *tax > 0).or_else(by_prices)
+    by_amounts.filter(|implied| implied.tax > 0).or_else(by_prices)
 }
 
 /// A line; `None` if its row has errors.
@@ -467,8 +487,8 @@ pub(in crate::files) fn read_line(
     let priced = read_price(row, &quantity, columns);
     let amounts = Amounts::read(row, columns);
     let value = priced.as_ref().map(|priced| priced.base.value);
-    let proven = implied_tax(row, &amounts, value, currency);
-    let tax = row.parse_tax(currency, proven);
+    let implied = implied_tax(row, &amounts, value, currency);
+    let tax = row.parse_tax(currency, implied);
     let expected = amounts.expected(tax, includes_tax);
     let free = is_free(row);
     let price = priced.as_ref().and_then(|priced| priced.unit_price);
@@ -499,10 +519,11 @@ pub(in crate::files) fn read_line(
         written: None,
     });
     let written = priced.as_ref().and_then(|priced| priced.written);
-    match priced.or(lump_sum) {
-        _ if free => {}
-        Some(priced) => adjust(row, &mut line, &priced, &expected, tax.is_some())?,
-        None => adjust_unpriced(row, &mut line.agreed, currency)?,
+    if !free {
+        match priced.or(lump_sum) {
+            Some(priced) => adjust(row, &mut line, &priced, &expected, tax.is_some())?,
+            None => adjust_unpriced(row, &mut line.agreed, currency)?,
+        }
     }
     line.agreed.selling_unit = read_selling_unit(row, &line.agreed, written, currency);
     let charged = line.total(currency).unwrap_or(0).saturating_add(line.surcharge);

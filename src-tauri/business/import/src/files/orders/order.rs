@@ -114,10 +114,13 @@ fn read_order(
         }
         _ => CustomerTerms::default(),
     };
-    let has_prices = (group.rows.iter()).any(|row| MONEY_FIELDS.iter().any(|field| row.given_text(field).is_some()));
-    let known = stored.as_ref().and_then(|sheet| sheet.currency.as_deref());
+    let has_prices = group
+        .rows
+        .iter()
+        .any(|row| MONEY_FIELDS.iter().any(|field| row.given_text(field).is_some()));
+    let stored_currency = stored.as_ref().and_then(|sheet| sheet.currency.as_deref());
     let currency = match &firm {
-        Some(firm) if has_prices => choose_currency(context, group, &MONEY_FIELDS, firm, known, &usual),
+        Some(firm) if has_prices => choose_currency(context, group, &MONEY_FIELDS, firm, stored_currency, &usual),
         _ => String::new(),
     };
     let articles = match firm.as_ref().filter(|_| side == OtherSide::Customer) {
@@ -158,8 +161,8 @@ fn read_order(
         return Ok(None);
     }
     // A partner, unlike a member of the network, keeps no copy of the order.
-    let is_ours_alone = matches!(firm.who, PartyRef::Partner(_));
-    let past = Past::read(context, group, &read.rows, is_ours_alone);
+    let has_only_our_copy = matches!(firm.who, PartyRef::Partner(_));
+    let past = Past::read(context, group, &read.rows, has_only_our_copy);
     let order = NewOrder {
         past,
         number,
@@ -486,7 +489,7 @@ impl NewOrder {
                 place
             }
         };
-        let end = zones::to_utc(day.and_time(last_moment()), Some(&place)).0;
+        let (end, _) = zones::to_utc(day.and_time(last_moment()), Some(&place));
         let by = Time::from_millis(end.and_utc().timestamp_millis()).or_else(|_| days::end_of(day))?;
         self.stated.incoterm = Some(incoterm);
         self.stated.place = Some(place.clone());

@@ -27,29 +27,44 @@ pub(in crate::files) struct Line {
     pub(in crate::files) quantity: Option<Quantity>,
     per_carton: Option<Quantity>,
     pub(in crate::files) cartons: u32,
-    /// Its goods are in the cartons of the line above.
-    pub(in crate::files) is_added: bool,
+    pub(in crate::files) shares_cartons_above: bool,
     /// Net and gross.
     pub(in crate::files) weights: [Weight; 2],
     /// The sheet numbers its cartons.
     is_numbered: bool,
-    /// The series and number of its pallet as written.
-    pallet: Option<(String, Option<u32>)>,
+    pallet: Option<WrittenPallet>,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct WrittenPallet {
+    series: String,
+    number: Option<u32>,
+}
+
+/// What a row states of its cartons.
+pub(in crate::files) struct CartonRange {
+    first: Option<CartonMark>,
+    last: Option<u32>,
+    count: Option<u32>,
 }
 
 impl RowParser<'_> {
-    fn parse_marks(&mut self, field: &str, may_be_range: bool) -> Option<(CartonMark, Option<u32>)> {
+    fn parse_mark_range(&mut self, field: &str) -> Option<(CartonMark, Option<u32>)> {
         let text = self.given_text(field)?;
-        let range = carton_marks::parse_range(&text).filter(|(_, last)| may_be_range || last.is_none());
+        let range = carton_marks::parse_range(&text);
         if range.is_none() {
-            let code = if may_be_range {
-                "import.bad-range"
-            } else {
-                "import.not-whole"
-            };
-            self.add_error(field, &text, code);
+            self.add_error(field, &text, "import.bad-range");
         }
         range
+    }
+
+    fn parse_single_mark(&mut self, field: &str) -> Option<CartonMark> {
+        let text = self.given_text(field)?;
+        let Some((mark, None)) = carton_marks::parse_range(&text) else {
+            self.add_error(field, &text, "import.not-whole");
+            return None;
+        };
+        Some(mark)
     }
 
     fn parse_carton_count(&mut self) -> Option<u32> {
@@ -64,10 +79,9 @@ impl RowParser<'_> {
         count
     }
 
-    /// The mark of the first carton, the number of the last, and how many there are.
-    pub(in crate::files) fn parse_cartons(&mut self) -> (Option<CartonMark>, Option<u32>, Option<u32>) {
-        let range = self.parse_marks("carton_numbers", true);
-        let [from, to] = ["carton_from", "carton_to"].map(|field| Some(self.parse_marks(field, false)?.0));
+    pub(in crate::files) fn parse_cartons(&mut self) -> CartonRange {
+        let range = self.parse_mark_range("carton_numbers");
+        let [from, to] = ["carton_from", "carton_to"].map(|field| self.parse_single_mark(field));
         if let Some((_, to)) = from.as_ref().zip(to.as_ref()).filter(|(from, to)| !from.leads_to(to)) {
             self.add_error("carton_to", &to.after(0), "import.bad-range");
         }
@@ -96,16 +110,26 @@ impl RowParser<'_> {
         if let Some((count, _)) = count.zip(spanned).filter(|(count, spanned)| count != spanned) {
             self.add_error("cartons", &count.to_string(), "import.cartons-differ");
         }
-        (first, last, spanned.or(count))
+        CartonRange {
+            first,
+            last,
+            count: spanned.or(count),
+        }
     }
 
-    fn parse_pallet(&mut self) -> Option<(String, Option<u32>)> {
+    fn parse_pallet(&mut self) -> Option<WrittenPallet> {
         let text = self.given_text("pallet")?;
         if text.len() == 1 && !text.contains(char::is_numeric) {
-            return Some((spelling_key(&text), None));
+            return Some(WrittenPallet {
+                series: spelling_key(&text),
+                number: None,
+            });
         }
-        let (mark, _) = self.parse_marks("pallet", false)?;
-        Some((mark.series(), Some(mark.number)))
+        let mark = self.parse_single_mark("pallet")?;
+        Some(WrittenPallet {
+            series: mark.series(),
+            number: Some(mark.number),
+        })
     }
 
     fn continues_merge(&self, field: &str) -> bool {
@@ -134,7 +158,11 @@ impl RowParser<'_> {
 /// A container or pallet applies down to the next one. Cartons without numbers begin at `next`.
 fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&Line>, next: u32) -> Option<Line> {
     let product = context.product(row);
-    let (first, to, cartons) = row.parse_cartons();
+    let CartonRange {
+        first,
+        last: to,
+        count: cartons,
+    } = row.parse_cartons();
     let product = product?;
     let [quantity, per_carton] = row.parse_contents(&product, cartons.is_some());
     let exact = |quantity: &Quantity| Decimal::from_minor(quantity.value, quantity.scale.into());
@@ -154,23 +182,21 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
         container: container.or_else(|| above?.packed.container.clone()),
         ..PackingRow::of(product.subject.clone())
     };
-    // The line above, as long as it is in the same container and (below) on the same pallet.
-    let beside = above.filter(|above| above.packed.container == packed.container);
-    let pallet = row.parse_pallet().or_else(|| beside?.pallet.clone());
-    let beside = beside.filter(|above| above.pallet == pallet);
+    let above_in_container = above.filter(|above| above.packed.container == packed.container);
+    let pallet = row.parse_pallet().or_else(|| above_in_container?.pallet.clone());
+    let above_on_pallet = above_in_container.filter(|above| above.pallet == pallet);
     let [all, each] = [&quantity, &per_carton].map(|amount| Some(amount.as_ref()?.millionths_in(product.unit)));
     // The cartons that the quantity fills, rounded up.
     let needed = all
         .zip(each)
         .and_then(|(all, each)| u32::try_from(all.checked_add(each - 1)?.checked_div(each)?).ok());
-    // The line above, if this row's goods are in the same cartons.
-    let shared = beside.filter(|above| match (&first, cartons) {
+    let above_in_cartons = above_on_pallet.filter(|above| match (&first, cartons) {
         (Some(_), _) => (above.packed.from, &above.packed.mark) == (packed.from, &packed.mark),
         (None, Some(_)) => row.continues_merge("cartons"),
         // With neither marks nor a count, a row joins numbered cartons, or counted ones if it cannot tell its own.
         (None, None) => above.is_numbered || (needed.is_none() && above.packed.cartons.is_some()),
     });
-    match (shared, &first) {
+    match (above_in_cartons, &first) {
         (Some(Line { packed: above, .. }), None) => {
             packed.from = above.from;
             packed.to = above.to;
@@ -189,8 +215,8 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
     let in_all = |each: i64| Quantity::from_millionths(each.saturating_mul(cartons.into()), product.unit);
     let mut line = Line {
         quantity: quantity.or(each.map(in_all)),
-        is_added: shared.is_some(),
-        is_numbered: first.is_some() || shared.is_some_and(|above| above.is_numbered),
+        shares_cartons_above: above_in_cartons.is_some(),
+        is_numbered: first.is_some() || above_in_cartons.is_some_and(|above| above.is_numbered),
         weights: Default::default(),
         packed,
         product,
@@ -221,14 +247,15 @@ pub(in crate::files) fn read_lines(context: &mut Context<'_>, rows: &mut [RowPar
 fn number_pallets(context: &mut Context<'_>, lines: &mut [Line]) {
     let key = |line: &Line| Some((line.packed.container.clone(), line.pallet.clone()?));
     let written: BTreeSet<_> = lines.iter().filter_map(key).collect();
-    let numbers: BTreeSet<u32> = written.iter().filter_map(|(_, (_, number))| *number).collect();
+    let numbers: BTreeSet<u32> = written.iter().filter_map(|(_, pallet)| pallet.number).collect();
     let mut given = BTreeMap::new();
     for line in lines {
         let Some(key) = key(line) else { continue };
-        let (_, (_, own)) = key;
+        let (_, pallet) = &key;
+        let written_number = pallet.number;
         let next = u32::try_from(given.len() + 1).ok();
         line.packed.pallet = if numbers.len() == written.len() {
-            own
+            written_number
         } else {
             *given.entry(key).or_insert(next)
         };
@@ -262,7 +289,10 @@ impl Line {
                 packed.mark.clone().map(ImportValue::Text).or(number(packed.from)),
             ),
             ("carton_to", number(packed.to)),
-            ("cartons", number(Some(self.cartons).filter(|_| !self.is_added))),
+            (
+                "cartons",
+                number(Some(self.cartons).filter(|_| !self.shares_cartons_above)),
+            ),
             ("product", Some(ImportValue::Text(self.product.label))),
             ("per_carton", self.per_carton.as_ref().map(cell_value::quantity_value)),
             ("quantity", self.quantity.as_ref().map(cell_value::quantity_value)),

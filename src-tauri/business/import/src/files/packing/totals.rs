@@ -44,9 +44,9 @@ pub(in crate::files) fn gross_adds_up(reader: &SheetReader<'_>, lines: &[Line], 
 }
 
 impl SignedFigures {
-    /// Notes what a row adds to each total. Goods in the cartons of the line above (`is_added`) add no cartons.
+    /// Notes what a row adds to each total. Goods in the cartons of the line above add no cartons.
     fn add(&mut self, line: &Line, row: &mut RowParser<'_>) {
-        let cartons = if line.is_added {
+        let cartons = if line.shares_cartons_above {
             0
         } else {
             i128::from(line.cartons) * 1_000

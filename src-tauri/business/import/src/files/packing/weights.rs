@@ -1,5 +1,5 @@
 //! Reads the weights of a packing list, and shares out those that stand for several rows. A mixed carton holds several
-//! products: the lines after its first are `is_added`. A merged weight is one spreadsheet cell that spans several rows.
+//! products. A merged weight is one spreadsheet cell that spans several rows.
 //! `kind` is `NET` or `GROSS`.
 
 use super::rows::{Line, MERGED_FIGURE};
@@ -108,23 +108,25 @@ pub(in crate::files) fn read(
 }
 
 /// Divides the weight of the first line among all: by net weight if that is known, else by quantity or cartons.
-fn share(lines: &mut [Line], kind: usize, catalogue: &Catalogue) {
+fn apportion(lines: &mut [Line], kind: usize, catalogue: &Catalogue) {
     let by = |part: &dyn Fn(&Line) -> Option<i64>| lines.iter().map(part).collect::<Option<Vec<i64>>>();
     let parts = by(&|line| {
         let stated = line.grams(NET).filter(|_| kind == GROSS);
         stated.or_else(|| catalogue.net_grams(&line.product.subject, line.quantity.as_ref()?))
     });
-    let is_mixed = lines.iter().any(|line| line.is_added);
+    let is_mixed = lines.iter().any(|line| line.shares_cartons_above);
     let parts = parts.or_else(|| by(&|line| line.quantity.as_ref().filter(|_| is_mixed)?.millionths()));
     let parts = parts
         .or_else(|| by(&|line| Some(line.cartons.into())))
         .unwrap_or_default();
-    let mut left = i128::from(lines[0].grams(kind).unwrap_or_default());
-    let mut whole: i128 = parts.iter().copied().map(i128::from).sum();
+    let mut grams_left = i128::from(lines[0].grams(kind).unwrap_or_default());
+    let mut parts_left: i128 = parts.iter().copied().map(i128::from).sum();
     for (line, part) in lines.iter_mut().zip(parts) {
-        let grams = (left * i128::from(part)).checked_div(whole).unwrap_or_default();
-        left -= grams;
-        whole -= i128::from(part);
+        let grams = (grams_left * i128::from(part))
+            .checked_div(parts_left)
+            .unwrap_or_default();
+        grams_left -= grams;
+        parts_left -= i128::from(part);
         line.weights[kind].each = None;
         line.weights[kind].total = i64::try_from(grams).ok().filter(|grams| *grams > 0);
     }
@@ -141,7 +143,7 @@ pub(in crate::files) fn share_merged(
     for kind in [NET, GROSS] {
         let top = |line: &Line| line.weights[kind].merge.map(|merge| merge.top);
         let joins = |above: &Line, line: &Line| {
-            top(above) == top(line) && (line.is_added || line.weights[kind].total.is_some())
+            top(above) == top(line) && (line.shares_cartons_above || line.weights[kind].total.is_some())
         };
         let mut at = 0;
         for run in lines.chunk_by_mut(joins) {
@@ -159,10 +161,10 @@ pub(in crate::files) fn share_merged(
             } else if run.len() > 1 {
                 run.iter()
                     .try_for_each(|line| catalogue.add_product(&pending, &line.product.subject))?;
-                share(run, kind, &catalogue);
+                apportion(run, kind, &catalogue);
                 // The shares are estimates, so the user is told; but the gross shares of one mixed carton are joined
                 // again.
-                if kind == NET || run[1..].iter().any(|line| !line.is_added) {
+                if kind == NET || run[1..].iter().any(|line| !line.shares_cartons_above) {
                     context.note("import.weights-shared", format!("{} ({})", row.line, row.column(field)));
                 }
             }
@@ -180,7 +182,7 @@ pub(in crate::files) fn join_mixed(
     adds_up: bool,
 ) {
     let mut at = 0;
-    for run in lines.chunk_by_mut(|_, line| line.is_added) {
+    for run in lines.chunk_by_mut(|_, line| line.shares_cartons_above) {
         let row = &mut rows[at];
         at += run.len();
         let stated: Vec<_> = run

@@ -35,7 +35,7 @@ const CONTACT_FIELDS: [&str; 4] = ["contact", "position", "email", "phone"];
 /// A new partner, or the changes to a stored one. Empty cells change nothing.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let mut profile = read_profile(context, group);
-    let usual = read_terms(group, &profile);
+    let usual_terms = read_terms(group, &profile);
     let implied = group
         .first()
         .text(IMPLIED_ROLE)
@@ -52,7 +52,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
             is_unlikely,
         }) => {
             let row = group.first().line;
-            return amend(context, row, &subject, number, &profile, &usual, is_unlikely).map(Some);
+            return amend(context, row, &subject, number, &profile, &usual_terms, is_unlikely).map(Some);
         }
         // A match that is no partner is our own firm, which a file does not change.
         Some(_) if merged(&context.profile, &profile, &[]) == context.profile => {
@@ -73,14 +73,14 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         context.state_default("role", &i18n::translate(context.language, "values.roles.buyer", &[]));
     }
     if profile.country.is_empty() {
-        profile.country = inferred_country(&profile, &usual).unwrap_or_default();
+        profile.country = inferred_country(&profile, &usual_terms).unwrap_or_default();
         match profile.country.as_str() {
             "" => context.note("import.countries-missing", group.id.clone()),
             country => context.note("import.countries-inferred", format!("{} ({country})", group.id)),
         }
     }
     let mut values = field_values::collect(field_values::profile_entries(&profile));
-    values.extend(term_values(&usual, context.language));
+    values.extend(term_values(&usual_terms, context.language));
     if let Some(number) = &number {
         values.insert("number".to_owned(), ImportValue::Text(number.clone()));
     }
@@ -90,10 +90,10 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         .create(record, number.as_deref(), &context.workspace.party())?;
     let subject = new.subject.clone();
     let build = move |workspace: &Workspace| {
-        if usual == CustomerTerms::default() {
+        if usual_terms == CustomerTerms::default() {
             Ok(Vec::new())
         } else {
-            Ok(vec![terms_change(workspace, &subject, &usual)?])
+            Ok(vec![terms_change(workspace, &subject, &usual_terms)?])
         }
     };
     Ok(Some(Document {
@@ -105,7 +105,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
 }
 
 /// The country of the address, else of a tax number.
-fn inferred_country(profile: &Profile, usual: &CustomerTerms) -> Option<String> {
+fn inferred_country(profile: &Profile, usual_terms: &CustomerTerms) -> Option<String> {
     let of_prefix = |number: &str| Some(tax_numbers::split_prefix(&tax_numbers::compact(number))?.0.to_owned());
     let by_identifier = profile.identifiers.iter().find_map(|id| match id.scheme {
         IdentifierScheme::Uscc | IdentifierScheme::CnCustoms => Some("CN".to_owned()),
@@ -116,19 +116,19 @@ fn inferred_country(profile: &Profile, usual: &CustomerTerms) -> Option<String> 
     by_address
         .map(str::to_owned)
         .or(by_identifier)
-        .or_else(|| of_prefix(usual.tax_number.as_deref()?))
+        .or_else(|| of_prefix(usual_terms.tax_number.as_deref()?))
 }
 
 /// The usual terms, with the tax number and those delivery addresses that are not the firm's own.
 fn read_terms(group: &mut RowGroup<'_>, profile: &Profile) -> CustomerTerms {
-    let mut usual = terms::read(group);
-    usual.tax_number = group.rows.iter_mut().find_map(|row| row.given_code("tax_number"));
+    let mut usual_terms = terms::read(group);
+    usual_terms.tax_number = group.rows.iter_mut().find_map(|row| row.given_code("tax_number"));
     let stated = group.rows.iter().filter_map(|row| row.delivery_address(&profile.name));
-    usual.ship_to = with_addresses(
+    usual_terms.ship_to = with_addresses(
         None,
         stated.filter(|site| !is_same_address(site, profile.address.as_deref())),
     );
-    usual
+    usual_terms
 }
 
 fn with_addresses(
@@ -143,12 +143,12 @@ fn with_addresses(
     all
 }
 
-fn term_values(usual: &CustomerTerms, language: Language) -> FieldValues {
-    let addresses = usual
+fn term_values(usual_terms: &CustomerTerms, language: Language) -> FieldValues {
+    let addresses = usual_terms
         .ship_to
         .as_ref()
         .map(|all| Vec::from_iter(all.iter().map(|site| site.address.as_str())).join("; "));
-    let mut entries = terms::entries(usual, language);
+    let mut entries = terms::entries(usual_terms, language);
     entries.push(("ship_to", addresses.map(ImportValue::Text)));
     field_values::collect(entries)
 }
@@ -161,7 +161,7 @@ fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
     }
     let country = group.stating("country").parse_country("country").unwrap_or_default();
     let address = join_address(&country, |field| group.stating(field).given_text(field));
-    let seat = match country.as_str() {
+    let home_country = match country.as_str() {
         "" => address.as_deref().and_then(address::country_of).unwrap_or_default(),
         stated => stated,
     };
@@ -177,12 +177,12 @@ fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
     for (field, scheme) in IDENTIFIER_FIELDS {
         let identifier = group
             .stating(field)
-            .parse_identifier(field, scheme, seat, context.workspace);
+            .parse_identifier(field, scheme, home_country, context.workspace);
         profile.identifiers.extend(identifier);
     }
     for row in &mut group.rows {
         profile.roles.extend(row.parse_roles());
-        merge_contacts(&row.parse_contacts(), &mut profile, false);
+        merge_contacts(&row.parse_contacts(), &mut profile, ContactMerge::WithinFile);
     }
     normalize(&mut profile);
     profile
@@ -216,9 +216,15 @@ impl RowParser<'_> {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ContactMerge {
+    WithinFile,
+    Update,
+}
+
 /// Adds `persons` to the profile's contacts, or updates the contacts of the same name. The same name with a different
 /// e-mail address is another person, except in an update where that name occurs only once on each side.
-fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: bool) {
+fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, merge: ContactMerge) {
     for new in persons.iter().cloned() {
         let all = profile.contacts.get_or_insert_default();
         let name = spelling_key(&new.name);
@@ -228,7 +234,7 @@ fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: b
         }
         let is_named = |person: &ContactPerson| spelling_key(&person.name) == name;
         let is_only = |list: &[ContactPerson]| list.iter().filter(|person| is_named(person)).count() == 1;
-        let is_changed = is_update && is_only(persons) && is_only(all);
+        let is_changed = merge == ContactMerge::Update && is_only(persons) && is_only(all);
         let email = |person: &ContactPerson| person.email.as_deref().map(str::to_lowercase);
         let same = all.iter().position(|old| is_named(old) && email(old) == email(&new));
         let fits = |old: &ContactPerson| is_named(old) && (is_changed || old.email.is_none() || new.email.is_none());
@@ -244,10 +250,10 @@ fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: b
     }
 }
 
-/// The stored profile with what the rows state, except in the `kept` fields.
-fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
+/// The stored profile with what the rows state, except in the `unchanged_fields`.
+fn merged(stored: &Profile, new: &Profile, unchanged_fields: &[&str]) -> Profile {
     let mut all = stored.clone();
-    let takes = |field: &str| !kept.contains(&field);
+    let may_change = |field: &str| !unchanged_fields.contains(&field);
     let LocalText { en, zh, de } = &mut all.name;
     for (field, new, old) in [
         ("name.en", &new.name.en, en),
@@ -260,65 +266,69 @@ fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
                 .texts()
                 .any(|known| spelling_key(known) == spelling_key(text))
         };
-        if takes(field) && new.as_ref().is_some_and(|text| !is_known(text)) {
+        if may_change(field) && new.as_ref().is_some_and(|text| !is_known(text)) {
             old.clone_from(new);
         }
     }
-    if takes("country") && !new.country.is_empty() {
+    if may_change("country") && !new.country.is_empty() {
         all.country.clone_from(&new.country);
     }
-    if takes("address") && new.address.is_some() {
+    if may_change("address") && new.address.is_some() {
         all.address.clone_from(&new.address);
     }
-    if takes("role") {
+    if may_change("role") {
         all.roles.extend(&new.roles);
     }
     for (field, scheme) in IDENTIFIER_FIELDS {
         let found = new.identifiers.iter().find(|id| id.scheme == scheme);
-        if let Some(id) = found.filter(|id| takes(field) && !stored.identifiers.contains(id)) {
+        if let Some(id) = found.filter(|id| may_change(field) && !stored.identifiers.contains(id)) {
             all.identifiers.retain(|old| old.scheme != scheme);
             all.identifiers.push(id.clone());
         }
     }
     let persons = new.contacts.iter().flatten().filter(|person| {
         let mut known = stored.contacts.iter().flatten();
-        takes("contact") || known.any(|old| spelling_key(&old.name) == spelling_key(&person.name))
+        may_change("contact") || known.any(|old| spelling_key(&old.name) == spelling_key(&person.name))
     });
     let persons = persons.map(|person| ContactPerson {
         name: person.name.clone(),
-        position: person.position.clone().filter(|_| takes("position")),
-        email: person.email.clone().filter(|_| takes("email")),
-        phone: person.phone.clone().filter(|_| takes("phone")),
+        position: person.position.clone().filter(|_| may_change("position")),
+        email: person.email.clone().filter(|_| may_change("email")),
+        phone: person.phone.clone().filter(|_| may_change("phone")),
     });
-    merge_contacts(&persons.collect::<Vec<_>>(), &mut all, true);
+    merge_contacts(&persons.collect::<Vec<_>>(), &mut all, ContactMerge::Update);
     normalize(&mut all);
     all
 }
 
-/// The stored terms with what the rows state, except in the `kept` fields.
-fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, kept: &[&str]) -> CustomerTerms {
-    let takes = |field: &str| !kept.contains(&field);
+/// The stored terms with what the rows state, except in the `unchanged_fields`.
+fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, unchanged_fields: &[&str]) -> CustomerTerms {
+    let may_change = |field: &str| !unchanged_fields.contains(&field);
     let old = stored.clone();
     // Another wording of the stored schedule is no change, nor (below) another name for the same place code.
     let is_new = new.payment_text.is_some() && (new.schedule.is_none() || new.schedule != stored.schedule);
-    let payment = if is_new && takes("payment_terms") { new } else { stored };
+    let payment = if is_new && may_change("payment_terms") {
+        new
+    } else {
+        stored
+    };
     let is_other = |code: &Option<String>| code.is_none() || old.place.as_ref().is_none_or(|old| old.locode != *code);
     let place = new
         .place
         .clone()
-        .filter(|place| takes("place") && is_other(&place.locode));
+        .filter(|place| may_change("place") && is_other(&place.locode));
     CustomerTerms {
         tax_number: new
             .tax_number
             .clone()
-            .filter(|_| takes("tax_number"))
+            .filter(|_| may_change("tax_number"))
             .or(old.tax_number),
         ship_to: with_addresses(
             old.ship_to,
-            new.ship_to.iter().flatten().filter(|_| takes("ship_to")).cloned(),
+            new.ship_to.iter().flatten().filter(|_| may_change("ship_to")).cloned(),
         ),
-        currency: new.currency.clone().filter(|_| takes("currency")).or(old.currency),
-        incoterm: new.incoterm.filter(|_| takes("incoterm")).or(old.incoterm),
+        currency: new.currency.clone().filter(|_| may_change("currency")).or(old.currency),
+        incoterm: new.incoterm.filter(|_| may_change("incoterm")).or(old.incoterm),
         place: place.or(old.place),
         schedule: payment.schedule.clone(),
         payment_text: payment.payment_text.clone(),
@@ -356,7 +366,7 @@ fn amend(
     subject: &Subject,
     number: Option<String>,
     new: &Profile,
-    usual: &CustomerTerms,
+    usual_terms: &CustomerTerms,
     may_be_another: bool,
 ) -> Result<Document> {
     let workspace = context.workspace;
@@ -377,9 +387,9 @@ fn amend(
     let stored = amendment.details.profile.clone();
     let stored_terms =
         trade::orders::query::customer_terms(workspace, &PartyRef::Partner(subject.clone()))?.unwrap_or_default();
-    let values = |profile: &Profile, usual: &CustomerTerms| -> FieldValues {
+    let values = |profile: &Profile, usual_terms: &CustomerTerms| -> FieldValues {
         let mut values = field_values::collect(field_values::profile_entries(profile));
-        values.extend(term_values(usual, language));
+        values.extend(term_values(usual_terms, language));
         values
     };
     let old = values(&stored, &stored_terms);
@@ -388,7 +398,10 @@ fn amend(
     let numbering = number.and_then(|number| give_number(context, &mut amendment.details, number));
     let is_renumbered = numbering.is_some();
     let mut differences = Vec::from_iter(numbering);
-    for (field, value) in values(&merged(&stored, new, &[]), &merged_terms(&stored_terms, usual, &[])) {
+    for (field, value) in values(
+        &merged(&stored, new, &[]),
+        &merged_terms(&stored_terms, usual_terms, &[]),
+    ) {
         if old.get(&field) != Some(&value) {
             let conflict = may_be_another
                 || edited.contains(field.as_str())
@@ -407,16 +420,16 @@ fn amend(
             });
         }
     }
-    let kept = differences.iter().filter(|change| !change.applied);
-    let kept: Vec<&str> = kept.map(|change| change.field.as_str()).collect();
-    amendment.details.profile = merged(&stored, new, &kept);
+    let unchanged_fields = differences.iter().filter(|change| !change.applied);
+    let unchanged_fields: Vec<&str> = unchanged_fields.map(|change| change.field.as_str()).collect();
+    amendment.details.profile = merged(&stored, new, &unchanged_fields);
     let mut changes = Vec::new();
     if is_renumbered || amendment.details.profile != stored {
         changes.push((Payload::PartnerAmended(amendment), PrivateValues::new()));
     }
-    let usual = merged_terms(&stored_terms, usual, &kept);
-    if usual != stored_terms {
-        changes.push(terms_change(workspace, subject, &usual)?);
+    let usual_terms = merged_terms(&stored_terms, usual_terms, &unchanged_fields);
+    if usual_terms != stored_terms {
+        changes.push(terms_change(workspace, subject, &usual_terms)?);
     }
     let mut document = Document::unchanged();
     if !changes.is_empty() {

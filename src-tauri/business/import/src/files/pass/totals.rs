@@ -142,7 +142,10 @@ impl Sheet<'_> {
             return None;
         }
         let mut texts = cells().filter(|cell| !cell.is_numeric);
-        let shown = texts.find_map(|cell| values::decimal_mark_of(values::split_unit(&cell.text).0));
+        let shown = texts.find_map(|cell| {
+            let (number, _) = values::split_unit(&cell.text);
+            values::decimal_mark_of(number)
+        });
         // A CSV file uses semicolons where the comma is the decimal mark.
         let marks = match (shown, self.table.source.separator) {
             (Some(DecimalMark::Comma), _) | (None, Some(';')) => [DecimalMark::Comma, DecimalMark::Dot],
@@ -170,9 +173,10 @@ impl Sheet<'_> {
         let document_type = self.column("document_type");
         let mut summands = Vec::<Summand<'_>>::new();
         let mut decimals = 0;
-        let mut masses = BTreeSet::new();
+        let mut mass_units = BTreeSet::new();
         let mut figure = |cell: &Cell| {
-            masses.extend(vocabulary::micrograms_per_unit(values::split_unit(&cell.text).1));
+            let (_, unit) = values::split_unit(&cell.text);
+            mass_units.extend(vocabulary::micrograms_per_unit(unit));
             totals::figure(cell, reading.mark)
         };
         for (row, cells) in &self.table.rows {
@@ -204,7 +208,10 @@ impl Sheet<'_> {
             });
         }
         // `20 CTNS` is often written under the pieces.
-        let counts_packages = |cell: &Cell| vocabulary::parse_package_type(values::split_unit(&cell.text).1).is_some();
+        let counts_packages = |cell: &Cell| {
+            let (_, unit) = values::split_unit(&cell.text);
+            vocabulary::parse_package_type(unit).is_some()
+        };
         let stated = self
             .totals
             .iter()
@@ -217,7 +224,7 @@ impl Sheet<'_> {
             CellType::Number if decimals == 0 => Decimal::ZERO,
             _ => totals::rounding(decimals),
         };
-        (masses.len() < 2).then(|| totals::compare(&summands, &stated, row_rounding))
+        (mass_units.len() < 2).then(|| totals::compare(&summands, &stated, row_rounding))
     }
 
     /// Whether a cell is part of the sum under this reading.

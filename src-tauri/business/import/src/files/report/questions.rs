@@ -71,17 +71,17 @@ fn chosen_answer<T: Copy>(
     formats: &[(&'static str, T)],
 ) -> Option<(&'static str, T)> {
     let name = keys.iter().find_map(|key| options.formats.as_ref()?.get(*key))?;
-    formats.iter().find(|format| format.0 == name).copied()
+    formats.iter().find(|(known, _)| known == name).copied()
 }
 
 /// The decimal mark chosen for a field.
 pub(in crate::files) fn chosen_decimal_mark(options: &ImportOptions, field: &str) -> Option<DecimalMark> {
-    chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.1)
+    chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|(_, mark)| mark)
 }
 
 /// The order of day and month chosen for a field.
 pub(in crate::files) fn chosen_order(options: &ImportOptions, field: &str) -> Option<DateOrder> {
-    chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|format| format.1)
+    chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|(_, order)| order)
 }
 
 /// The mode chosen for the rows that state none.
@@ -113,7 +113,7 @@ fn build_question(
         column: column.to_owned(),
         example: example.to_owned(),
         chosen: chosen
-            .filter(|name| readings.iter().any(|reading| reading.0 == *name))
+            .filter(|name| readings.iter().any(|(offered, _)| offered == name))
             .map(str::to_owned),
         readings,
     }
@@ -128,12 +128,14 @@ pub(in crate::files) fn number_question<'a>(
 ) -> Option<ImportQuestion> {
     cells.find_map(|cell| {
         let read = |(name, point): &(&str, DecimalMark)| {
-            let number = values::parse_decimal(values::split_unit(cell).0, *point)?;
+            let (digits, _unit) = values::split_unit(cell);
+            let number = values::parse_decimal(digits, *point)?;
             Some(((*name).to_owned(), ImportValue::Number(number.to_text())))
         };
         let readings: Vec<_> = DECIMAL_MARKS.iter().filter_map(read).collect();
-        let chosen = chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.0);
-        matches!(&readings[..], [a, b] if a.1 != b.1).then(|| build_question(field, column, cell, readings, chosen))
+        let chosen = chosen_answer(options, [field, "numbers"], &DECIMAL_MARKS).map(|(name, _)| name);
+        matches!(&readings[..], [(_, with_point), (_, with_comma)] if with_point != with_comma)
+            .then(|| build_question(field, column, cell, readings, chosen))
     })
 }
 
@@ -151,7 +153,7 @@ pub(in crate::files) fn date_question(
     let read = |(name, order): &(&str, DateOrder)| {
         Some(((*name).to_owned(), ImportValue::Day(date.day(&[*order])?.to_string())))
     };
-    let chosen = chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|format| format.0);
+    let chosen = chosen_answer(options, [field, "dates"], &DATE_ORDERS).map(|(name, _)| name);
     build_question(field, column, text, offered.filter_map(read).collect(), chosen)
 }
 

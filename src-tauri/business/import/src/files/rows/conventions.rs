@@ -19,6 +19,7 @@ use formats::table::Table;
 use formats::values::{self, DecimalMark};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Mode;
+use systems::shared::goods::Place;
 
 /// A date order is dropped if it spreads the file's dates over this many more days than another order.
 const MAX_EXTRA_SPREAD_DAYS: i64 = 2 * 366;
@@ -150,6 +151,12 @@ impl Conventions {
     /// Like [`places::parse`].
     pub(in crate::files) fn place(&self, text: &str, codes: bool) -> ParsedPlace {
         self.places[usize::from(codes)].get(text, || places::parse(text, codes))
+    }
+
+    /// The place in a text that is not from a column of UN/LOCODEs, whatever doubt there is about it.
+    pub(in crate::files) fn place_by_name(&self, text: &str) -> Place {
+        let (place, _doubt) = self.place(text, false);
+        place
     }
 
     /// Resolves a parsed date with the date order of its column.

@@ -47,7 +47,9 @@ pub(in crate::files) enum Likeness {
 
 /// What is known of a firm beside its name: by field, the spelling keys of all values that it has had.
 #[derive(Default)]
-pub(in crate::files) struct Particulars(BTreeMap<&'static str, BTreeSet<String>>);
+pub(in crate::files) struct Particulars {
+    by_field: BTreeMap<&'static str, BTreeSet<String>>,
+}
 
 impl Particulars {
     /// The particulars that a row of a partner sheet states.
@@ -106,31 +108,37 @@ impl Particulars {
 
     fn add(&mut self, field: &'static str, value: Option<&str>) {
         if let Some(key) = value.map(spelling_key).filter(|key| !key.is_empty()) {
-            self.0.entry(field).or_default().insert(key);
+            self.by_field.entry(field).or_default().insert(key);
         }
     }
 
     pub(in crate::files) fn append(&mut self, other: Self) {
-        for (field, values) in other.0 {
-            self.0.entry(field).or_default().extend(values);
+        for (field, values) in other.by_field {
+            self.by_field.entry(field).or_default().extend(values);
         }
     }
 
     pub(in crate::files) fn has_country(&self, country: &str) -> bool {
-        (self.0.get("country")).is_some_and(|all| all.contains(&spelling_key(country)))
+        self.by_field
+            .get("country")
+            .is_some_and(|all| all.contains(&spelling_key(country)))
     }
 
     /// The first of the `findings` that applies decides. A field counts only if both sides state it.
     pub(in crate::files) fn likeness(&self, other: &Self) -> Likeness {
-        let shares = |field: &str| Some(!self.0.get(field)?.is_disjoint(other.0.get(field)?));
+        let shares = |field: &str| Some(!self.by_field.get(field)?.is_disjoint(other.by_field.get(field)?));
         let agrees = |fields: &[&str]| fields.iter().any(|field| shares(field) == Some(true));
         let differs = |fields: &[&str]| fields.iter().any(|field| shares(field) == Some(false));
         let identifiers = IDENTIFIER_FIELDS.map(|(field, _)| field);
         let has_similar_address = || {
-            let (Some(ours), Some(theirs)) = (self.0.get("address"), other.0.get("address")) else {
+            let (Some(addresses), Some(other_addresses)) =
+                (self.by_field.get("address"), other.by_field.get("address"))
+            else {
                 return false;
             };
-            ours.iter().any(|a| theirs.iter().any(|b| is_similar(a, b)))
+            addresses
+                .iter()
+                .any(|a| other_addresses.iter().any(|b| is_similar(a, b)))
         };
         let findings = [
             (agrees(&identifiers), Likeness::Same),

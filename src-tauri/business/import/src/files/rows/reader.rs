@@ -124,7 +124,7 @@ impl RowParser<'_> {
     fn fill_ends_from_ports(&mut self) {
         for (end, port) in [("from", "loading"), ("to", "discharge")] {
             let Some(port) = self.given_text(port) else { continue };
-            let country = self.conventions.place(&port, false).0.country;
+            let country = self.conventions.place_by_name(&port).country;
             let is_country_of_port = |text: String| country.is_some() && countries::parse_exact(&text) == country;
             if self.given_text(end).is_none_or(is_country_of_port) {
                 self.replace_cell(end, Some(&port));

@@ -80,7 +80,7 @@ impl RowParser<'_> {
             _ if is_numbered => (is_airport_code && !has_box).then_some(Mode::Air),
             _ => {
                 let is_by_sea = is_containerised || (has_box && has_word(self.column(start), PORT_WORDS));
-                (is_by_sea && !is_rail_hub(&self.conventions.place(&origin, false).0)).then_some(Mode::Vessel)
+                (is_by_sea && !is_rail_hub(&self.conventions.place_by_name(&origin))).then_some(Mode::Vessel)
             }
         }
     }

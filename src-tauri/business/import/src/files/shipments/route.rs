@@ -36,7 +36,7 @@ impl RowParser<'_> {
             if is_by_land && self.conventions.place(name, false).1 == Some(places::PLACE_AMBIGUOUS) {
                 let before = stops.iter().rev().find_map(|stop| stop.point).or(from.point);
                 let mut later = names[at + 1..].iter();
-                let after = later.find_map(|name| self.conventions.place(name, false).0.point);
+                let after = later.find_map(|name| self.conventions.place_by_name(name).point);
                 if let (Some(before), Some(after)) = (before, after.or(to.point)) {
                     namesake = namesake_between(name, before, after);
                 }

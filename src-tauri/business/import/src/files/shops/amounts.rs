@@ -143,7 +143,7 @@ impl OrderRows<'_> {
         let cells: Vec<Cell> = amounts.map(|amount| Cell::from_text(&amount)).collect();
         let refunded = self
             .once("refunded", currency)
-            .or(self.sum(self.first, "refunded", &cells, currency));
+            .or(self.sum(self.first_row, "refunded", &cells, currency));
         refunded.or((self.export.has("refunded") || self.export.has("refunds")).then_some(0))
     }
 
@@ -220,7 +220,7 @@ impl OrderRows<'_> {
         // Without prices or a subtotal, the goods are whatever the total leaves.
         let is_explained = gap.abs() <= rounding || (!has_prices && stated.goods == 0);
         if is_listed_twice(lines, gap < -rounding) {
-            self.refuse(self.first, "", &self.number, "import.shop.listed-twice");
+            self.refuse(self.first_row, "", &self.number, "import.shop.listed-twice");
         } else if !is_explained {
             let code = if gap < 0 {
                 "import.shop.total-lower"

@@ -86,10 +86,10 @@ fn has_lost_digits(cell: &Cell) -> bool {
 impl OrderRows<'_> {
     /// Makes the order wait for the open questions about the file or its rows.
     pub(super) fn note_holds(&self) {
-        for (topic, value, column) in self.export.answers.holds(self.first) {
+        for (topic, value, column) in self.export.answers.holds(self.first_row) {
             self.errors
                 .borrow_mut()
-                .push((self.first, Remark::open_question("", topic, &value, &column)));
+                .push((self.first_row, Remark::open_question("", topic, &value, &column)));
         }
     }
 
@@ -101,9 +101,9 @@ impl OrderRows<'_> {
         match self.cell("number") {
             // The order already waits, and the file lacks the whole column, so a further error would tell nothing.
             None if self.has_errors() && !self.export.has("number") => {}
-            None => self.refuse(self.first, "number", "", "import.missing"),
+            None => self.refuse(self.first_row, "number", "", "import.missing"),
             Some(cell) if has_lost_digits(&cell) => {
-                self.refuse(self.first, "number", &cell.text, "import.shop.number-rounded")
+                self.refuse(self.first_row, "number", &cell.text, "import.shop.number-rounded")
             }
             Some(_) => {}
         }
@@ -114,7 +114,7 @@ impl OrderRows<'_> {
                 .or_else(|| self.ask("country", question("country", &text, &[]), countries::parse_cell))
         });
         let (status, is_refunded) = status.unwrap_or_else(|| {
-            self.refuse(self.first, "status", "", "import.missing");
+            self.refuse(self.first_row, "status", "", "import.missing");
             (Status::Unpaid, false)
         });
         Head {
@@ -162,7 +162,7 @@ impl OrderRows<'_> {
         };
         let day = date.and_then(|date| self.firm_day(&date));
         if day.is_none() {
-            self.refuse(self.first, "ordered", &cell.text, code);
+            self.refuse(self.first_row, "ordered", &cell.text, code);
         }
         day.map(|day| day.to_string())
     }
@@ -189,7 +189,7 @@ impl OrderRows<'_> {
     fn status_sense(&self, word: &str) -> Option<&'static str> {
         let parse = |answer: &str| STATUS_SENSES.into_iter().find(|sense| *sense == answer);
         let asked = Question {
-            row: Some(self.first),
+            row: Some(self.first_row),
             accepts_text: false,
             ..question(STATUS_TOPIC, word, &STATUS_SENSES)
         };
@@ -253,7 +253,7 @@ impl OrderRows<'_> {
             let cells = self.cells(&format!("{prefix}{field}"));
             if let Some(cell) = cells.iter().find(|cell| cell.broken) {
                 self.refuse(
-                    self.first,
+                    self.first_row,
                     field.trim_end_matches("_2"),
                     &cell.text,
                     "import.cell-unreadable",

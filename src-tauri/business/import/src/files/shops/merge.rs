@@ -11,7 +11,7 @@ use base::error::Result;
 use formats::cell_value::ImportValue;
 use formats::currencies::money_text;
 use serde::de::DeserializeOwned;
-use trade::consumers::types::{Consumer, ConsumerAddress, ConsumerOrder, ParcelNumbers, ShopSale};
+use trade::consumers::types::{Consumer, ConsumerAddress, ConsumerOrder, ParcelNumbers, ShopLine, ShopSale};
 use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD};
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
@@ -41,8 +41,8 @@ fn completed(new: &Consumer, old: &Consumer) -> Consumer {
 }
 
 /// Whether two sales agree in their total and lines. Products are compared only if the file's were looked up.
-fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
-    let [ones, others] = [one, other].map(|sale| {
+fn has_same_goods(stored: &ShopSale, in_file: &ShopSale, by_product: bool) -> bool {
+    let [stored_goods, file_goods] = [stored, in_file].map(|sale| {
         // Lines that we added are in no export. Spreadsheets drop the leading zeros of a SKU.
         let lines = sale.lines.iter().filter(|line| line.is_added.is_none());
         let lines = lines.filter_map(|line| {
@@ -60,7 +60,7 @@ fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
         lines.sort_unstable();
         (lines, sale.amounts.total, &sale.currency)
     });
-    ones == others
+    stored_goods == file_goods
 }
 
 /// Whether paid lines are gone while the total stays and nothing is refunded, as in a file that was cut or filtered.
@@ -71,6 +71,26 @@ fn has_lost_rows(old: &ShopSale, new: &ShopSale) -> bool {
     });
     let is_part = after.len() < before.len() && after.iter().all(|line| before.contains(line));
     is_part && new.amounts.total == old.amounts.total && new.refunded_in_shop == 0
+}
+
+/// The file's lines with the stored line ids. If its products were not looked up, the stored order supplies them too,
+/// and the parts of its sets.
+fn lines_with_stored_details(old: &ShopSale, new: &ShopSale, has_products: bool) -> Vec<ShopLine> {
+    let mut lines = Vec::from_iter(new.lines.iter().flat_map(|line| match sets::stored(old, line) {
+        parts if has_products || parts.is_empty() => vec![line.clone()],
+        parts => sets::divide(line, parts),
+    }));
+    for line in &mut lines {
+        let stored = old
+            .lines
+            .iter()
+            .find(|stored| stored.sku == line.sku && (!line.sku.is_empty() || stored.title == line.title));
+        line.line_id = line.line_id.take().or(stored.and_then(|stored| stored.line_id.clone()));
+        if !has_products {
+            line.product = stored.and_then(|stored| stored.product.clone());
+        }
+    }
+    lines
 }
 
 pub(super) struct Merge<'a> {
@@ -107,19 +127,7 @@ impl<'a> Merge<'a> {
         if self.differences.iter().all(|difference| !difference.applied) {
             return Ok(Vec::new());
         }
-        // One of Amazon's two reports lacks the line ids that a shipping confirmation needs, so the other adds them.
-        let mut keyed: Vec<_> = file.sale.lines.iter().collect();
-        for line in self
-            .sale
-            .lines
-            .iter_mut()
-            .filter(|line| line.line_id.is_none() && line.is_added.is_none())
-        {
-            let at = keyed
-                .iter()
-                .position(|own| own.sku == line.sku && own.quantity == line.quantity);
-            line.line_id = at.and_then(|at| keyed.remove(at).line_id.clone());
-        }
+        self.complete_line_ids(&file.sale);
         self.sale.ioss = self.sale.ioss.take().or(file.sale.ioss.clone());
         let mut changes = consumers::update(self.pending, self.known, &self.sale, consumer.as_ref())?;
         if let Some(person) = &consumer {
@@ -136,6 +144,22 @@ impl<'a> Merge<'a> {
         Ok(changes)
     }
 
+    /// One of Amazon's two reports lacks the line ids that a shipping confirmation needs, so the other adds them.
+    fn complete_line_ids(&mut self, in_file: &ShopSale) {
+        let mut unmatched: Vec<_> = in_file.lines.iter().collect();
+        for line in self
+            .sale
+            .lines
+            .iter_mut()
+            .filter(|line| line.line_id.is_none() && line.is_added.is_none())
+        {
+            let at = unmatched
+                .iter()
+                .position(|own| own.sku == line.sku && own.quantity == line.quantity);
+            line.line_id = at.and_then(|at| unmatched.remove(at).line_id.clone());
+        }
+    }
+
     /// Whether any stored version of the order's private field `name` satisfies `fits`.
     fn has_had<T: DeserializeOwned>(&self, name: &'static str, fits: impl Fn(&T) -> bool) -> Result<bool> {
         Ok(consumers::versions(self.pending, &self.known.order, name)?
@@ -143,9 +167,9 @@ impl<'a> Merge<'a> {
             .any(fits))
     }
 
-    /// Notes a difference, and returns whether the file's value is taken. A conflict needs the user's consent.
-    fn takes(&mut self, field: &str, [old, new]: [String; 2], conflict: bool) -> bool {
-        let applied = !conflict || self.reader.context.overwrites(self.reader.rows.first, field);
+    /// Returns whether the file's value is taken. A conflict needs the user's consent.
+    fn note_difference(&mut self, field: &str, [old, new]: [String; 2], conflict: bool) -> bool {
+        let applied = !conflict || self.reader.context.overwrites(self.reader.rows.first_row, field);
         let old = Some(ImportValue::Text(old));
         let new = Some(ImportValue::Text(new));
         self.differences.push(ImportChange {
@@ -174,7 +198,7 @@ impl<'a> Merge<'a> {
             }
             let conflict =
                 self.is_older || may_mean_part || self.has_had(SALE_FIELD, |sale| Status::of(sale) == new)?;
-            if self.takes(
+            if self.note_difference(
                 "status",
                 [old, new].map(|status| status_text(status, language)),
                 conflict,
@@ -192,7 +216,7 @@ impl<'a> Merge<'a> {
         let new = file.sale.refunded_in_shop;
         if file.states_refunds && new != old {
             self.is_older |= new < old;
-            if self.takes(
+            if self.note_difference(
                 "refunded",
                 [old, new].map(|amount| money_text(amount, &stored.currency)),
                 new < old,
@@ -218,31 +242,18 @@ impl<'a> Merge<'a> {
         if old.refund_assigned.is_some() && has_same_goods(&self.known.sale_before_refunds(), new, has_products) {
             return Ok(());
         }
-        let is_earlier = !is_same && self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
+        let repeats_former_value =
+            !is_same && self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
         if self.known.shipment.is_some() {
             // An older export or a refund explains the difference, and needs no warning.
-            if !is_earlier && new.refunded_in_shop == 0 {
+            if !repeats_former_value && new.refunded_in_shop == 0 {
                 self.reader
                     .rows
                     .warn("goods", &goods_text(new), "import.shop.changed-late");
             }
             return Ok(());
         }
-        // If the file's products were not looked up, the stored order supplies them, and the parts of its sets.
-        let mut lines = Vec::from_iter(new.lines.iter().flat_map(|line| match sets::stored(old, line) {
-            parts if has_products || parts.is_empty() => vec![line.clone()],
-            parts => sets::divide(line, parts),
-        }));
-        for line in &mut lines {
-            let stored = old
-                .lines
-                .iter()
-                .find(|stored| stored.sku == line.sku && (!line.sku.is_empty() || stored.title == line.title));
-            line.line_id = line.line_id.take().or(stored.and_then(|stored| stored.line_id.clone()));
-            if !has_products {
-                line.product = stored.and_then(|stored| stored.product.clone());
-            }
-        }
+        let mut lines = lines_with_stored_details(old, new, has_products);
         let text = |sale: &ShopSale| {
             if is_same {
                 return money_text(sale.amounts.vat, &sale.currency);
@@ -253,16 +264,16 @@ impl<'a> Merge<'a> {
                 money_text(sale.amounts.total, &sale.currency)
             )
         };
-        let is_cut = !is_same && has_lost_rows(old, new);
-        if is_cut {
+        let is_file_truncated = !is_same && has_lost_rows(old, new);
+        if is_file_truncated {
             self.reader.rows.warn("", "", "import.shop.rows-lost");
         }
         // A file never leaves an order with nothing to ship.
         if lines.iter().any(|line| line.product.is_some())
-            && self.takes(
+            && self.note_difference(
                 if is_same { "total_tax" } else { "goods" },
                 [old, new].map(text),
-                self.is_older || is_earlier || is_cut,
+                self.is_older || repeats_former_value || is_file_truncated,
             )
         {
             // A shop that takes refunded pieces off the order lowers its total by as much. `refund_assigned` is the
@@ -285,7 +296,7 @@ impl<'a> Merge<'a> {
             let mut lines = self.sale.lines.iter();
             if lines.any(|line| ahead.is_of(line) && self.sale.product_ahead(line).is_none()) {
                 let sent = format!("{}: {}", ahead.title, status_text(Status::Shipped, language));
-                self.takes("product", [ahead.title.clone(), sent], false);
+                self.note_difference("product", [ahead.title.clone(), sent], false);
                 self.sale.sent_ahead.get_or_insert_default().push(ahead.clone());
             }
         }
@@ -309,7 +320,9 @@ impl<'a> Merge<'a> {
                 address_text(&old.with_address(reported.clone()), &reported.country),
                 address_text(old, country),
             ];
-            return Ok(self.takes("ship_to", texts, true).then(|| old.with_address(address)));
+            return Ok(self
+                .note_difference("ship_to", texts, true)
+                .then(|| old.with_address(address)));
         }
         if new == *old && *country == known.sale.country {
             return Ok(None);
@@ -323,20 +336,20 @@ impl<'a> Merge<'a> {
             completed(&head.consumer, earlier) == *earlier || (has_address(earlier) && !has_address(old))
         };
         // The file repeats a recipient and a country that the order had before, so it may be an older export.
-        let is_earlier = self.has_had(CONSUMER_FIELD, fits)?
+        let repeats_former_value = self.has_had(CONSUMER_FIELD, fits)?
             && self.has_had(SALE_FIELD, |sale: &ShopSale| sale.country == *country)?;
         if known.shipment.is_some() {
-            if is_earlier || !has_moved {
+            if repeats_former_value || !has_moved {
                 return Ok(None);
             }
             return self.keep_new_address(old, address);
         }
         // An older export may still fill in an address that was masked or missing.
         let texts = [address_text(old, &known.sale.country), address_text(&new, country)];
-        let is_taken = self.takes(
+        let is_taken = self.note_difference(
             "ship_to",
             texts,
-            is_earlier || (self.is_older && !old.street.is_empty()),
+            repeats_former_value || (self.is_older && !old.street.is_empty()),
         );
         if is_taken {
             self.sale.country.clone_from(country);
@@ -359,7 +372,7 @@ impl<'a> Merge<'a> {
             address_text(old, &self.known.sale.country),
             address_text(&old.with_address(address.clone()), &address.country),
         ];
-        let is_taken = self.takes("ship_to", texts, self.is_older);
+        let is_taken = self.note_difference("ship_to", texts, self.is_older);
         Ok(is_taken.then(|| Consumer {
             new_address: Some(address),
             ..old.clone()
@@ -394,7 +407,7 @@ impl<'a> Merge<'a> {
             || self.has_had(NUMBERS_FIELD, |earlier: &ParcelNumbers| {
                 earlier.tracking == new.tracking
             })?;
-        let is_taken = self.takes(
+        let is_taken = self.note_difference(
             "tracking",
             [old, new].map(|numbers| numbers.tracking.clone().unwrap_or_default()),
             conflict,

@@ -123,11 +123,11 @@ pub(super) fn plan(
             .push(notes::import_note("import.shop.no-status", "", language));
     }
     // A document without `build` has nothing to sign, so the rules need not check it.
-    let (unchecked, stored): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
+    let (unchecked, unchanged): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
     let ready = signing::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
     let mut values = ImportValues::default();
     let mut outcomes = Outcomes::new();
-    for document in ready.iter().chain(&stored) {
+    for document in ready.iter().chain(&unchanged) {
         let outcome = match document.build {
             Some(_) => tally::IMPORTED,
             None => tally::of_stored(document.differences.as_deref().unwrap_or_default()),
@@ -189,7 +189,7 @@ fn read_order(
     (rows, head): (&OrderRows<'_>, &Head),
     summary: &mut Summary,
 ) -> Result<Option<Document>> {
-    if !rows.export.answers.holds(rows.first).is_empty() {
+    if !rows.export.answers.holds(rows.first_row).is_empty() {
         return Ok(None);
     }
     let known = shop.stored(pending, &rows.number)?;
@@ -200,7 +200,7 @@ fn read_order(
     if let Some(known) = &known
         && directory::is_another_order(pending, rows, head, known)?
     {
-        rows.refuse(rows.first, "", &shop.details.name, "import.shop.number-taken");
+        rows.refuse(rows.first_row, "", &shop.details.name, "import.shop.number-taken");
     }
     if let Some(refused) = refuse_oversized(rows).filter(|_| known.is_none()) {
         return Ok((!rows.has_errors()).then_some(refused));
@@ -211,45 +211,45 @@ fn read_order(
         head,
         known: known.as_ref(),
     };
-    let mut file = reader.read(&shop.details);
+    let mut in_file = reader.read(&shop.details);
     let products = context.new_products.take();
-    vat::deduct_unstated(rows, &shop.details, packs, &mut file.sale);
-    if known.is_none() && file.sale.country.is_empty() && file.sale.is_shipped_elsewhere {
-        assume_collected(context, rows, &mut file.sale)?;
+    vat::deduct_unstated(rows, &shop.details, packs, &mut in_file.sale);
+    if known.is_none() && in_file.sale.country.is_empty() && in_file.sale.is_shipped_elsewhere {
+        assume_collected(context, rows, &mut in_file.sale)?;
     }
-    if rows.has_errors() || (known.is_none() && !can_enter(rows, head, &file.sale)) {
+    if rows.has_errors() || (known.is_none() && !can_enter(rows, head, &in_file.sale)) {
         return Ok(None);
     }
     let mut document = Document {
         id: rows.number.clone(),
-        rows: vec![rows.first],
+        rows: vec![rows.first_row],
         shop: Some(Arc::clone(shop)),
         products,
         ..Document::default()
     };
     let changes = if let Some(known) = &known {
         let mut merge = Merge::new(&reader, pending, known);
-        let of_file = rows.warnings.take();
-        let changes = merge.changes(&file);
+        let cell_warnings = rows.warnings.take();
+        let changes = merge.changes(&in_file);
         // Warnings about the file's cells were given at the first import. Repeat them only if an open order changes.
         if known.shipment.is_none()
             && merge.differences.iter().any(|difference| difference.applied)
             && !merge.sale.is_cancelled
         {
-            rows.warnings.borrow_mut().extend(of_file);
+            rows.warnings.borrow_mut().extend(cell_warnings);
         }
         summary.add(&merge.sale, known.shipment.is_some());
         document.differences = Some(merge.differences);
         changes
     } else {
-        summary.add(&file.sale, false);
-        document.values = vec![summary::preview_values(&file.sale, &head.consumer, context.language)];
-        enter(pending, shop, &file.sale, (rows, head))
+        summary.add(&in_file.sale, false);
+        document.values = vec![summary::preview_values(&in_file.sale, &head.consumer, context.language)];
+        enter(pending, shop, &in_file.sale, (rows, head))
     };
-    reader.warn_of_split(&file.sale);
+    reader.warn_of_split(&in_file.sale);
     // After the import, the order is cancelled or changed on the ledger as its sale says.
-    if known.is_some() || file.sale.is_called_off() {
-        document.to_align = consumers::order_subject(context.workspace, &shop.details, &rows.number).ok();
+    if known.is_some() || in_file.sale.is_called_off() {
+        document.order_to_match_sale = consumers::order_subject(context.workspace, &shop.details, &rows.number).ok();
     }
     if !changes.as_ref().is_ok_and(Vec::is_empty) {
         document.build = Some(Box::new(move |_| changes.clone()));
@@ -267,7 +267,7 @@ fn refuse_oversized(order: &OrderRows<'_>) -> Option<Document> {
         .filter_map(|row| export.cell(row, "product").or_else(|| export.cell(row, "name")));
     let mut refused = oversized_order::refusal(products.map(|cell| cell.text))?;
     refused.id.clone_from(&order.number);
-    refused.rows = vec![order.first];
+    refused.rows = vec![order.first_row];
     Some(refused)
 }
 
@@ -295,12 +295,12 @@ fn assume_collected(context: &Context<'_>, rows: &OrderRows<'_>, sale: &mut Shop
 fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
     let status = Status::of(sale);
     if sale.lines.iter().all(|line| line.product.is_none()) || (sale.country.is_empty() && status != Status::Paid) {
-        rows.export.answers.leave_out(rows.first, "nothing-to-ship");
+        rows.export.answers.leave_out(rows.first_row, "nothing-to-ship");
         return false;
     }
     // A cancelled order is entered, or an older export would offer it for shipping. Its warnings do not matter.
     if sale.country.is_empty() {
-        rows.refuse(rows.first, "country", "", "import.missing");
+        rows.refuse(rows.first_row, "country", "", "import.missing");
     } else if status == Status::Cancelled {
         rows.warnings.take();
     } else if status == Status::Paid && (head.consumer.name.is_empty() || head.consumer.street.is_empty()) {
@@ -332,7 +332,7 @@ fn report_remarks(context: &Context<'_>, rows: &OrderRows<'_>, report: &mut Impo
             errors.push((*row, Remark::new("", &rows.number, REFUSED_WHOLE)));
         } else if rows.is_struck() {
             rows.export.answers.leave_out(*row, "struck");
-        } else if *row != rows.first {
+        } else if *row != rows.first_row {
             rows.export.answers.leave_out(*row, "part");
         }
     }

@@ -25,14 +25,14 @@ pub(super) fn read(context: &Context<'_>, export: &Export<'_>, report: &mut Impo
         // The report names no shop, so exactly one order of all shops must have the number.
         match &consumers::by_number_in(&pending, &shops, &rows.number)?[..] {
             _ if rows.has_errors() || rows.is_struck() => {}
-            _ if !export.has("refunded") => rows.refuse(rows.first, "refunded", "", "import.missing"),
+            _ if !export.has("refunded") => rows.refuse(rows.first_row, "refunded", "", "import.missing"),
             [order] => all.extend(document(
                 context,
                 &pending,
                 &rows,
                 &consumers::require(&pending, order)?,
             )),
-            _ => rows.refuse(rows.first, "number", &rows.number, "import.shop.refund-unknown"),
+            _ => rows.refuse(rows.first_row, "number", &rows.number, "import.shop.refund-unknown"),
         }
         super::report_remarks(context, &rows, report);
     }
@@ -71,7 +71,7 @@ impl OrderRows<'_> {
             let date = item.split('|').find_map(|pair| pair.trim().strip_prefix("date:"))?;
             let amount = Cell::from_text(&labelled_item(item).remove("amount")?);
             dated(
-                self.money(self.first, "refunded", &amount, 1, currency)?,
+                self.money(self.first_row, "refunded", &amount, 1, currency)?,
                 &Cell::from_text(date),
             )
         }));
@@ -114,14 +114,14 @@ fn document(
     // A refund above the total or in another currency cannot belong to this order.
     if new > known.sale.amounts.total || rows.text("currency").is_some_and(|stated| stated != *currency) {
         rows.refuse(
-            rows.first,
+            rows.first_row,
             "refunded",
             &money_text(known.sale.amounts.total, currency),
             "import.shop.refund-unfit",
         );
     }
     let text = |amount: i64| Some(ImportValue::Text(money_text(amount, currency)));
-    let applied = new > old || (new < old && context.overwrites(rows.first, "refunded"));
+    let applied = new > old || (new < old && context.overwrites(rows.first_row, "refunded"));
     let change = ImportChange {
         field: "refunded".to_owned(),
         old: text(old),
@@ -131,9 +131,9 @@ fn document(
     };
     let mut document = Document {
         id: rows.number.clone(),
-        rows: vec![rows.first],
+        rows: vec![rows.first_row],
         differences: Some(Vec::from_iter((new != old).then_some(change))),
-        to_align: Some(known.order.clone()),
+        order_to_match_sale: Some(known.order.clone()),
         ..Document::default()
     };
     if applied {

@@ -68,9 +68,9 @@ impl SaleReader<'_> {
         if needs_prices && status == Status::Paid && amounts.is_none() {
             if !rows.export.has_prices() {
                 rows.export
-                    .ask_for_column("price", Some(rows.first), self.context.language);
+                    .ask_for_column("price", Some(rows.first_row), self.context.language);
             }
-            rows.refuse(rows.first, "price", "", "import.shop.no-prices");
+            rows.refuse(rows.first_row, "price", "", "import.shop.no-prices");
         }
         let (lines, sent_ahead) = self.with_products(lines, status);
         let mut sale = ShopSale {
@@ -92,22 +92,10 @@ impl SaleReader<'_> {
         }
         let refunded = self.refunded(&sale);
         sale.refunded_in_shop = refunded.unwrap_or_default();
-        let earlier = self.known.map_or(0, |known| known.sale.refunded_in_shop);
-        sale.refunds = rows.dated_refunds(sale.refunded_in_shop - earlier, &sale.currency);
+        let refunded_before = self.known.map_or(0, |known| known.sale.refunded_in_shop);
+        sale.refunds = rows.dated_refunds(sale.refunded_in_shop - refunded_before, &sale.currency);
         sale.refund_assigned = refunded.filter(|_| self.lacks_refunded_pieces(&sale));
-        // A new partial refund may be for pieces that are still listed, and somebody must check before they are
-        // shipped.
-        let is_news = self
-            .known
-            .is_none_or(|known| known.shipment.is_none() && known.sale.refunded_in_shop < sale.refunded_in_shop);
-        let is_unexplained = sale.refund_assigned.is_none() && (1..sale.amounts.total).contains(&sale.refunded_in_shop);
-        if status == Status::Paid && is_news && is_unexplained {
-            rows.warn(
-                "",
-                &money_text(sale.refunded_in_shop, &sale.currency),
-                "import.shop.partly-refunded",
-            );
-        }
+        self.warn_of_partial_refund(&sale, status);
         // Refunds of a `net-total` layout are measured against the stored total, so that must not be replaced.
         let keeps_total = self.known.is_some() && rows.export.layout.has_trait("net-total") && refunded.is_some();
         let has_goods = amounts.is_some() && !has_none_left && !keeps_total && status != Status::Cancelled;
@@ -115,6 +103,21 @@ impl SaleReader<'_> {
             sale,
             has_goods,
             states_refunds: refunded.is_some(),
+        }
+    }
+
+    /// A new partial refund may be for pieces that are still listed, and somebody must check before they are shipped.
+    fn warn_of_partial_refund(&self, sale: &ShopSale, status: Status) {
+        let is_news = self
+            .known
+            .is_none_or(|known| known.shipment.is_none() && known.sale.refunded_in_shop < sale.refunded_in_shop);
+        let is_unexplained = sale.refund_assigned.is_none() && (1..sale.amounts.total).contains(&sale.refunded_in_shop);
+        if status == Status::Paid && is_news && is_unexplained {
+            self.rows.warn(
+                "",
+                &money_text(sale.refunded_in_shop, &sale.currency),
+                "import.shop.partly-refunded",
+            );
         }
     }
 
@@ -255,7 +258,7 @@ impl SaleReader<'_> {
     fn goods(&self, line: &Line) -> Option<Vec<ShopLine>> {
         let rows = self.rows;
         let sold = &line.sold;
-        if rows.struck.contains(&line.row) {
+        if rows.struck_through_rows.contains(&line.row) {
             rows.warn("", &sold.title, "import.shop.line-struck");
             return None;
         }

@@ -169,9 +169,10 @@ impl<'a> Export<'a> {
     /// Groups the rows by shop and order number, adjacent or not. An order with any visible row is read whole.
     pub(super) fn orders(&self, file: Option<&ImportFile>) -> Vec<OrderRows<'_>> {
         let mut orders = Vec::<OrderRows<'_>>::new();
-        let mut places = BTreeMap::new();
-        let mut above = None;
+        let mut order_indices = BTreeMap::new();
+        let mut order_above = None;
         for row in &self.table.rows {
+            let &(line, _) = row;
             let number = self.text(row, "number");
             let text = |field: &str| self.text(row, field);
             // A row without a digit in these fields describes the columns, or is a footer.
@@ -180,28 +181,32 @@ impl<'a> Export<'a> {
                     .iter()
                     .any(|field| text(field).contains(char::is_numeric))
             {
-                self.answers.leave_out(row.0, "no-data");
+                self.answers.leave_out(line, "no-data");
                 continue;
             }
-            let place = if number.is_empty() {
+            let order_index = if number.is_empty() {
                 // Merged cells saved as CSV leave an order's further rows without number, total, recipient and day.
                 let is_continuation = ["total", "recipient", self.day_field()]
                     .iter()
                     .all(|field| text(field).is_empty());
-                if is_continuation { above } else { None }
+                if is_continuation { order_above } else { None }
             } else {
-                Some(*places.entry((text("shop"), number.clone())).or_insert(orders.len()))
+                Some(
+                    *order_indices
+                        .entry((text("shop"), number.clone()))
+                        .or_insert(orders.len()),
+                )
             };
-            let place = place.unwrap_or(orders.len());
-            above = Some(place);
-            match orders.get_mut(place) {
+            let order_index = order_index.unwrap_or(orders.len());
+            order_above = Some(order_index);
+            match orders.get_mut(order_index) {
                 Some(order) => order.rows.push(row),
                 None => orders.push(OrderRows {
                     export: self,
                     number: values::whole_digits(&number).unwrap_or(number),
-                    first: row.0,
+                    first_row: line,
                     rows: vec![row],
-                    struck: Vec::new(),
+                    struck_through_rows: Vec::new(),
                     found_cells: RefCell::default(),
                     errors: RefCell::default(),
                     warnings: RefCell::default(),
@@ -209,7 +214,7 @@ impl<'a> Export<'a> {
             }
         }
         if let Some(file) = file {
-            orders.retain(|order| !order.rows.iter().all(|row| file.hides(self.table, row.0)));
+            orders.retain(|order| !order.rows.iter().all(|(line, _)| file.hides(self.table, *line)));
             if !self.table.source.struck.is_empty() {
                 self.ask_about_struck(file, &mut orders);
             }
@@ -221,28 +226,31 @@ impl<'a> Export<'a> {
     /// drops the whole order.
     fn ask_about_struck(&self, file: &ImportFile, orders: &mut [OrderRows<'_>]) {
         let cells: BTreeSet<_> = self.table.source.struck.iter().copied().collect();
-        let is_struck =
-            |row: u32, field: &str| self.columns(field).iter().any(|column| cells.contains(&(row, *column)));
+        let is_struck = |(line, _): &SheetRow, field: &str| {
+            self.columns(field)
+                .iter()
+                .any(|column| cells.contains(&(*line, *column)))
+        };
         let is_line = |row: &&SheetRow| {
             ["product", "name"].iter().any(|field| self.cell(row, field).is_some())
                 && ["product", "name", "quantity", "price", "amount"]
                     .iter()
-                    .any(|field| is_struck(row.0, field))
+                    .any(|field| is_struck(row, field))
         };
         for order in orders {
             let mut struck = order.rows.clone();
             struck.retain(|row| {
                 self.columns
                     .keys()
-                    .any(|field| *field != "remarks" && is_struck(row.0, field))
+                    .any(|field| *field != "remarks" && is_struck(row, field))
             });
-            if !struck.is_empty() && pass::skips_struck(file, [order.first].into_iter()) {
+            if !struck.is_empty() && pass::skips_struck(file, [order.first_row].into_iter()) {
                 let rows = if struck.iter().all(is_line) {
                     &struck
                 } else {
                     &order.rows
                 };
-                order.struck = rows.iter().map(|row| row.0).collect();
+                order.struck_through_rows = rows.iter().map(|(line, _)| *line).collect();
             }
         }
     }
@@ -252,11 +260,10 @@ impl<'a> Export<'a> {
 pub(super) struct OrderRows<'a> {
     pub(super) export: &'a Export<'a>,
     pub(super) number: String,
-    /// The number of its first row in the sheet.
-    pub(super) first: u32,
+    pub(super) first_row: u32,
     pub(super) rows: Vec<&'a SheetRow>,
-    /// The rows that the user has struck and leaves out.
-    pub(super) struck: Vec<u32>,
+    /// Only those that the user leaves out.
+    pub(super) struck_through_rows: Vec<u32>,
     /// The results of [`Self::cells`] in a long order, since each row asks for fields that no row may fill.
     found_cells: RefCell<BTreeMap<String, Vec<Cell>>>,
     pub(super) errors: RefCell<Vec<(u32, Remark)>>,
@@ -292,11 +299,11 @@ impl OrderRows<'_> {
     pub(super) fn warn(&self, field: &str, value: &str, code: &'static str) {
         self.warnings
             .borrow_mut()
-            .push((self.first, Remark::new(field, value, code)));
+            .push((self.first_row, Remark::new(field, value, code)));
     }
 
     pub(super) fn is_struck(&self) -> bool {
-        self.struck.len() == self.rows.len()
+        self.struck_through_rows.len() == self.rows.len()
     }
 
     pub(super) fn has_errors(&self) -> bool {
@@ -305,7 +312,7 @@ impl OrderRows<'_> {
 
     /// What `parse` makes of the answer to a question. Until there is one, the order waits.
     pub(super) fn ask<T>(&self, field: &str, question: Question<'_>, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
-        let row = question.row.unwrap_or(self.first);
+        let row = question.row.unwrap_or(self.first_row);
         let column = if question.column.is_empty() {
             self.export.header(field)
         } else {

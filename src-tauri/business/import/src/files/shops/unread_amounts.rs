@@ -26,7 +26,7 @@ const CHOICES: [&str; 11] = [
 
 /// What the columns that are read say of an order.
 struct OrderSum {
-    first: u32,
+    first_row: u32,
     /// The indices of its rows in the table.
     positions: Vec<usize>,
     goods: Decimal,
@@ -42,7 +42,7 @@ impl OrderSum {
         let goods: i64 = lines.iter().map(|line| line.amount).sum::<Option<i64>>()?;
         let all = &order.export.table.rows;
         Some(Self {
-            first: order.first,
+            first_row: order.first_row,
             positions: order
                 .rows
                 .iter()
@@ -106,7 +106,7 @@ fn doubtful_orders(orders: &[OrderSum], column: &[Decimal], others: &[&[Decimal]
         return orders
             .iter()
             .filter(|order| !order.is_repeated_by(column))
-            .map(|order| order.first)
+            .map(|order| order.first_row)
             .collect();
     }
     let mut open: Vec<&OrderSum> = orders.iter().collect();
@@ -119,7 +119,7 @@ fn doubtful_orders(orders: &[OrderSum], column: &[Decimal], others: &[&[Decimal]
     if open.len() * 2 <= filled {
         return Vec::new();
     }
-    open.iter().map(|order| order.first).collect()
+    open.iter().map(|order| order.first_row).collect()
 }
 
 impl Export<'_> {

@@ -25,7 +25,7 @@ pub(super) fn deduct_unstated(rows: &OrderRows<'_>, shop: &Shop, packs: &Packs, 
         return;
     };
     let asked = Question {
-        row: Some(rows.first),
+        row: Some(rows.first_row),
         accepts_text: false,
         ..question("shop-vat", &shop.name, &["included", "excluded"])
     };

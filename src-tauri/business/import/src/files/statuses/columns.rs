@@ -38,23 +38,44 @@ pub(in crate::files) struct TimeHeader {
 }
 
 impl TimeHeader {
-    pub(in crate::files) fn parse(text: &str, is_milestone: bool) -> Self {
+    pub(in crate::files) fn parse(text: &str) -> Self {
         let header = Header::parse(text);
-        // An unknown part may be a zone, unless it is a qualifier or part of a milestone's name. `EST` counts as the
-        // zone.
+        // An unknown part may be a zone, unless it is a qualifier. `EST` counts as the zone.
         let mut unknown = header
             .unknown
             .into_iter()
-            .filter(|part| !is_milestone && (part == "EST" || Qualifier::parse(part).is_none()));
+            .filter(|part| part == "EST" || Qualifier::parse(part).is_none());
         Self {
             text: text.to_owned(),
             zone: unknown.next().or(header.zone),
             order: header.date_order,
-            is_estimate: !is_milestone
-                && !text.contains("(EST)")
-                && Qualifier::parse(&header.name) == Some(Qualifier::Estimated),
+            is_estimate: !text.contains("(EST)") && Qualifier::parse(&header.name) == Some(Qualifier::Estimated),
         }
     }
+
+    /// Unknown parts and qualifiers belong to the milestone's name.
+    fn of_milestone(text: &str) -> Self {
+        let header = Header::parse(text);
+        Self {
+            text: text.to_owned(),
+            zone: header.zone,
+            order: header.date_order,
+            is_estimate: false,
+        }
+    }
+}
+
+pub(in crate::files) struct MilestoneColumn {
+    pub(in crate::files) index: usize,
+    pub(in crate::files) phrase: Phrase,
+    pub(in crate::files) header: TimeHeader,
+}
+
+/// A qualifier with the words in which the sheet states it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::files) struct StatedQualifier {
+    pub(in crate::files) qualifier: Qualifier,
+    pub(in crate::files) words: String,
 }
 
 fn yes_or_no(text: &str) -> Option<bool> {
@@ -142,8 +163,8 @@ impl QualifierColumn {
         Some(Remark::open_question("event", "status-qualifier", &value, &self.header))
     }
 
-    /// The qualifier of a row with its words. The row waits while a value is not understood.
-    pub(in crate::files) fn read(&self, (row, cells): &(u32, Row), answers: &Answers) -> Option<(Qualifier, String)> {
+    /// The row waits while a value is not understood.
+    pub(in crate::files) fn read(&self, (row, cells): &(u32, Row), answers: &Answers) -> Option<StatedQualifier> {
         let text = cells.text(self.index);
         let value = format!("{}: {text}", self.header);
         let qualifier = self.meanings.get(text)?.or_else(|| {
@@ -162,13 +183,14 @@ impl QualifierColumn {
                 .map(|(_, qualifier)| *qualifier)
         })?;
         // A short value such as `E` tells nothing without its header.
-        Some((qualifier, if text.len() > 5 { text.to_owned() } else { value }))
+        let words = if text.len() > 5 { text.to_owned() } else { value };
+        Some(StatedQualifier { qualifier, words })
     }
 }
 
 #[derive(Default)]
 pub(in crate::files) struct Columns {
-    pub(in crate::files) milestones: Vec<(usize, Phrase, TimeHeader)>,
+    pub(in crate::files) milestones: Vec<MilestoneColumn>,
     pub(in crate::files) qualifiers: Vec<QualifierColumn>,
     pub(in crate::files) codes: Vec<usize>,
     pub(in crate::files) code_list: Option<&'static str>,
@@ -181,16 +203,20 @@ pub(in crate::files) struct Columns {
 }
 
 impl Columns {
-    /// Classifies the columns, except those in `taken`, which the reader of parcels uses.
-    pub(in crate::files) fn find(source: &Source<'_>, answers: &Answers, taken: &[usize]) -> Self {
+    /// Classifies the columns, except those that the reader of parcels uses.
+    pub(in crate::files) fn find(source: &Source<'_>, answers: &Answers, parcel_columns: &[usize]) -> Self {
         let table = source.table;
         let texts = |index: usize| table.rows.iter().map(move |(_, cells)| cells.text(index));
         let list = |index: usize| status_words::code_list(&table.headers[index], texts(index));
-        let header = |field: &str| TimeHeader::parse(source.header(field), false);
+        let header = |field: &str| TimeHeader::parse(source.header(field));
         let milestones = milestone_columns(table, source.mapping).into_iter();
         let mut columns = Self {
             milestones: milestones
-                .map(|(index, phrase)| (index, phrase, TimeHeader::parse(&table.headers[index], true)))
+                .map(|(index, phrase)| MilestoneColumn {
+                    index,
+                    phrase,
+                    header: TimeHeader::of_milestone(&table.headers[index]),
+                })
                 .collect(),
             codes: Vec::from_iter(source.column("code")),
             zone: source.column("zone"),
@@ -205,7 +231,7 @@ impl Columns {
         columns.time.zone = header("clock").zone.or(columns.time.zone);
         for (index, header) in table.headers.iter().enumerate() {
             // A column mapped as code or planned time may turn out to hold qualifiers, so its cells are looked at too.
-            let is_taken = taken.contains(&index)
+            let is_taken = parcel_columns.contains(&index)
                 || source
                     .mapping
                     .columns
@@ -214,7 +240,8 @@ impl Columns {
             let values: BTreeSet<&str> = texts(index)
                 .filter(|text| !is_taken && (!is_placeholder(text) || yes_or_no(text).is_some()))
                 .collect();
-            if !(1..=MAX_DISTINCT).contains(&values.len()) || columns.milestones.iter().any(|column| column.0 == index)
+            if !(1..=MAX_DISTINCT).contains(&values.len())
+                || columns.milestones.iter().any(|column| column.index == index)
             {
                 continue;
             }
@@ -276,7 +303,7 @@ pub(in crate::files) fn further_status(header: &str, text: &str) -> Option<Strin
 /// these would otherwise be lost.
 fn is_further_status(table: &Table, index: usize, values: &BTreeSet<&str>, answers: &Answers) -> bool {
     let header = &table.headers[index];
-    let is_grave = |text: &&str| {
+    let is_hold_or_rollover = |text: &&str| {
         let text = if yes_or_no(text).is_some() {
             further_status(header, text).unwrap_or_default()
         } else {
@@ -287,8 +314,11 @@ fn is_further_status(table: &Table, index: usize, values: &BTreeSet<&str>, answe
             Some(StatusKind::Held | StatusKind::CarrierHeld | StatusKind::Rolled)
         )
     };
-    let grave: BTreeSet<&str> = values.iter().copied().filter(is_grave).collect();
-    let rows = table.rows.iter().filter(|(_, cells)| grave.contains(cells.text(index)));
+    let holds_and_rollovers: BTreeSet<&str> = values.iter().copied().filter(is_hold_or_rollover).collect();
+    let rows = table
+        .rows
+        .iter()
+        .filter(|(_, cells)| holds_and_rollovers.contains(cells.text(index)));
     let question = Question {
         topic: "status-column",
         value: header,

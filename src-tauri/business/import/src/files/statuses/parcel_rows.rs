@@ -65,7 +65,7 @@ enum Match {
     Replaced,
     Freight,
     /// No parcel, with the translation key of the reason.
-    None(&'static str),
+    Unmatched(&'static str),
 }
 
 fn is_among(header: &str, lists: &[&str]) -> bool {
@@ -126,7 +126,7 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
         return Ok(if is_named {
             Match::Parcel(Rc::new(order))
         } else {
-            Match::None("import.parcel-mixed")
+            Match::Unmatched("import.parcel-mixed")
         });
     }
     for (_, row) in shipments::numbered(pending.workspace, &all)?.into_iter().flatten() {
@@ -138,14 +138,14 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
     let is_rounded = |number: &String| matches!(parse_code(&Cell::from_text(number)).1, Some(CodeWarning::Scientific));
     // Only the order number is left. It decides unless the row has a usable tracking number that differs from ours.
     Ok(match named.as_slice() {
-        [] if all.iter().any(is_rounded) => Match::None("import.parcel-rounded"),
-        [] => Match::None("import.parcel-unknown"),
+        [] if all.iter().any(is_rounded) => Match::Unmatched("import.parcel-rounded"),
+        [] => Match::Unmatched("import.parcel-unknown"),
         [order] => match Rc::new(consumers::require(pending, order)?) {
             order if order.numbers.tracking.is_none() || tracking.iter().all(is_rounded) => Match::Parcel(order),
             order if was_numbered(pending, &order, tracking)? => Match::Replaced,
             order => Match::Renumbered(order),
         },
-        _ => Match::None("import.parcel-shops"),
+        _ => Match::Unmatched("import.parcel-shops"),
     })
 }
 
@@ -226,7 +226,7 @@ impl<'a> ParcelRows<'a> {
         let is_of_order = |found: &Match| {
             !matches!(
                 found,
-                Match::Freight | Match::None("import.parcel-unknown" | "import.parcel-rounded")
+                Match::Freight | Match::Unmatched("import.parcel-unknown" | "import.parcel-rounded")
             )
         };
         if self.matches.values().any(is_of_order) {
@@ -244,9 +244,10 @@ impl<'a> ParcelRows<'a> {
 
     /// Notes the columns that are read although the mapping lacks them.
     fn note_columns(&self) {
+        let [tracking_columns, reference_columns] = &self.numbers;
         let read = [
-            (&self.numbers[0], "bill_of_lading"),
-            (&self.numbers[1], "reference"),
+            (tracking_columns, "bill_of_lading"),
+            (reference_columns, "reference"),
             (&self.statuses, "details"),
         ];
         for (indices, field) in read {
@@ -300,7 +301,7 @@ impl<'a> ParcelRows<'a> {
         }
         for ([tracking, references], found) in &mut self.matches {
             if references.is_empty()
-                && matches!(found, Match::None("import.parcel-unknown"))
+                && matches!(found, Match::Unmatched("import.parcel-unknown"))
                 && let Some(order) = tracking
                     .iter()
                     .find_map(|number| holders.get(&tracking_key(number))?.clone())
@@ -311,7 +312,7 @@ impl<'a> ParcelRows<'a> {
     }
 
     /// The row's numbers under the headers of a waybill, of tracking and of the last mile.
-    fn legs(&self, row: &(u32, Row)) -> [Option<String>; 3] {
+    fn numbers_by_leg(&self, row: &(u32, Row)) -> [Option<String>; 3] {
         [WAYBILL, TRACKING, LAST_MILE].map(|names| {
             let mut columns = self.numbers.concat();
             columns.retain(|column| is_among(&self.source.table.headers[*column], &[names]));
@@ -323,7 +324,7 @@ impl<'a> ParcelRows<'a> {
     fn new_numbers(&self, row: &(u32, Row), order: &ConsumerOrder) -> Option<(Subject, [String; 2])> {
         let known = || order.numbers.tracking.iter().chain(&order.numbers.last_mile_tracking);
         let is_new = |number: &String| known().all(|known| tracking_key(known) != tracking_key(number));
-        let [waybill, tracking, last_mile] = self.legs(row).map(|number| number.filter(is_new));
+        let [waybill, tracking, last_mile] = self.numbers_by_leg(row).map(|number| number.filter(is_new));
         // A stored tracking number is never replaced here, so a further number is taken for the last mile's.
         let own = waybill
             .or(tracking.clone())
@@ -368,11 +369,13 @@ impl<'a> ParcelRows<'a> {
                 .find(|cell| !is_placeholder(&cell.text))
                 .unwrap_or_default(),
             time: from_epoch(source.time(row, "time")),
-            header: TimeHeader::parse(source.header("time"), false),
+            header: TimeHeader::parse(source.header("time")),
             ..Draft::default()
         };
-        draft.numbers[1] = Cell::from_text(&number);
-        let field = if numbers[0].is_empty() {
+        let [_, bill_of_lading, ..] = &mut draft.numbers;
+        *bill_of_lading = Cell::from_text(&number);
+        let [tracking, _] = &numbers;
+        let field = if tracking.is_empty() {
             "reference"
         } else {
             "bill_of_lading"
@@ -380,7 +383,7 @@ impl<'a> ParcelRows<'a> {
         let parcel = match self.matches.get(&numbers)?.clone() {
             Match::Freight => return None,
             Match::Replaced => ParcelRow::Idle,
-            Match::None(reason) => ParcelRow::Refused(Remark::new(field, &number, reason)),
+            Match::Unmatched(reason) => ParcelRow::Refused(Remark::new(field, &number, reason)),
             Match::Parcel(order) if self.with_several_numbers.contains(&order.order) => {
                 let question = ("parcel-boxes", number_of(&order.order));
                 self.status_if_same(row, &order, question, field, &mut draft)
@@ -390,7 +393,7 @@ impl<'a> ParcelRows<'a> {
             Match::Renumbered(order)
                 if order.numbers.last_mile_tracking.is_none()
                     && order.further.is_empty()
-                    && matches!(self.legs(row), [None, None, Some(_)]) =>
+                    && matches!(self.numbers_by_leg(row), [None, None, Some(_)]) =>
             {
                 self.status(row, &order, &mut draft)
             }
@@ -442,7 +445,8 @@ impl<'a> ParcelRows<'a> {
             .numbers
             .tracking
             .iter()
-            .chain([&draft.numbers[1].text])
+            .map(String::as_str)
+            .chain([draft.parcel_number()])
             .any(|number| tracking_key(number).starts_with("YT"));
         let texts = RowTexts {
             row: row.0,

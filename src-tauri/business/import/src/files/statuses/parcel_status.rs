@@ -50,7 +50,7 @@ impl SheetParcels {
     /// Sorts a row into the reports, the rows without a status or the refused ones.
     pub(in crate::files) fn add(&mut self, parcel: &ParcelRow, draft: &Draft, mut parser: RowParser<'_>) {
         let row = draft.row;
-        let number = draft.numbers[1].text.clone();
+        let number = draft.parcel_number().to_owned();
         let place = draft.place.text.clone();
         let holds = parser.answers.holds(row);
         // New numbers are taken even if the row's status is unclear, but not while a reading awaits confirmation.
@@ -76,7 +76,7 @@ impl SheetParcels {
         let country = if place.is_empty() || is_last_mile {
             None
         } else {
-            gazetteer::country_of(&parser.conventions.place(&place, false).0).map(str::to_owned)
+            gazetteer::country_of(&parser.conventions.place_by_name(&place)).map(str::to_owned)
         };
         let time = parser.parse_event_time(draft).unwrap_or_default();
         let text = draft.text.text.clone();

@@ -3,7 +3,7 @@
 //! as "estimated" or "empty" changes an event's kind. A *phrase* is a parsed text, with one *statement* for each event
 //! in it.
 
-use super::columns::{Columns, TimeHeader, further_status};
+use super::columns::{Columns, MilestoneColumn, StatedQualifier, TimeHeader, further_status};
 use super::freight_texts::decide;
 use super::parcel_rows::ParcelRow;
 use super::sheet::Source;
@@ -62,7 +62,7 @@ pub(in crate::files) struct Drafter<'a> {
     answers: &'a Answers,
     columns: Columns,
     /// In a sheet without a column of numbers, the containers that a title or an earlier row named last.
-    heading: Option<BTreeSet<String>>,
+    heading_containers: Option<BTreeSet<String>>,
     /// Sheets repeat a few texts. By text, place, conveyance and code.
     phrases: HashMap<[String; 4], Rc<Phrase>>,
     routes: HashMap<Vec<String>, Vec<String>>,
@@ -75,7 +75,7 @@ pub(in crate::files) struct Drafter<'a> {
 }
 
 impl<'a> Drafter<'a> {
-    pub(in crate::files) fn new(source: &'a Source<'a>, answers: &'a Answers, taken: &[usize]) -> Self {
+    pub(in crate::files) fn new(source: &'a Source<'a>, answers: &'a Answers, parcel_columns: &[usize]) -> Self {
         let has_numbers = NUMBER_FIELDS
             .iter()
             .any(|field| source.column(field).is_some() || source.mapping.defaults.contains_key(*field));
@@ -83,8 +83,8 @@ impl<'a> Drafter<'a> {
         Self {
             source,
             answers,
-            columns: Columns::find(source, answers, taken),
-            heading: (!has_numbers).then(|| titles.flat_map(|title| container::numbers_in(title)).collect()),
+            columns: Columns::find(source, answers, parcel_columns),
+            heading_containers: (!has_numbers).then(|| titles.flat_map(|title| container::numbers_in(title)).collect()),
             phrases: HashMap::new(),
             routes: HashMap::new(),
             remarks: HashMap::new(),
@@ -111,7 +111,7 @@ impl<'a> Drafter<'a> {
     pub(in crate::files) fn count_milestones(&self, cells: &Row) -> usize {
         let milestones = self.columns.milestones.iter();
         milestones
-            .filter(|(column, ..)| cells.text(*column).contains(char::is_numeric))
+            .filter(|column| cells.text(column.index).contains(char::is_numeric))
             .count()
     }
 
@@ -131,69 +131,79 @@ impl<'a> Drafter<'a> {
     /// Adds the row's own event, if the sheet has such, and one for each milestone column with a date.
     fn add_events(&mut self, row: &(u32, Row)) -> Result<()> {
         let source = self.source;
-        let Some(shared) = self.shared(row) else { return Ok(()) };
+        let Some(shared) = self.row_draft(row) else {
+            return Ok(());
+        };
         let has_time = source.column("time").or(source.column("planned_time")).is_some();
         let has_own_event = has_time || self.columns.milestones.is_empty();
         if has_own_event {
             self.add_own_event(row, shared.clone())?;
         }
         for position in 0..self.columns.milestones.len() {
-            let (index, phrase, header) = &self.columns.milestones[position];
-            let Some(time) = row.1.get(*index).filter(|cell| cell.text.contains(char::is_numeric)) else {
-                continue;
-            };
-            let mut draft = Draft {
-                text: Cell::from_text(&header.text),
-                time,
-                header: header.clone(),
-                is_milestone: true,
-                ..shared.clone()
-            };
-            let statement = decide(self.answers, phrase, None, &header.text, &mut draft)
-                .into_iter()
-                .next()
-                .unwrap_or_default();
-            // In `Station, Arrival, Departure` the milestones are those of the row's place.
-            let is_timetable = || {
-                self.columns
-                    .milestones
-                    .iter()
-                    .any(|(_, other, _)| other.kind() == Some(StatusKind::Etd))
-            };
-            let is_of_row = !has_own_event
-                && source.column("place").is_some()
-                && statement.role.is_none()
-                && (statement.kind != StatusKind::Eta || is_timetable());
-            if is_of_row && statement.place.is_none() {
-                draft.place = source.cell(row, "place");
-            }
-            draft.is_end = !is_of_row;
-            // A qualifier column applies to the milestone on its left. If it is alone and the row has no event of
-            // its own, it applies to every milestone that is not marked as actual.
-            let is_only = self.columns.qualifiers.len() == 1 && !has_own_event && !statement.is_actual;
-            let columns = self.columns.qualifiers.iter().filter(|column| {
-                let is_adjacent = column.index == index + 1;
-                if column.is_of_milestone {
-                    is_adjacent
-                } else {
-                    is_only || (!has_own_event && is_adjacent)
-                }
-            });
-            // Whether the box is empty today says nothing of its earlier milestones.
-            let qualifiers = columns
-                .filter_map(|column| column.read(row, self.answers))
-                .filter(|found| is_of_row || found.0 != Qualifier::Empty)
-                .collect();
-            self.assumed.extend(phrase.assumed.iter().cloned());
-            self.push(row, Draft { statement, ..draft }, qualifiers);
+            self.add_milestone(row, position, &shared, has_own_event);
         }
         Ok(())
     }
 
+    /// Adds the event of the milestone column at `position`, if the row dates it.
+    fn add_milestone(&mut self, row: &(u32, Row), position: usize, shared: &Draft, has_own_event: bool) {
+        let source = self.source;
+        let (_, cells) = row;
+        let MilestoneColumn { index, phrase, header } = &self.columns.milestones[position];
+        let Some(time) = cells.get(*index).filter(|cell| cell.text.contains(char::is_numeric)) else {
+            return;
+        };
+        let mut draft = Draft {
+            text: Cell::from_text(&header.text),
+            time,
+            header: header.clone(),
+            is_milestone: true,
+            ..shared.clone()
+        };
+        let statement = decide(self.answers, phrase, None, &header.text, &mut draft)
+            .into_iter()
+            .next()
+            .unwrap_or_default();
+        // In `Station, Arrival, Departure` the milestones are those of the row's place.
+        let is_timetable = || {
+            self.columns
+                .milestones
+                .iter()
+                .any(|other| other.phrase.kind() == Some(StatusKind::Etd))
+        };
+        let is_of_row = !has_own_event
+            && source.column("place").is_some()
+            && statement.role.is_none()
+            && (statement.kind != StatusKind::Eta || is_timetable());
+        if is_of_row && statement.place.is_none() {
+            draft.place = source.cell(row, "place");
+        }
+        draft.is_end = !is_of_row;
+        // A qualifier column applies to the milestone on its left. If it is alone and the row has no event of
+        // its own, it applies to every milestone that is not marked as actual.
+        let is_only = self.columns.qualifiers.len() == 1 && !has_own_event && !statement.is_actual;
+        let columns = self.columns.qualifiers.iter().filter(|column| {
+            let is_adjacent = column.index == index + 1;
+            if column.is_of_milestone {
+                is_adjacent
+            } else {
+                is_only || (!has_own_event && is_adjacent)
+            }
+        });
+        // Whether the box is empty today says nothing of its earlier milestones.
+        let qualifiers = columns
+            .filter_map(|column| column.read(row, self.answers))
+            .filter(|found| is_of_row || found.qualifier != Qualifier::Empty)
+            .collect();
+        self.assumed.extend(phrase.assumed.iter().cloned());
+        self.push(row, Draft { statement, ..draft }, qualifiers);
+    }
+
     /// Adds the draft of a parcel's row, with the qualifiers in its `statuses` columns and its qualifier columns.
     pub(in crate::files) fn add_parcel(&mut self, row: &(u32, Row), mut draft: Draft, statuses: &[usize]) {
-        let texts = statuses.iter().map(|column| row.1.text(*column));
-        let mut qualifiers = Vec::from_iter(texts.filter_map(|text| Some((self.qualifier(text)?, text.to_owned()))));
+        let (_, cells) = row;
+        let texts = statuses.iter().map(|column| cells.text(*column));
+        let mut qualifiers = Vec::from_iter(texts.filter_map(|text| self.stated_qualifier(text.to_owned())));
         for column in &self.columns.qualifiers {
             match column.read(row, self.answers) {
                 Some(found) => qualifiers.push(found),
@@ -205,23 +215,24 @@ impl<'a> Drafter<'a> {
     }
 
     /// What all events of a row share; none for a row that only names the container of the rows below.
-    fn shared(&mut self, row: &(u32, Row)) -> Option<Draft> {
+    fn row_draft(&mut self, row: &(u32, Row)) -> Option<Draft> {
         let source = self.source;
+        let (line, cells) = row;
         let mut numbers = NUMBER_FIELDS.map(|field| source.cell(row, field));
-        if let Some(heading) = &mut self.heading
+        if let Some(heading) = &mut self.heading_containers
             && numbers.iter().all(|cell| cell.text.is_empty())
         {
-            let own: BTreeSet<String> = row.1.texts().flat_map(container::numbers_in).collect();
+            let own: BTreeSet<String> = cells.texts().flat_map(container::numbers_in).collect();
             if !own.is_empty() {
                 *heading = own;
-                if !row.1.cells().iter().any(|cell| split_time(cell).is_some()) {
+                if !cells.cells().iter().any(|cell| split_time(cell).is_some()) {
                     return None;
                 }
             }
             let question = Question {
                 topic: "status-number",
                 value: "rows",
-                row: Some(row.0),
+                row: Some(*line),
                 accepts_text: true,
                 ..Question::default()
             };
@@ -254,9 +265,9 @@ impl<'a> Drafter<'a> {
         };
         let mode = given("mode").and_then(|text| vocabulary::parse_mode(&text)).or(mode);
         // Also `3/5` and `3 pcs`.
-        let count = |column: usize| row.1.text(column).split(['/', ' ']).next()?.parse::<u32>().ok();
+        let count = |column: usize| cells.text(column).split(['/', ' ']).next()?.parse::<u32>().ok();
         Some(Draft {
-            row: row.0,
+            row: *line,
             packages: self.columns.packages.and_then(count).filter(|packages| *packages > 0),
             numbers,
             conveyance,
@@ -273,22 +284,15 @@ impl<'a> Drafter<'a> {
             .or_insert_with(|| Qualifier::parse(text))
     }
 
+    fn stated_qualifier(&mut self, words: String) -> Option<StatedQualifier> {
+        let qualifier = self.qualifier(&words)?;
+        Some(StatedQualifier { qualifier, words })
+    }
+
     fn add_own_event(&mut self, row: &(u32, Row), mut draft: Draft) -> Result<()> {
+        let (_, cells) = row;
         let source = self.source;
-        draft.place = ["place", "location"]
-            .map(|field| source.cell(row, field))
-            .into_iter()
-            .find(is_filled)
-            .unwrap_or_default();
-        let actual = source.time(row, "time");
-        let planned = source.time(row, "planned_time");
-        if !is_filled(&actual) && is_filled(&planned) {
-            draft.time = planned;
-            draft.header = self.columns.planned_time.clone();
-        } else {
-            draft.time = actual;
-            draft.header = self.columns.time.clone();
-        }
+        self.set_place_and_time(row, &mut draft);
         let columns = self
             .columns
             .qualifiers
@@ -300,7 +304,7 @@ impl<'a> Drafter<'a> {
             .columns
             .codes
             .iter()
-            .map(|column| row.1.text(*column))
+            .map(|column| cells.text(*column))
             .find(|code| !code.is_empty())
             .unwrap_or_default();
         let event = self.status_text(row, code, &draft, &mut qualifiers);
@@ -312,7 +316,7 @@ impl<'a> Drafter<'a> {
             .columns
             .further
             .iter()
-            .filter_map(|column| further_status(&source.table.headers[*column], row.1.text(*column)));
+            .filter_map(|column| further_status(&source.table.headers[*column], cells.text(*column)));
         let further: Vec<_> = further.map(|text| (Cell::from_text(&text), "")).collect();
         let own = if is_filled(&event) {
             (event, code)
@@ -334,11 +338,29 @@ impl<'a> Drafter<'a> {
                 if matches!(draft.statement.kind, StatusKind::Held | StatusKind::CarrierHeld) && is_filled(&reason) {
                     draft.text.text = format!("{}: {}", draft.text.text, reason.text);
                 }
-                draft.take_own_date(position > 0, source.column("place").is_some());
+                draft.apply_date_in_text(position > 0, source.column("place").is_some());
                 self.push(row, draft, qualifiers.clone());
             }
         }
         Ok(())
+    }
+
+    fn set_place_and_time(&self, row: &(u32, Row), draft: &mut Draft) {
+        let source = self.source;
+        draft.place = ["place", "location"]
+            .map(|field| source.cell(row, field))
+            .into_iter()
+            .find(is_filled)
+            .unwrap_or_default();
+        let actual = source.time(row, "time");
+        let planned = source.time(row, "planned_time");
+        if !is_filled(&actual) && is_filled(&planned) {
+            draft.time = planned;
+            draft.header = self.columns.planned_time.clone();
+        } else {
+            draft.time = actual;
+            draft.header = self.columns.time.clone();
+        }
     }
 
     /// The status text of a row. Adds the qualifiers that stand in its columns of text.
@@ -347,7 +369,7 @@ impl<'a> Drafter<'a> {
         row: &(u32, Row),
         code: &str,
         draft: &Draft,
-        qualifiers: &mut Vec<(Qualifier, String)>,
+        qualifiers: &mut Vec<StatedQualifier>,
     ) -> Cell {
         let [mut event, details, reason, vessel] =
             ["event", "details", "hold_reason", "conveyance"].map(|field| self.source.cell(row, field));
@@ -358,7 +380,7 @@ impl<'a> Drafter<'a> {
         let beside = [reason.text, vessel.text, details.text.clone()];
         if (is_class || is_qualifier) && (is_filled(&details) || !code.is_empty()) {
             let class = std::mem::replace(&mut event, details).text;
-            qualifiers.extend(self.qualifier(&class).map(|qualifier| (qualifier, class)));
+            qualifiers.extend(self.stated_qualifier(class));
         } else if is_filled(&details) {
             let short = self.phrase(&event.text, code, draft);
             let long = self.phrase(&details.text, "", draft);
@@ -373,10 +395,8 @@ impl<'a> Drafter<'a> {
             kind,
             Some(StatusKind::Held | StatusKind::CarrierHeld | StatusKind::Rolled)
         );
-        let found = beside
-            .into_iter()
-            .filter_map(|text| Some((self.qualifier(&text)?, text)));
-        qualifiers.extend(found.filter(|found| found.0 != Qualifier::Pending && !is_hold));
+        let found = beside.into_iter().filter_map(|text| self.stated_qualifier(text));
+        qualifiers.extend(found.filter(|found| found.qualifier != Qualifier::Pending && !is_hold));
         event
     }
 
@@ -411,13 +431,8 @@ impl<'a> Drafter<'a> {
 
     /// What a status text states. An unclear text is read again with the stops of the shipment's route, and an unclear
     /// offload as an air cargo's if the shipment flies from that place.
-    fn statements(
-        &mut self,
-        draft: &mut Draft,
-        code: &str,
-        qualifiers: &[(Qualifier, String)],
-    ) -> Result<Vec<Statement>> {
-        let is_empty = qualifiers.iter().any(|found| found.0 == Qualifier::Empty);
+    fn statements(&mut self, draft: &mut Draft, code: &str, qualifiers: &[StatedQualifier]) -> Result<Vec<Statement>> {
+        let is_empty = qualifiers.iter().any(|found| found.qualifier == Qualifier::Empty);
         let text = draft.text.text.clone();
         if text.is_empty() || draft.text.broken {
             return Ok(vec![Statement::default()]);
@@ -433,9 +448,10 @@ impl<'a> Drafter<'a> {
             .then(|| self.read(&text, code, draft, &[], true));
         let mut with_place = with_place.filter(|phrase| phrase.kind().is_some());
         if with_place.is_some() || phrase.is_unclear_offload() {
-            let mut numbers = container::numbers_in(&draft.numbers[0].text);
+            let [container_cell, other_cells @ ..] = &draft.numbers;
+            let mut numbers = container::numbers_in(&container_cell.text);
             numbers.extend(
-                draft.numbers[1..]
+                other_cells
                     .iter()
                     .map(|cell| cell.text.clone())
                     .filter(|text| !text.is_empty()),
@@ -455,7 +471,7 @@ impl<'a> Drafter<'a> {
             }
         }
         // A bare `Arrival` may be planned or actual. Unless the sheet can tell which, the text is asked about.
-        let tells_plans_apart = qualifiers.iter().any(|found| found.0 != Qualifier::Laden)
+        let tells_plans_apart = qualifiers.iter().any(|found| found.qualifier != Qualifier::Laden)
             || !code.is_empty()
             || self.source.column("planned_time").is_some()
             || Qualifier::parse(&draft.header.text).is_some();
@@ -474,11 +490,12 @@ impl<'a> Drafter<'a> {
     }
 
     /// Adds a draft with the zone and the qualifiers of its row, header and time.
-    fn push(&mut self, row: &(u32, Row), mut draft: Draft, mut qualifiers: Vec<(Qualifier, String)>) {
+    fn push(&mut self, row: &(u32, Row), mut draft: Draft, mut qualifiers: Vec<StatedQualifier>) {
+        let (_, cells) = row;
         let zone = self
             .columns
             .zone
-            .map(|column| row.1.text(column))
+            .map(|column| cells.text(column))
             .filter(|zone| !is_placeholder(zone));
         // Beside `Time (UTC)` a zone is that of the place, and beside an event it is not that of the ETA.
         if draft.header.zone.is_none() && !(draft.is_milestone && self.source.column("time").is_some()) {
@@ -487,17 +504,26 @@ impl<'a> Drafter<'a> {
         if let Some((time, word)) = split_time(&draft.time.clone()).filter(|(_, word)| !word.is_empty()) {
             draft.time = time;
             match time_qualifier(word) {
-                Some(qualifier) => qualifiers.push((qualifier, word.to_owned())),
+                Some(qualifier) => qualifiers.push(StatedQualifier {
+                    qualifier,
+                    words: word.to_owned(),
+                }),
                 None => draft.header.zone = Some(word.to_owned()),
             }
         }
         if draft.header.is_estimate {
-            qualifiers.push((Qualifier::Estimated, draft.header.text.clone()));
+            qualifiers.push(StatedQualifier {
+                qualifier: Qualifier::Estimated,
+                words: draft.header.text.clone(),
+            });
         }
         qualifiers.sort();
-        qualifiers.dedup_by_key(|found| found.0);
+        qualifiers.dedup_by_key(|found| found.qualifier);
         // The qualifiers that sort before `Empty` only confirm the event.
-        for (qualifier, word) in qualifiers.into_iter().filter(|found| found.0 >= Qualifier::Empty) {
+        for StatedQualifier { qualifier, words } in qualifiers
+            .into_iter()
+            .filter(|found| found.qualifier >= Qualifier::Empty)
+        {
             let is_hold = matches!(draft.statement.kind, StatusKind::Held | StatusKind::CarrierHeld);
             if let Some(reading) = &mut draft.reading {
                 reading.qualifiers.push(qualifier);
@@ -509,7 +535,7 @@ impl<'a> Drafter<'a> {
             // A pending hold is an open one.
             if !(is_hold && qualifier == Qualifier::Pending) {
                 draft.statement.kind = qualifier.apply(draft.statement.kind);
-                draft.text.text = format!("{} ({word})", draft.text.text);
+                draft.text.text = format!("{} ({words})", draft.text.text);
             }
         }
         self.drafts.push(draft);
@@ -524,25 +550,33 @@ impl Draft {
     /// A year of twelve months of 31 days, in which dates without a year can be compared.
     const YEAR_DAYS: u32 = 12 * 31;
 
+    /// A parcel's number stands in the cell of the bill of lading.
+    pub(in crate::files) fn parcel_number(&self) -> &str {
+        let [_, bill_of_lading, ..] = &self.numbers;
+        &bill_of_lading.text
+    }
+
     /// Prefers a date in the status text to the row's time, unless that is the same day and more exact.
-    fn take_own_date(&mut self, is_further: bool, is_event_place: bool) {
-        let own = self.statement.date.as_deref().map(Cell::from_text);
+    fn apply_date_in_text(&mut self, is_further: bool, is_event_place: bool) {
+        let in_text = self.statement.date.as_deref().map(Cell::from_text);
         let days = |cell: &Cell| -> BTreeSet<u32> {
             let days = dates::parse_cell(cell).into_iter().flat_map(|date| date.days);
             days.map(|(_, day)| day.month0() * 31 + day.day0()).collect()
         };
         // `Arrival 20 Dec`, reported on the 15th, is an estimate.
-        let is_ahead = |own: u32| {
+        let is_ahead = |in_text: u32| {
             days(&self.time)
                 .iter()
-                .any(|row| (1..180).contains(&((own + Self::YEAR_DAYS - row) % Self::YEAR_DAYS)))
+                .any(|row| (1..180).contains(&((in_text + Self::YEAR_DAYS - row) % Self::YEAR_DAYS)))
         };
-        let stated = own.as_ref().map(days).unwrap_or_default();
+        let stated = in_text.as_ref().map(days).unwrap_or_default();
         if !self.statement.is_past && stated.is_disjoint(&days(&self.time)) && stated.into_iter().any(is_ahead) {
             self.statement.kind = Qualifier::Estimated.apply(self.statement.kind);
         }
         let is_forecast = self.statement.kind.is_forecast();
-        let is_other_day = own.as_ref().is_some_and(|own| days(own).is_disjoint(&days(&self.time)));
+        let is_other_day = in_text
+            .as_ref()
+            .is_some_and(|in_text| days(in_text).is_disjoint(&days(&self.time)));
         // The row says where the cargo is, not where it is expected.
         let has_own_place = self.statement.place.is_some() && (is_forecast || is_other_day || !is_event_place);
         if has_own_place || (self.statement.kind == StatusKind::Eta && (is_further || is_other_day || !is_event_place))
@@ -550,14 +584,14 @@ impl Draft {
             self.place = Cell::default();
         }
         // A time of day in the text completes the row's date. A date replaces it, and the row's is kept for its year.
-        let is_clock = |own: &Cell| days(own).is_empty();
-        match own {
-            Some(own) if is_clock(&own) && !self.time.text.contains(':') => {
-                self.time = Cell::from_text(&format!("{} {}", self.time.text, own.text))
+        let is_clock = |in_text: &Cell| days(in_text).is_empty();
+        match in_text {
+            Some(in_text) if is_clock(&in_text) && !self.time.text.contains(':') => {
+                self.time = Cell::from_text(&format!("{} {}", self.time.text, in_text.text))
             }
-            Some(own) if is_clock(&own) && self.time.text.contains(&own.text) => {}
-            Some(own) if is_other_day || is_forecast || own.text.contains(':') => {
-                self.reported = std::mem::replace(&mut self.time, own);
+            Some(in_text) if is_clock(&in_text) && self.time.text.contains(&in_text.text) => {}
+            Some(in_text) if is_other_day || is_forecast || in_text.text.contains(':') => {
+                self.reported = std::mem::replace(&mut self.time, in_text);
                 self.header = TimeHeader::default();
             }
             _ => {}

@@ -143,8 +143,9 @@ impl Source<'_> {
     }
 
     fn shown_rows(&self) -> impl Iterator<Item = &(u32, Row)> {
-        let is_shown =
-            |row: &&(u32, Row)| self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0);
+        let is_shown = |(line, _): &&(u32, Row)| {
+            self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(line)
+        };
         self.table.rows.iter().filter(is_shown)
     }
 
@@ -164,15 +165,15 @@ impl Source<'_> {
 
     fn drafted<'a>(&'a self, answers: &'a Answers) -> Result<Drafter<'a>> {
         // Too many events are refused before any is matched or interpreted.
-        limit(self.count_dated_rows())?;
+        check_event_count(self.count_dated_rows())?;
         let mut parcels = ParcelRows::new(self, answers)?;
-        let taken = parcels
+        let parcel_columns = parcels
             .as_ref()
             .map(|parcels| parcels.statuses.clone())
             .unwrap_or_default();
-        let mut drafter = Drafter::new(self, answers, &taken);
+        let mut drafter = Drafter::new(self, answers, &parcel_columns);
         if parcels.is_none() {
-            limit(
+            check_event_count(
                 self.shown_rows()
                     .map(|(_, cells)| drafter.count_milestones(cells))
                     .sum(),
@@ -180,10 +181,10 @@ impl Source<'_> {
         }
         for row in self.shown_rows() {
             match parcels.as_mut().and_then(|parcels| parcels.draft(row)) {
-                Some(draft) => drafter.add_parcel(row, draft, &taken),
+                Some(draft) => drafter.add_parcel(row, draft, &parcel_columns),
                 None => drafter.add_row(row)?,
             }
-            limit(drafter.drafts.len())?;
+            check_event_count(drafter.drafts.len())?;
         }
         Ok(drafter)
     }
@@ -231,7 +232,7 @@ impl Source<'_> {
                 }));
             }
             ranks.resize(read.events.len(), rank);
-            limit(read.events.len())?;
+            check_event_count(read.events.len())?;
         }
         read.parcels.hold_deliveries();
         keep_main_movements(&mut read.events, &ranks);
@@ -246,7 +247,7 @@ impl Source<'_> {
     }
 }
 
-fn limit(count: usize) -> Result<()> {
+fn check_event_count(count: usize) -> Result<()> {
     if count > MAX_EVENTS {
         Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS))
     } else {
@@ -342,7 +343,7 @@ impl RowParser<'_> {
         let other = statement
             .other_place
             .as_ref()
-            .map(|name| self.conventions.place(name, false).0);
+            .map(|name| self.conventions.place_by_name(name));
         // `Departed for Hamburg` does not say from where, also if the row's place is Hamburg.
         let names_only_other_end = match (&place, &other) {
             (_, None) => false,
@@ -363,13 +364,13 @@ impl RowParser<'_> {
         if place.is_none() && text.is_none() {
             self.add_error("event", "", "import.missing");
         }
-        let named = statement.conveyance.clone();
-        let listed = draft.conveyance.clone();
+        let in_text = statement.conveyance.clone();
+        let in_column = draft.conveyance.clone();
         // After a rollover or transloading, the text names the new vessel while the column may still have the old one.
-        let is_new = matches!(kind, StatusKind::Rolled | StatusKind::Transloaded)
-            && named
+        let is_new_vessel = matches!(kind, StatusKind::Rolled | StatusKind::Transloaded)
+            && in_text
                 .as_ref()
-                .is_some_and(|named| listed.as_ref().is_none_or(|listed| !listed.contains(named)));
+                .is_some_and(|in_text| in_column.as_ref().is_none_or(|in_column| !in_column.contains(in_text)));
         // A mode in the words counts for rail loading and for movements, but not for a vessel's step such as berthing.
         let is_of_carriage = |mode: &Mode| match kind {
             StatusKind::Loaded | StatusKind::Discharged => *mode == Mode::Rail,
@@ -392,8 +393,8 @@ impl RowParser<'_> {
                 .or_else(|| self.text("time"))
                 .unwrap_or_default(),
             mode: draft.mode.or(statement.mode.filter(is_of_carriage)),
-            conveyance: if is_new { named } else { listed.or(named) },
-            voyage: draft.voyage.clone().filter(|_| !is_new),
+            conveyance: if is_new_vessel { in_text } else { in_column.or(in_text) },
+            voyage: draft.voyage.clone().filter(|_| !is_new_vessel),
             text,
             packages: draft.packages.filter(|_| kind == StatusKind::Delivered),
             reading: draft.reading.clone(),
@@ -404,21 +405,21 @@ impl RowParser<'_> {
     /// The place in the row's column or in its status text. If the two lie far apart, the user says which counts.
     fn parse_event_place(&mut self, draft: &Draft, column: &str) -> Option<Place> {
         let has_codes = self.conventions.locode_fields.contains("place");
-        let listed = self
+        let in_column = self
             .given_text("place")
             .map(|text| self.conventions.place(&text, has_codes));
-        let named = draft
+        let in_text = draft
             .statement
             .place
             .as_ref()
             .map(|name| self.conventions.place(name, false));
         // The column wins, unless it conflicts with the words or only their place has known coordinates (`point`).
-        let (place, warning) = match (listed, named) {
-            (Some(listed), Some(named))
+        let (place, warning) = match (in_column, in_text) {
+            (Some((in_column, column_warning)), Some((in_text, text_warning)))
                 if draft.statement.kind != StatusKind::Other
-                    && listed.0.point.is_some()
-                    && !listed.0.name.to_lowercase().contains(&named.0.name.to_lowercase())
-                    && !status_words::is_nearby(&listed.0, &named.0) =>
+                    && in_column.point.is_some()
+                    && !in_column.name.to_lowercase().contains(&in_text.name.to_lowercase())
+                    && !status_words::is_nearby(&in_column, &in_text) =>
             {
                 let question = Question {
                     topic: "status-place",
@@ -428,17 +429,19 @@ impl RowParser<'_> {
                     ..Question::default()
                 };
                 if self.ask_with("place", question)? == "words" {
-                    named
+                    (in_text, text_warning)
                 } else {
-                    listed
+                    (in_column, column_warning)
                 }
             }
-            (Some(listed), Some(named))
-                if listed.0.point.is_none() && named.0.point.is_some() && draft.statement.kind != StatusKind::Other =>
+            (Some((in_column, _)), Some((in_text, text_warning)))
+                if in_column.point.is_none()
+                    && in_text.point.is_some()
+                    && draft.statement.kind != StatusKind::Other =>
             {
-                named
+                (in_text, text_warning)
             }
-            (listed, named) => listed.or(named)?,
+            (in_column, in_text) => in_column.or(in_text)?,
         };
         if place.locode.is_none() && place.point.is_none() && warning.is_none() {
             self.add_note("place", &place.name, notes::PLACE_UNKNOWN);
