@@ -9,6 +9,7 @@ import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
 import { Autocomplete } from "../../components/Select";
+import { decodeEscapes } from "../format/escapes";
 import { displayNumber, joinParts, shortId, useLocale } from "../format/format";
 import { type AddOption, SearchMultiSelect, SearchSelect } from "../inputs/SearchSelect";
 import { useSession } from "../session/session";
@@ -203,12 +204,7 @@ const tableOf = (row: Row) => IRREGULAR_TABLES[row.type] ?? (`${row.type}s` as T
 
 /** The owner's number in a subject, for one whose row is not at hand. */
 function numberIn(subject: string): string {
-  const number = subject.slice(subject.lastIndexOf(":") + 1);
-  try {
-    return decodeURIComponent(number);
-  } catch {
-    return number;
-  }
+  return decodeEscapes(subject.slice(subject.lastIndexOf(":") + 1));
 }
 
 interface SubjectControl extends FieldControl {

@@ -6,6 +6,7 @@ import type { EventTime, LocalText, Money, PartyRef, Place, Quantity, Row } from
 import { currentTime } from "../time/clock";
 import { DAY_MS } from "../time/day";
 import { asDateOnly, firmDay, firmWallTime, utcOffset } from "../time/zones";
+import { decodeEscapes } from "./escapes";
 import { applyBasisPoints, minorDigits } from "./money";
 import { findTradePlace } from "./places";
 import { isToken } from "./sealed";
@@ -295,12 +296,7 @@ export function nameOf(id: string, names: { [key in string]?: Row }, language: s
 /** A short label for an id: the subject's own number, or the end of a key. */
 export function shortId(id: string): string {
   if (id.startsWith("did:key:")) return `…${id.slice(-6)}`;
-  const last = id.slice(id.lastIndexOf(":") + 1);
-  try {
-    return decodeURIComponent(last);
-  } catch {
-    return last;
-  }
+  return decodeEscapes(id.slice(id.lastIndexOf(":") + 1));
 }
 
 /** Joins the parts that are present with a middle dot. */

@@ -1,6 +1,7 @@
 // Hash-based routing. The route lives in the URL fragment, so back, forward and reload work as expected.
 
 import { useState, useSyncExternalStore } from "react";
+import { decodeEscapes } from "../format/escapes";
 
 export interface Route {
   /** Path parts, decoded: `["goods", "lots"]`. */
@@ -22,7 +23,7 @@ function subscribe(listener: () => void): () => void {
 
 export function parseRoute(hash: string): Route {
   const [path = "", query = ""] = hash.replace(/^#\/?/, "").split("?");
-  const parts = path.split("/").filter(Boolean).map(decodeURIComponent);
+  const parts = path.split("/").filter(Boolean).map(decodeEscapes);
   return { parts, query: new URLSearchParams(query) };
 }
 

@@ -4,6 +4,7 @@ import type { EpcContent, EpcPage, Row } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, Link, Section, Soft, SoftParagraph, Subline } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { decodeEscapes } from "../../../shared/format/escapes";
 import { useLocale } from "../../../shared/format/format";
 import { epcUrl, subjectUrl } from "../../../shared/navigation/route";
 import { RowStates } from "../../../shared/subject/State";
@@ -17,15 +18,6 @@ export function useVocabularyTerm() {
   return (list: string, term: string) => t(`epcis.${list}.${term}`, term.slice(term.search(/[^:/#]*$/)));
 }
 
-/** The text itself if its escapes are not UTF-8. */
-function decodePart(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
-}
-
 /**
  * The application identifier and value pairs of a canonical GS1 Digital Link (GS1 Digital Link URI Syntax 1.5); empty
  * for other URIs.
@@ -33,7 +25,7 @@ function decodePart(part: string): string {
 function parseDigitalLink(id: string): Array<[string, string]> {
   const path = /^https:\/\/id\.gs1\.org((?:\/\d{2,4}\/[^/?#]+)+)$/.exec(id)?.[1];
   const parts = path?.slice(1).split("/") ?? [];
-  return parts.flatMap((part, n) => (n % 2 ? [[parts[n - 1] ?? "", decodePart(part)] as [string, string]] : []));
+  return parts.flatMap((part, n) => (n % 2 ? [[parts[n - 1] ?? "", decodeEscapes(part)] as [string, string]] : []));
 }
 
 /** Names a GS1 key by its parts, a container or one of our own names by its number, and any other identifier verbatim. */
@@ -42,7 +34,7 @@ export function useIdentifierText() {
   return (id: string, keys?: Array<[string, string]>) => {
     const number = /^urn:epc:id:bic:(.+)$/.exec(id)?.[1];
     if (number) return t("mapping.container", { number });
-    if (id.startsWith("urn:sealroad:")) return decodePart(id.slice(id.lastIndexOf(":") + 1));
+    if (id.startsWith("urn:sealroad:")) return decodeEscapes(id.slice(id.lastIndexOf(":") + 1));
     const pairs = keys?.length ? keys : parseDigitalLink(id);
     return pairs.map(([ai, value]) => `${t(`epcis.ai.${ai}`, `(${ai})`)} ${value}`).join(" · ") || id;
   };

@@ -5,17 +5,13 @@ import { errorMessage } from "../../../api/errors";
 import type { JsonValue } from "../../../api/generated";
 import { Link } from "../../../components/Blocks";
 import type { CustomFieldProps } from "../../../shared/form/spec";
+import { decodeEscapes } from "../../../shared/format/escapes";
 import { useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
 
 /** The owner's number in a subject id; malformed percent-encoding is shown as it is. */
 function numberOf(subject: string): string {
-  const local = subject.slice(subject.lastIndexOf(":") + 1);
-  try {
-    return decodeURIComponent(local);
-  } catch {
-    return local;
-  }
+  return decodeEscapes(subject.slice(subject.lastIndexOf(":") + 1));
 }
 
 export function GrantedSubject({ value }: { value: JsonValue }) {

@@ -5,6 +5,7 @@ import type { Billed, BilledLine, InvoiceSheet, PaymentLine, PricedLine, TaxGrou
 import { useCall } from "../../../api/hooks";
 import { Link, Section, Subline, TableHead } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
+import { decodeEscapes } from "../../../shared/format/escapes";
 import { type Formats, joinParts, useLocale } from "../../../shared/format/format";
 import { minorDigits } from "../../../shared/format/money";
 import { subjectUrl } from "../../../shared/navigation/route";
@@ -126,12 +127,7 @@ export function BilledSums({ billed, isCredit, span }: { billed: Billed; isCredi
 
 /** The own number in a subject's id. */
 export function numberOf(subject: string): string {
-  const number = subject.slice(subject.lastIndexOf(":") + 1);
-  try {
-    return decodeURIComponent(number);
-  } catch {
-    return number;
-  }
+  return decodeEscapes(subject.slice(subject.lastIndexOf(":") + 1));
 }
 
 /** The lines and sums of an invoice or credit note. */
