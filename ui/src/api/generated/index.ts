@@ -24834,7 +24834,7 @@ free: number | null,
  */
 hidden_codes: boolean, 
 /**
- * Whether the ledger's rules allow series.
+ * Whether we may issue serial numbers, which only the lot's owner may.
  */
 can_issue: boolean, 
 /**
