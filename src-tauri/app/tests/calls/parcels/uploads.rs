@@ -174,7 +174,12 @@ fn colleague_sees_what_is_online_and_takes_over() {
         call_error_code(second.app(), json!({ "call": "website-sync" })),
         "website.not-uploader"
     );
-    second.call(json!({ "call": "website-publish", "subjects": ["L1"] }));
+    // Sealed details come by mail, so they can arrive after the stock for which `desks` has waited.
+    let publish_at_second = |lot: &str| {
+        let publish = json!({ "call": "website-publish", "subjects": [lot] });
+        second.wait_until(&publish, "the lot's sealed details", |_| true);
+    };
+    publish_at_second("L1");
     second.wait_until(&status, "the colleague's upload", |status| status["online"] == 1);
 
     store.take_writes();
@@ -182,7 +187,7 @@ fn colleague_sees_what_is_online_and_takes_over() {
     first.wait_until(&json!({ "call": "storage" }), "the secret's removal", |storage| {
         storage["setting"].is_null()
     });
-    second.call(json!({ "call": "website-publish", "subjects": ["L2"] }));
+    publish_at_second("L2");
     second.wait_until(&status, "its own upload", |status| status["online"] == 2);
     assert!(!page_writes(&store).concat().contains("-L1/"));
 }
