@@ -190,7 +190,7 @@ pub fn parse_recall_mail(body: &serde_json::Value) -> [Option<serde_json::Value>
 pub fn round_trip_epcis(bytes: &[u8]) -> Vec<(String, Vec<usize>)> {
     use formats::epcis::{Schema, WholeEvent, read, write_xml};
     let again = |event: &WholeEvent, schema| {
-        let xml = write_xml(&[event.json()], schema, false, "2026-01-01T00:00:00Z").ok()?;
+        let xml = write_xml([event.json()], schema, false, "2026-01-01T00:00:00Z").ok()?;
         Some(read(xml.as_bytes()).count)
     };
     let one = |(_, event): (u32, WholeEvent)| {

@@ -174,6 +174,8 @@ pub fn parse(text: &str, profile: Profile) -> Result<Tree, XmlError<'_>> {
                 if profile == Profile::Data {
                     element.text = element.text.trim().to_owned();
                 }
+                // A list grows by at least four nodes, and most elements have one child.
+                element.children.shrink_to_fit();
                 current.children.push(element);
             }
             Event::Text(content) => current.text.push_str(&content.xml10_content()),

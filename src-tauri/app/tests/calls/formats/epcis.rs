@@ -3,7 +3,7 @@
 use formats::epcis::members::to_text;
 use formats::epcis::whole::WholeEvent;
 use formats::epcis::xml_write::{Schema, write as write_xml};
-use formats::epcis::{is_document, read};
+use formats::epcis::{Finding, STANDARD_CONTEXT, is_document, read};
 use std::path::{Path, PathBuf};
 use systems::supply_chain::epcis::Json;
 
@@ -22,7 +22,7 @@ pub(crate) fn hashes(bytes: &[u8]) -> Vec<String> {
 
 fn as_xml(bytes: &[u8], schema: Schema, is_query: bool) -> String {
     let events: Vec<Json> = events(bytes).iter().map(WholeEvent::json).collect();
-    write_xml(&events, schema, is_query, "2026-01-06T00:00:00Z").unwrap()
+    write_xml(events, schema, is_query, "2026-01-06T00:00:00Z").unwrap()
 }
 
 fn assert_survives_xml(bytes: &[u8]) {
@@ -79,7 +79,7 @@ fn written_xml_has_the_same_events() {
     let hostile = events(XML.as_bytes())[0].text.replace("一号线", r#"</x>\"\n<!--"#);
     assert_survives_xml(hostile.as_bytes());
     let unwritable = events(hostile.replace("mes:name", "a b").as_bytes())[0].json();
-    assert_eq!(write_xml(&[unwritable], Schema::V2, false, ""), Err("a b".to_owned()));
+    assert_eq!(write_xml([unwritable], Schema::V2, false, ""), Err("a b".to_owned()));
 }
 
 #[test]
@@ -222,6 +222,59 @@ fn a_writers_own_members_and_an_empty_doctype_change_no_event() {
     ] {
         assert_eq!(read(file.as_bytes()).errors[0].code, format!("import.epcis.{code}"));
     }
+}
+
+/// A capture document with this text in its list of events.
+pub(crate) fn document_of(events: &str) -> String {
+    let envelope = r#""type":"EPCISDocument","schemaVersion":"2.0","creationDate":"2024-02-01T00:00:00Z""#;
+    format!(r#"{{"@context":"{STANDARD_CONTEXT}","epcisBody":{{"eventList":[{events}]}},{envelope}}}"#)
+}
+
+/// An event that observes the thing with this number.
+pub(crate) fn observation(number: usize) -> String {
+    let time = r#""eventTime":"2024-01-05T12:00:00Z","eventTimeZoneOffset":"+08:00""#;
+    format!(r#"{{"type":"ObjectEvent",{time},"action":"OBSERVE","epcList":["urn:x:{number}"]}}"#)
+}
+
+#[test]
+fn findings_of_a_long_document_keep_their_numbers_and_places() {
+    let gap = format!(",{}\n", " ".repeat(1 << 20));
+    let long = |last: String| document_of(&[observation(1), observation(2), last].join(gap.as_str()));
+    let numbers = |findings: &[Finding]| Vec::from_iter(findings.iter().map(|one| one.event));
+    let lenient = long(observation(3).replace("OBSERVE", " OBSERVE")).replace(r#""2.0""#, "2.0");
+    let document = read(lenient.as_bytes());
+    assert_eq!(Vec::from_iter(document.events.iter().map(|one| one.0)), [1, 2, 3]);
+    let mut deviating = numbers(&document.deviations);
+    deviating.sort_unstable();
+    assert_eq!(deviating, [0, 3]);
+    let document = read(long(observation(3).replace("OBSERVE", "SEE")).as_bytes());
+    assert_eq!((document.count, document.events.len()), (3, 2));
+    assert_eq!(numbers(&document.errors), [3]);
+    for (file, code) in [
+        (long(r#"{"a":1,"a":2}"#.to_owned()), "import.epcis.unique-name"),
+        (long(r#"{"a":"#.to_owned()), "import.epcis.json"),
+        (long(observation(3)) + "\n}", "import.epcis.json"),
+    ] {
+        let fault = Json::parse(file.as_bytes()).unwrap_err();
+        let place = format!("{}:{}", fault.line, fault.column);
+        let document = read(file.as_bytes());
+        assert_eq!(document.errors, [Finding::new(0, &place, "", code)]);
+        assert!(document.events.is_empty());
+    }
+}
+
+#[test]
+fn reading_ends_after_too_many_errors() {
+    let errors = read(document_of(&vec!["0"; 60_000].join(",")).as_bytes()).errors;
+    assert_eq!(errors.len(), 50_001);
+    assert_eq!(errors[50_000].code, "import.epcis.more-errors");
+}
+
+#[test]
+fn an_event_with_too_many_values_is_refused() {
+    let event = format!(r#"{{"x:list":[{}0]}}"#, "0,".repeat(1_500_000));
+    let errors = read(document_of(&event).as_bytes()).errors;
+    assert_eq!(errors, [Finding::new(0, "", "", "import.epcis.values")]);
 }
 
 fn corpus_files(folder: &str, endings: &[&str]) -> Vec<PathBuf> {

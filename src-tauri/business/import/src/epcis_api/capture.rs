@@ -39,25 +39,26 @@ pub(super) fn document(workspace: &Arc<Workspace>, request: &Request) -> Result<
 
 /// `POST /events`, whose event needs no `@context`.
 pub(super) fn event(workspace: &Arc<Workspace>, request: &Request) -> Result<Response, Problem> {
-    let bytes = match Json::parse(&request.body) {
-        Ok(Json::Object(mut members)) if members.iter().all(|(name, _)| name != "@context") => {
+    let json = (!epcis::has_too_many_values(&request.body)).then(|| Json::parse(&request.body));
+    let bytes = match json {
+        Some(Ok(Json::Object(mut members))) if members.iter().all(|(name, _)| name != "@context") => {
             members.insert(0, ("@context".to_owned(), text(STANDARD_CONTEXT)));
             to_text(&Json::Object(members)).into_bytes()
         }
         _ => request.body.clone(),
     };
-    let document = epcis::read(&bytes);
+    let document = epcis::read_as(&bytes, |event| Ok((event.hash, event.summary.declares_error)));
     if document.count != 1 {
         return Err(Problem::new(&problem::NOT_ONE_EVENT, ""));
     }
     run(workspace, request, bytes)?;
     let all = captured::all(workspace)?;
     let sent = document.events.first().map(|(_, event)| event);
-    let stored = sent.and_then(|sent| {
-        let stored = all.iter().rev().find(|stored| stored.event.hash == sent.hash)?;
+    let stored = sent.and_then(|(hash, declares_error)| {
+        let stored = all.iter().rev().find(|stored| stored.event.hash == *hash)?;
         // An error declaration has the hash of the event that it retracts, and is stored with that event.
         match &stored.declaration {
-            Some(declaration) if sent.summary.declares_error => Some(declaration),
+            Some(declaration) if *declares_error => Some(declaration),
             _ => Some(stored),
         }
     });

@@ -197,7 +197,7 @@ pub(super) fn query(
     let response = match schema {
         None => Response::new(200, "application/json", to_text(&query_document(shown, &now))),
         Some(schema) => {
-            let xml = write_xml(&shown, schema, true, &now);
+            let xml = write_xml(shown, schema, true, &now);
             let xml = xml.map_err(|what| Problem::new(&problem::NOT_ACCEPTABLE, &what))?;
             let version = if schema == Schema::V1 { "1.2.0" } else { "2.0.0" };
             let response = Response::new(200, "application/xml", xml);

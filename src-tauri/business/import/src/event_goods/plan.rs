@@ -473,7 +473,7 @@ impl<'a> Planner<'a> {
             let is_active = |event: usize| log.events.get(event).is_some_and(|event| event.retraction.is_none());
             let made = (named.mentions.iter()).filter(|mention| mention.role == Role::Made && is_active(mention.event));
             let key = named.goods.gtin.as_ref().unwrap_or(&named.goods.id);
-            let (_, amounts) = products.entry(key).or_insert((&named.goods, Vec::new()));
+            let (_, amounts) = products.entry(key).or_insert((named.goods.as_ref(), Vec::new()));
             amounts.extend(made.map(|mention| mention.quantity.clone()));
         }
         for (key, (goods, amounts)) in products {

@@ -48,7 +48,7 @@ pub(super) fn lots<'a>(log: &'a EventLog, named: &[&'a Named]) -> Vec<LotTotals<
         names.map(|name| (&name.id, (name, Vec::new()))).collect();
     for one in log.replay.named.values() {
         if let Some((_, entries)) = one.goods.lot.as_ref().and_then(|lot| lots.get_mut(&lot.id)) {
-            let entry = |mention: &'a Mention| Some((&one.goods, mention, log.events.get(mention.event)?));
+            let entry = |mention: &'a Mention| Some((one.goods.as_ref(), mention, log.events.get(mention.event)?));
             entries.extend(one.mentions.iter().filter_map(entry));
         }
     }
@@ -105,7 +105,8 @@ fn bought_in(entries: &[Entry<'_>]) -> Option<Quantity> {
     let mut containers = BTreeSet::new();
     received.retain(|(_, mention, event)| {
         // Two events may report the receipt of one container.
-        let is_new = mention.container.clone().is_none_or(|id| containers.insert(id));
+        let container = mention.container.as_ref().map(|container| container.id.clone());
+        let is_new = container.is_none_or(|id| containers.insert(id));
         is_new && place.as_ref() == Some(&event.place)
     });
     larger(sum(received.into_iter()), sum(used.into_iter()))

@@ -47,10 +47,11 @@ pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
             });
         }
         DetectedFile::Epcis => {
-            let read = document::read(bytes);
+            let read = document::read(bytes, &party, None);
+            let records = read.valid.into_iter().map(|valid| valid.record);
             return Ok(ParsedImport {
                 lines: read.events,
-                valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
+                valid: records.map(Payload::EventCaptured).collect(),
                 errors: read.errors.len(),
             });
         }

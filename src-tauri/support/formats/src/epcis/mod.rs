@@ -4,17 +4,20 @@
 
 mod lenient;
 pub mod members;
+mod parts;
 pub mod whole;
 mod xml_read;
 pub mod xml_write;
 
 pub use members::to_text;
+pub use parts::has_too_many_values;
 pub use whole::WholeEvent;
 pub use xml_write::{Schema, write as write_xml};
 
 use crate::xml_tree;
+use std::borrow::Cow;
 use std::collections::BTreeSet;
-use systems::supply_chain::epcis::{EpcisError, Expected, Json, LenientParse, parse_lenient};
+use systems::supply_chain::epcis::{EpcisDocument, EpcisError, Expected, Json, LenientParse, parse_lenient};
 use unicode_normalization::UnicodeNormalization as _;
 
 /// The JSON-LD context of the standard.
@@ -23,6 +26,8 @@ pub const STANDARD_CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/ep
 pub const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
 /// Each event gets a copy of its document's context, so together they can be far larger than the file.
 const MAX_EVENTS_BYTES: usize = 4 * MAX_DOCUMENT_BYTES;
+/// The errors that are listed, and the deviations. One more finding says that there are others.
+const MAX_FINDINGS: usize = 50_000;
 
 /// An error or a deviation at a place in a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,19 +52,20 @@ impl Finding {
         }
     }
 
-    fn from_error(error: &EpcisError) -> Self {
-        let event = error.event_index.map_or(0, event_number);
+    /// An error in a part of a document, which follows `earlier` events.
+    fn from_error(error: &EpcisError, earlier: u32) -> Self {
+        let event = error.event_index.map_or(0, |index| earlier + event_number(index));
         Self::new(event, &error.path, &error.value, message_code(error.expected))
     }
 }
 
-/// What a file holds.
-#[derive(Debug, Default)]
-pub struct Document {
+/// What a file holds. `E` is what its reader keeps of an event.
+#[derive(Debug)]
+pub struct Document<E = WholeEvent> {
     /// Number of events, including invalid ones.
     pub count: usize,
-    /// The valid events with their numbers, from 1. An error outside the events leaves none.
-    pub events: Vec<(u32, WholeEvent)>,
+    /// The valid events with their numbers, from 1. An error outside the events leaves none, nor do too many errors.
+    pub events: Vec<(u32, E)>,
     /// What is wrong.
     pub errors: Vec<Finding>,
     /// What was accepted although the standard does not allow it; the first of each kind in an event.
@@ -78,57 +84,112 @@ pub fn is_document(bytes: &[u8]) -> bool {
 
 /// Reads a capture document, a query result or a single event.
 pub fn read(bytes: &[u8]) -> Document {
-    let mut document = Document::default();
-    match parse(bytes, &mut document.deviations) {
-        Ok(parsed) => collect_events(&parsed, &mut document),
-        Err(errors) => document.errors = errors,
+    read_as(bytes, Ok)
+}
+
+/// Like [`read`], but holds only what `keep` makes of each valid event. Its error refuses the whole document.
+pub fn read_as<E>(bytes: &[u8], mut keep: impl FnMut(WholeEvent) -> Result<E, Finding>) -> Document<E> {
+    let mut document = Document {
+        count: 0,
+        events: Vec::new(),
+        errors: Vec::new(),
+        deviations: Vec::new(),
+        header: None,
+    };
+    let mut size = 0;
+    let mut keep_within_size = |event: WholeEvent| {
+        size += event.text.len();
+        if size > MAX_EVENTS_BYTES {
+            return Err(Finding::new(0, "", &size.to_string(), "import.epcis.size"));
+        }
+        keep(event)
+    };
+    if let Err(errors) = read_parts(bytes, &mut keep_within_size, &mut document) {
+        document.events = Vec::new();
+        document.errors = errors;
     }
+    shorten(&mut document.errors, "import.epcis.more-errors");
     let numbers = document.errors.iter().map(|error| error.event);
     let invalid: BTreeSet<u32> = numbers.filter(|number| *number > 0).collect();
     document.count = (document.events.len() + invalid.len()).max(usize::from(!document.errors.is_empty()));
     document
 }
 
-fn parse(bytes: &[u8], deviations: &mut Vec<Finding>) -> Result<LenientParse, Vec<Finding>> {
-    let strictly = |bytes: &[u8], limit: usize| {
-        parse_lenient(bytes, limit).map_err(|errors| errors.iter().map(Finding::from_error).collect::<Vec<_>>())
-    };
+/// Fails with the errors that leave no event.
+fn read_parts<E>(
+    bytes: &[u8],
+    keep: &mut impl FnMut(WholeEvent) -> Result<E, Finding>,
+    into: &mut Document<E>,
+) -> Result<(), Vec<Finding>> {
+    let mut text = decode(bytes).map_err(|error| vec![error])?;
+    let is_xml = text.trim_start().starts_with('<');
+    if is_xml {
+        let converted = xml_read::to_json(&text, &mut into.deviations);
+        text = Cow::Owned(converted.map_err(|error| vec![error])?);
+    }
+    for part in parts::split(&text) {
+        let earlier = part.earlier;
+        let mut json = part.parse().map_err(|error| vec![error])?;
+        for mut deviation in lenient::normalise(&mut json) {
+            // XML has neither numbers nor lists of its own.
+            let is_inherent = is_xml && [lenient::QUOTED, lenient::EMPTY].contains(&deviation.code);
+            // Each part repeats the envelope.
+            let is_repeated = deviation.event == 0 && earlier > 0;
+            if !is_inherent && !is_repeated {
+                deviation.event += earlier;
+                into.deviations.push(deviation);
+            }
+        }
+        let strict = to_text(&json);
+        drop(json);
+        let parsed = parse_lenient(strict.as_bytes(), usize::MAX).map_err(|errors| to_findings(&errors, earlier))?;
+        if earlier == 0 {
+            into.header = header_of(&parsed.document);
+        }
+        into.errors.extend(to_findings(&parsed.errors, earlier));
+        collect_events(&parsed, earlier, keep, into).map_err(|error| vec![error])?;
+        shorten(&mut into.deviations, "import.epcis.more-deviations");
+        if into.errors.len() > MAX_FINDINGS {
+            return Err(std::mem::take(&mut into.errors));
+        }
+    }
+    Ok(())
+}
+
+fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Finding> {
     if bytes.len() > MAX_DOCUMENT_BYTES {
-        return strictly(bytes, MAX_DOCUMENT_BYTES);
+        return Err(Finding::new(0, "", &bytes.len().to_string(), "import.epcis.size"));
     }
     let encoding = xml_tree::encoding_of(bytes);
     let (decoded, _, is_damaged) = encoding.decode(bytes);
-    let is_xml = decoded.trim_start().starts_with('<');
-    let mut json = match (is_xml, is_damaged) {
-        (true, true) => {
-            let at = decoded.find(char::REPLACEMENT_CHARACTER).unwrap_or_default();
-            let place = xml_tree::Position::of(&decoded, at).to_string();
-            return Err(vec![Finding::new(0, &place, encoding.name(), "import.epcis.encoding")]);
-        }
-        (true, false) => xml_read::to_json(&decoded, deviations).map_err(|error| vec![error])?,
-        (false, true) => return strictly(bytes, MAX_DOCUMENT_BYTES),
-        (false, false) => match Json::parse(decoded.as_bytes()) {
-            Ok(json) => json,
-            Err(_) => return strictly(decoded.as_bytes(), usize::MAX),
-        },
-    };
-    let found = lenient::normalise(&mut json).into_iter();
-    // XML has neither numbers nor lists of its own.
-    deviations.extend(found.filter(|one| !is_xml || ![lenient::QUOTED, lenient::EMPTY].contains(&one.code)));
-    strictly(to_text(&json).as_bytes(), usize::MAX)
+    if !is_damaged {
+        return Ok(decoded);
+    }
+    let at = decoded.find(char::REPLACEMENT_CHARACTER).unwrap_or_default();
+    let place = xml_tree::Position::of(&decoded, at).to_string();
+    Err(if decoded.trim_start().starts_with('<') {
+        Finding::new(0, &place, encoding.name(), "import.epcis.encoding")
+    } else {
+        Finding::new(0, &place, "", "import.epcis.json")
+    })
 }
 
-fn collect_events(parsed: &LenientParse, into: &mut Document) {
+fn header_of(document: &EpcisDocument) -> Option<Json> {
+    // Its names become those of products, and a record takes only composed characters.
+    let composed: String = to_text(document.member("epcisHeader")?).nfc().collect();
+    Json::parse(composed.as_bytes()).ok()
+}
+
+/// Adds the valid events of a part that follows `earlier` events.
+fn collect_events<E>(
+    parsed: &LenientParse,
+    earlier: u32,
+    keep: &mut impl FnMut(WholeEvent) -> Result<E, Finding>,
+    into: &mut Document<E>,
+) -> Result<(), Finding> {
     let document = &parsed.document;
-    into.errors = parsed.errors.iter().map(Finding::from_error).collect();
-    into.header = document.member("epcisHeader").and_then(|header| {
-        // Its names become those of products, and a record takes only composed characters.
-        let composed: String = to_text(header).nfc().collect();
-        Json::parse(composed.as_bytes()).ok()
-    });
-    let mut bytes = 0;
     for (index, event) in parsed.indices.iter().zip(document.events()) {
-        let number = event_number(*index);
+        let number = earlier + event_number(*index);
         let mut json = whole::with_context(event.json(), document.member("@context"));
         let context = document.context().extended_by(event.json());
         if let Some(name) = lenient::remove_ignored(&mut json, &context) {
@@ -136,17 +197,23 @@ fn collect_events(parsed: &LenientParse, into: &mut Document) {
             into.deviations.push(deviation);
         }
         match WholeEvent::new(json) {
-            Some(event) => {
-                bytes += event.text.len();
-                into.events.push((number, event));
-            }
+            Some(event) => into.events.push((number, keep(event)?)),
             None => into.errors.push(Finding::new(number, "", "", "import.event-not-kept")),
         }
-        if bytes > MAX_EVENTS_BYTES {
-            into.events.clear();
-            into.errors = vec![Finding::new(0, "", &bytes.to_string(), "import.epcis.size")];
-            return;
-        }
+    }
+    Ok(())
+}
+
+fn to_findings(errors: &[EpcisError], earlier: u32) -> Vec<Finding> {
+    let listed = errors.iter().take(MAX_FINDINGS + 1);
+    listed.map(|error| Finding::from_error(error, earlier)).collect()
+}
+
+/// Replaces the findings beyond [`MAX_FINDINGS`] by one with this code.
+fn shorten(findings: &mut Vec<Finding>, code: &'static str) {
+    findings.truncate(MAX_FINDINGS + 1);
+    if let Some(unlisted) = findings.get_mut(MAX_FINDINGS) {
+        *unlisted = Finding::new(unlisted.event, "", "", code);
     }
 }
 

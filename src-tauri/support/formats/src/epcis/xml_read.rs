@@ -1,6 +1,6 @@
 //! Converts an EPCIS XML document of version 1.0 to 2.0 into the JSON of version 2.0, with the same event hashes.
 
-use super::members::{element_of, is_typed, object, text, vocabulary_of};
+use super::members::{element_of, is_typed, object, text, to_text, vocabulary_of};
 use super::{Finding, STANDARD_CONTEXT, event_number};
 use crate::xml_tree::{self, Node, Profile, XmlError, XmlErrorKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,8 +11,8 @@ pub(super) const ROOTS: [&str; 2] = ["EPCISDocument", "EPCISQueryDocument"];
 /// The member that holds the text of an extension which has attributes too.
 pub(super) const TEXT_MEMBER: &str = "@value";
 
-/// Converts a document. The result has the envelope of a query result, which needs no date.
-pub(super) fn to_json(xml: &str, deviations: &mut Vec<Finding>) -> Result<Json, Finding> {
+/// Converts a document to JSON text. The result has the envelope of a query result, which needs no date.
+pub(super) fn to_json(xml: &str, deviations: &mut Vec<Finding>) -> Result<String, Finding> {
     let tree = xml_tree::parse(xml, Profile::Data).map_err(|error| refusal(&error))?;
     let root = &tree.root;
     if !ROOTS.contains(&root.name.as_str()) {
@@ -32,19 +32,17 @@ pub(super) fn to_json(xml: &str, deviations: &mut Vec<Finding>) -> Result<Json, 
             let number = event_number(events.len());
             deviations.push(Finding::new(number, "/type", &node.name, "import.epcis.quantity-event"));
         }
-        events.push(converter.event(node));
+        events.push(to_text(&converter.event(node)));
     }
     let declared = converter.prefixes.iter().zip(&tree.namespaces);
     let declared = declared.map(|(prefix, (namespace, _))| object([(prefix.as_str(), text(namespace))]));
     let context = [text(STANDARD_CONTEXT)].into_iter().chain(declared).collect();
     let ignored = find_all(root, "ignoreFields").into_iter().flat_map(children);
     let ignored = ignored.map(|field| text(&converter.name(field))).collect();
-    let results = object([("resultsBody", object([("eventList", Json::Array(events))]))]);
     let mut members = vec![
         ("@context", Json::Array(context)),
         ("type", text("EPCISQueryDocument")),
         ("epcis:ignoreFields", Json::Array(ignored)),
-        ("epcisBody", object([("queryResults", results)])),
     ];
     let vocabularies = find_all(root, "Vocabulary");
     if !vocabularies.is_empty() {
@@ -52,7 +50,13 @@ pub(super) fn to_json(xml: &str, deviations: &mut Vec<Finding>) -> Result<Json, 
         let data = object([("vocabularyList", Json::Array(list))]);
         members.push(("epcisHeader", object([("epcisMasterData", data)])));
     }
-    Ok(object(members))
+    // The events stay text, since their trees together would take many times the memory.
+    let mut json = to_text(&object(members));
+    json.pop();
+    json += r#","epcisBody":{"queryResults":{"resultsBody":{"eventList":["#;
+    json += &events.join(",");
+    json += "]}}}}";
+    Ok(json)
 }
 
 fn refusal(error: &XmlError<'_>) -> Finding {

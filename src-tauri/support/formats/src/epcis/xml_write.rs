@@ -22,11 +22,11 @@ const INNER_ORDER: &str =
 pub type Written = Result<String, String>;
 
 /// A capture document, or the result of a query. Each event has its own `@context`.
-pub fn write(events: &[Json], schema: Schema, is_query: bool, created: &str) -> Written {
+pub fn write(events: impl IntoIterator<Item = Json>, schema: Schema, is_query: bool, created: &str) -> Written {
     let (major, version) = if schema == Schema::V1 { (1, "1.2") } else { (2, "2.0") };
     let mut body = String::from("<EventList>\n");
     for json in events {
-        body += &event(json, schema)?;
+        body += &event(&json, schema)?;
         body.push('\n');
     }
     body += "</EventList>";

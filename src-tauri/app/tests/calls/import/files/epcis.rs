@@ -2,6 +2,7 @@
 //! unchanged.
 
 use super::run::{import, preview};
+use crate::formats::epcis::{document_of, observation};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use app::App;
 use base64::Engine as _;
@@ -219,6 +220,35 @@ fn event_is_stored_once_and_shown_in_full() {
     let nothing =
         json!({ "call": "export", "subject": subject.replace("event:", "lot:"), "as": "epcis", "for": "full" });
     assert_eq!(call_error_code(&app, nothing), "export-no-events");
+}
+
+#[test]
+fn a_repeat_and_a_retraction_find_their_event_far_back_in_the_document() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let declaration = r#""errorDeclaration":{"declarationTime":"2024-01-06T00:00:00Z"},"action""#;
+    let mut events: Vec<String> = (0..1_000).map(observation).collect();
+    events.push(observation(0));
+    events.push(observation(1).replace(r#""action""#, declaration));
+    let seen = preview(&app, "long.json", document_of(&events.join(",")).as_bytes(), None);
+    for report in [&seen["report"], &import(&app, &seen, json!([]))["report"]] {
+        assert_eq!(report["accepted"], 1_001);
+        assert_eq!(report["refused"].as_array().unwrap().len(), 1);
+        assert_eq!(report["refused"][0]["row"], 1_001);
+        assert_eq!(report["refused"][0]["code"], "shared.already-exists");
+    }
+}
+
+#[test]
+fn a_document_that_names_too_many_lots_and_products_is_refused() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let classes = Vec::from_iter((0..=50_000).map(|number| json!({ "epcClass": format!("urn:y:{number}") })));
+    let quantities = format!(r#""quantityList":{},"action""#, json!(classes));
+    let document = document_of(&observation(0).replace(r#""action""#, &quantities));
+    let seen = preview(&app, "many.json", document.as_bytes(), None);
+    assert_eq!(seen["report"]["accepted"], 0);
+    assert_eq!(seen["report"]["refused"][0]["code"], "import.epcis.too-many-goods");
 }
 
 #[test]

@@ -81,7 +81,7 @@ pub enum Retraction {
     Incorrect,
 }
 
-/// An event, reduced to what bears on goods.
+/// An event, reduced to what bears on goods. It shares its goods with the replay, since they may be millions.
 #[derive(Clone, Debug)]
 pub struct Event {
     pub subject: Subject,
@@ -92,10 +92,10 @@ pub struct Event {
     pub place: Option<String>,
     pub source: Option<String>,
     pub destination: Option<String>,
-    pub parent: Option<Goods>,
+    pub parent: Option<Arc<Goods>>,
     /// The objects or children, or the outputs of a transformation.
-    pub goods: Vec<Goods>,
-    pub inputs: Vec<Goods>,
+    pub goods: Vec<Arc<Goods>>,
+    pub inputs: Vec<Arc<Goods>>,
     /// Shared by the events of one transformation.
     pub transformation: String,
     pub retraction: Option<Retraction>,
@@ -112,14 +112,14 @@ impl Event {
     pub fn read(subject: Subject, summary: &EventSummary, arrival: usize) -> Option<Self> {
         let extensions: Value = serde_json::from_str(&summary.extensions).unwrap_or_default();
         let described = described_lots(&extensions);
-        let list = |instances: &[EpcRef], classes: &[epcis::Quantity]| -> Vec<Goods> {
+        let list = |instances: &[EpcRef], classes: &[epcis::Quantity]| -> Vec<Arc<Goods>> {
             let classes = classes.iter().map(|class| Goods {
                 is_instance: false,
                 quantity: parse_quantity(class),
                 ..identify(&class.class, &described)
             });
             let instances = instances.iter().map(|one| identify(one, &described));
-            instances.chain(classes).collect()
+            instances.chain(classes).map(Arc::new).collect()
         };
         let mut goods = list(&summary.epcs, &summary.quantities);
         goods.extend(list(&summary.outputs, &summary.output_quantities));
@@ -136,7 +136,7 @@ impl Event {
             place: place.map(|place| place.canonical.clone()),
             source: counterparty(&summary.sources),
             destination: counterparty(&summary.destinations),
-            parent: summary.parent.as_ref().map(|parent| identify(parent, &[])),
+            parent: summary.parent.as_ref().map(|parent| Arc::new(identify(parent, &[]))),
             goods,
             inputs: list(&summary.inputs, &summary.input_quantities),
             transformation: transformation.unwrap_or_else(|| subject.to_string()),
@@ -167,7 +167,7 @@ impl Event {
         self.step == "receiving" || self.opens_stock
     }
 
-    pub(crate) fn all_goods(&self) -> impl Iterator<Item = &Goods> {
+    pub fn all_goods(&self) -> impl Iterator<Item = &Arc<Goods>> {
         self.parent.iter().chain(&self.goods).chain(&self.inputs)
     }
 }
@@ -273,13 +273,13 @@ fn identify(reference: &EpcRef, described: &[Arc<LotName>]) -> Goods {
 }
 
 /// Applies an event's instance/lot master data (`ilmd`) to the goods that it creates: their lot, origin and name.
-fn apply_master_data(goods: &mut [Goods], ilmd: &Value, described: &[Arc<LotName>]) {
+fn apply_master_data(goods: &mut [Arc<Goods>], ilmd: &Value, described: &[Arc<LotName>]) {
     let number = attribute(ilmd, "lotNumber");
     let origin = attribute(ilmd, "countryOfOrigin");
     let product_name = NAME_ATTRIBUTES.iter().find_map(|name| attribute(ilmd, name));
     let classes = goods.iter().filter(|one| !one.is_instance);
     let classes: Vec<Arc<LotName>> = classes.filter_map(|one| one.lot.clone()).collect();
-    for created in goods {
+    for created in goods.iter_mut().map(Arc::make_mut) {
         // A Sealroad export describes the one lot of its units, and numbers an item `ARTICLE.SERIAL`.
         if let [lot] = described
             && created.is_instance

@@ -8,6 +8,7 @@ use super::event::{Event, Goods, LotName, Retraction};
 use super::replay::Replay;
 use base::error::Result;
 use base::sort::IndirectSort;
+use ledger::Subject;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -37,31 +38,58 @@ impl EventLog {
         {
             return Ok(Arc::clone(log));
         }
-        let mut events = Vec::with_capacity(stored.len());
-        for one in &stored {
-            // A declaration repeats its event.
-            let summary = &one.declaration.as_ref().unwrap_or(one).event.summary;
-            if let Some(event) = Event::read(one.subject.clone(), summary, events.len())
-                && !is_echo(workspace, &event)?
-            {
-                events.push(event);
-            }
-        }
-        let log = Arc::new(Self::new(events));
-        *cache = Some((stored, Arc::clone(&log)));
-        Ok(log)
-    }
-
-    pub fn new(mut events: Vec<Event>) -> Self {
-        events.order_by(|a, b| (a.at.time, rank(a), &a.subject).cmp(&(b.at.time, rank(b), &b.subject)));
-        retract_older_exports(&mut events);
-        share_lots(&mut events);
+        // Or both logs would be in memory at once.
+        *cache = None;
+        let events = read_all(workspace, &stored)?;
         let mut replay = Replay::default();
         for (index, event) in events.iter().enumerate() {
             replay.apply(index, event);
         }
-        Self { events, replay }
+        let log = Arc::new(Self { events, replay });
+        *cache = Some((stored, Arc::clone(&log)));
+        Ok(log)
     }
+
+    /// The log of these events; `None` if those in `counted` mention goods more often than `limit`. An event also
+    /// mentions all that is in its containers, so a short file can have any number of mentions.
+    pub fn within(mut events: Vec<Event>, counted: &BTreeSet<Subject>, mut limit: usize) -> Option<Self> {
+        arrange(&mut events);
+        let mut replay = Replay::default();
+        for (index, event) in events.iter().enumerate() {
+            let mentions = replay.apply(index, event);
+            if counted.contains(&event.subject) {
+                limit = limit.checked_sub(mentions)?;
+            }
+        }
+        Some(Self { events, replay })
+    }
+}
+
+/// The events of [`EventLog::stored`], without the memory that their replay takes.
+pub fn stored_events(workspace: &Workspace) -> Result<Vec<Event>> {
+    read_all(workspace, &captured::all(workspace)?)
+}
+
+fn read_all(workspace: &Workspace, stored: &[Arc<StoredEvent>]) -> Result<Vec<Event>> {
+    let mut events = Vec::with_capacity(stored.len());
+    for one in stored {
+        // A declaration repeats its event.
+        let summary = &one.declaration.as_ref().unwrap_or(one).event.summary;
+        if let Some(event) = Event::read(one.subject.clone(), summary, events.len())
+            && !is_echo(workspace, &event)?
+        {
+            events.push(event);
+        }
+    }
+    arrange(&mut events);
+    Ok(events)
+}
+
+/// Sorts events by their times, and completes each with what the others say.
+fn arrange(events: &mut [Event]) {
+    events.order_by(|a, b| (a.at.time, rank(a), &a.subject).cmp(&(b.at.time, rank(b), &b.subject)));
+    retract_older_exports(events);
+    share_lots(events);
 }
 
 /// Whether an event was exported from a record of this ledger, which would then count twice.
@@ -126,6 +154,6 @@ fn share_lots(events: &mut [Event]) {
     let share = |goods: &mut Goods| goods.lot = lots.get(units.get(&goods.id).unwrap_or(&goods.id)).cloned();
     for event in events {
         let all = event.parent.iter_mut().chain(&mut event.goods).chain(&mut event.inputs);
-        all.for_each(&share);
+        all.map(Arc::make_mut).for_each(&share);
     }
 }

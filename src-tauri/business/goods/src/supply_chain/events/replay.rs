@@ -7,15 +7,19 @@
 use super::event::{Event, Goods, combine};
 use ledger::Time;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use systems::shared::goods::Quantity;
 use systems::supply_chain::epcis::EventType;
 
 /// A destination; none if the shipping event names none.
 pub type Destination = Option<String>;
 
+/// The amount at a destination, with the event that last added to it.
+pub type Shipped = (Destination, (Option<Quantity>, usize));
+
 /// Goods in a container.
 pub struct Content {
-    pub goods: Goods,
+    pub goods: Arc<Goods>,
     /// Where this amount of a lot was last shipped to.
     shipped_to: Option<Destination>,
 }
@@ -34,15 +38,15 @@ pub struct Mention {
     pub event: usize,
     pub role: Role,
     pub quantity: Option<Quantity>,
-    pub container: Option<String>,
+    pub container: Option<Arc<Goods>>,
 }
 
 /// All that is known of one identifier.
 pub struct Named {
-    pub goods: Goods,
+    pub goods: Arc<Goods>,
     pub mentions: Vec<Mention>,
-    /// The amount at each destination, with the event that last added to it.
-    pub shipped: BTreeMap<Destination, (Option<Quantity>, usize)>,
+    /// Sorted by destination. A map would take ten times the memory for a unit, which is at only one.
+    pub shipped: Vec<Shipped>,
     /// How those amounts came about.
     pub changes: Vec<(Destination, ShippedChange)>,
 }
@@ -66,8 +70,9 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Applies the event at `index`. A retracted one is only listed with the goods that it names.
-    pub(super) fn apply(&mut self, index: usize, event: &Event) {
+    /// Applies the event at `index`, and returns the number of its mentions. A retracted one is only listed with the
+    /// goods that it names.
+    pub(super) fn apply(&mut self, index: usize, event: &Event) -> usize {
         let role = if event.creates_goods() { Role::Made } else { Role::Seen };
         let is_active = event.retraction.is_none();
         if is_active && event.is_containment() && event.action != "DELETE" {
@@ -79,30 +84,32 @@ impl Replay {
         let is_delete = event.action == "DELETE";
         // Unpacking concerns only the goods that are named, not what else is in the container.
         let is_unpacking = is_delete && event.is_containment();
-        for (goods, container) in self.reached(event, is_active && !is_unpacking) {
+        let reached = self.reached(event, is_active && !is_unpacking);
+        for (goods, container) in &reached {
             let role = if container.is_none() { role } else { Role::Seen };
-            self.mention(index, &goods, role, container.clone());
+            self.mention(index, goods, role, container.clone());
             if is_active {
-                self.ship(index, event, &goods, container.as_ref());
+                self.ship(index, event, goods, container.as_ref().map(|container| &container.id));
             }
         }
         if is_active {
             self.take_out(event);
         }
+        event.inputs.len() + reached.len()
     }
 
     /// The goods that an event concerns, each with its container. With `is_nested`, that includes all that is inside
     /// them.
-    fn reached(&self, event: &Event, is_nested: bool) -> Vec<(Goods, Option<String>)> {
+    fn reached(&self, event: &Event, is_nested: bool) -> Vec<(Arc<Goods>, Option<Arc<Goods>>)> {
         // `pack` has put the event's goods into the parent, so they are reached through it.
         let is_packed = is_nested && event.is_containment() && event.parent.is_some();
         let listed = event.parent.iter().chain(event.goods.iter().filter(|_| !is_packed));
-        let mut open: Vec<(&Goods, Option<&String>)> = listed.map(|goods| (goods, None)).collect();
+        let mut open: Vec<(&Arc<Goods>, Option<&Arc<Goods>>)> = listed.map(|goods| (goods, None)).collect();
         let mut reached = Vec::new();
         let mut seen = BTreeSet::new();
         if is_packed && event.action == "ADD" && event.step == "packing" {
             // Packing one more carton says nothing about those that are on the pallet already.
-            let parent = event.parent.as_ref().map(|parent| &parent.id);
+            let parent = event.parent.as_ref();
             reached.extend(open.drain(..).map(|(goods, _)| (goods.clone(), None)));
             open.extend(event.goods.iter().map(|goods| (goods, parent)));
         }
@@ -124,20 +131,21 @@ impl Replay {
                 .get(&goods.id)
                 .filter(|_| is_nested && !event.creates_goods());
             let inside = inside.into_iter().flat_map(BTreeMap::values);
-            open.extend(inside.map(|content| (&content.goods, Some(&goods.id))));
+            open.extend(inside.map(|content| (&content.goods, Some(goods))));
         }
         loose.retain(|goods| !nested.contains(&goods.id));
         reached.extend(loose.into_iter().map(|goods| (goods.clone(), None)));
         reached
     }
 
-    fn mention(&mut self, event: usize, goods: &Goods, role: Role, container: Option<String>) {
+    fn mention(&mut self, event: usize, goods: &Arc<Goods>, role: Role, container: Option<Arc<Goods>>) {
         let named = self.named.entry(goods.id.clone()).or_insert_with(|| Named {
             goods: goods.clone(),
             mentions: Vec::new(),
-            shipped: BTreeMap::new(),
+            shipped: Vec::new(),
             changes: Vec::new(),
         });
+        reserve_first(&mut named.mentions);
         named.mentions.push(Mention {
             event,
             role,
@@ -167,9 +175,10 @@ impl Replay {
             let mut goods = goods.clone();
             if let Some(before) = &before {
                 let had = before.goods.quantity.as_ref();
+                let goods = Arc::make_mut(&mut goods);
                 goods.quantity = match event.action.as_str() {
                     "ADD" => combine(had, goods.quantity.as_ref(), 1),
-                    _ => goods.quantity.or(had.cloned()),
+                    _ => goods.quantity.take().or(had.cloned()),
                 };
             }
             let shipped_to = before.and_then(|before| before.shipped_to);
@@ -215,7 +224,7 @@ impl Replay {
             self.parents.remove(&goods.id);
             let left = combine(content.goods.quantity.as_ref(), goods.quantity.as_ref(), -1);
             if left.as_ref().is_some_and(|left| left.value > 0) {
-                content.goods.quantity = left;
+                Arc::make_mut(&mut content.goods).quantity = left;
                 contents.insert(goods.id.clone(), content);
             }
         }
@@ -230,12 +239,12 @@ impl Replay {
         let content = container.and_then(|id| self.contents.get_mut(id)?.get_mut(&goods.id));
         // Where the goods are now. That is unknown for a loose amount, since parts of a lot may be in many places.
         let last = match &content {
-            _ if goods.is_instance => shipped.keys().next().cloned(),
+            _ if goods.is_instance => shipped.first().map(|(destination, _)| destination.clone()),
             Some(content) => content.shipped_to.clone(),
             None => None,
         };
         let is_loose = !goods.is_instance && content.is_none();
-        let was_sent_without_destination = last == Some(None) || (is_loose && shipped.contains_key(&None));
+        let was_sent_without_destination = last == Some(None) || (is_loose && position(shipped, &None).is_ok());
         let is_unshipped = last.is_none() && (!is_loose || shipped.is_empty());
         let source = event.source.clone().map(Some);
         let destination = event.destination.clone();
@@ -254,29 +263,51 @@ impl Replay {
         let time = event.at.time;
         let mut note = |place: &Destination, moved: Option<&Quantity>, sign: i64| {
             if let Some(quantity) = moved.cloned() {
+                reserve_first(changes);
                 changes.push((place.clone(), ShippedChange { time, quantity, sign }));
             }
         };
         // A destination gives up at most what it had. If a quantity is unknown, it stays listed.
-        if let Some((from, (had, event))) = from.and_then(|from| shipped.remove_entry(&from)) {
+        if let Some(from) = from
+            && let Ok(at) = position(shipped, &from)
+        {
+            let (_, (had, _)) = &mut shipped[at];
             let left = combine(had.as_ref(), quantity, -1);
             if left.as_ref().is_none_or(|left| left.value > 0) {
                 note(&from, quantity, -1);
-                shipped.insert(from, (left, event));
+                *had = left;
             } else {
                 note(&from, had.as_ref(), -1);
+                shipped.remove(at);
             }
         }
         if let Some(to) = &to {
-            let total = match shipped.get(to) {
-                Some((had, _)) => combine(had.as_ref(), quantity, 1),
-                None => quantity.cloned(),
-            };
             note(to, quantity, 1);
-            shipped.insert(to.clone(), (total, index));
+            match position(shipped, to) {
+                Ok(at) => {
+                    let (_, amount) = &mut shipped[at];
+                    *amount = (combine(amount.0.as_ref(), quantity, 1), index);
+                }
+                Err(at) => {
+                    reserve_first(shipped);
+                    shipped.insert(at, (to.clone(), (quantity.cloned(), index)));
+                }
+            }
         }
         if let Some(content) = content {
             content.shipped_to = to;
         }
+    }
+}
+
+/// Where a destination is in the sorted list, or else where it belongs.
+fn position(shipped: &[Shipped], destination: &Destination) -> Result<usize, usize> {
+    shipped.binary_search_by(|(listed, _)| listed.cmp(destination))
+}
+
+/// Most lists of a unit keep one entry, but a `Vec` would begin with room for four.
+fn reserve_first<T>(list: &mut Vec<T>) {
+    if list.is_empty() {
+        list.reserve_exact(1);
     }
 }

@@ -69,6 +69,15 @@ impl ReadyRows {
         self.packed.extend(later.packed);
     }
 
+    /// The rows after the first `count`, of which none has been taken.
+    pub(in crate::files) fn without_first(mut self, count: usize) -> Result<Self> {
+        if count == 0 {
+            return Ok(self);
+        }
+        self.take(count)?;
+        Self::pack(self.take(self.count)?)
+    }
+
     /// Visits all rows, unpacking one list at a time.
     pub(in crate::files) fn visit(&self, mut visit: impl FnMut(&DraftedRow) -> Result<()>) -> Result<()> {
         self.unpacked.iter().try_for_each(&mut visit)?;

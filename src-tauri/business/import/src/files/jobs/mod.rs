@@ -169,7 +169,7 @@ impl ImportJob {
     }
 }
 
-/// Frees memory for the preview of `file`. Every choice of the user previews the file again, so it shares the table of
+/// Frees memory for the preview of `file`. Every choice of the user previews the file again, so it shares the content of
 /// an earlier preview if that is the same.
 fn make_room(workspace: &Workspace, file: &mut ImportFile) {
     let jobs = workspace.extension::<ImportJobs>();
@@ -182,6 +182,10 @@ fn make_room(workspace: &Workspace, file: &mut ImportFile) {
         *job.plan.lock() = None;
         match (&job.file.lock().content, &mut file.content) {
             (ImportContent::Sheet(_, old), ImportContent::Sheet(_, new)) if *old == *new => {
+                *new = Arc::clone(old);
+                true
+            }
+            (ImportContent::Epcis(old), ImportContent::Epcis(new)) if *old == *new => {
                 *new = Arc::clone(old);
                 true
             }

@@ -43,6 +43,7 @@ use super::source::{ImportContent, ImportFile};
 use super::statuses::status;
 use super::types::{CorrectedCell, ImportQuestion, ImportReport, ImportValues};
 use crate::event_goods::steps::GoodsPlan;
+use crate::event_goods::{self, FileEvents};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
@@ -221,22 +222,28 @@ fn plan_events(
     language: Language,
     mut report: ImportReport,
 ) -> Result<ImportPlan> {
-    let read = document::read(bytes);
-    let goods = document::plan_goods(workspace, &read, file, language)?;
+    let mut named = (file.options.events_only != Some(true)).then(FileEvents::default);
+    let mut read = document::read(bytes, &workspace.party(), named.as_mut());
     report.rows = saturating_u32(read.events as u64);
     let errors = read.errors.iter();
     let errors = errors.map(|(row, id, error)| row_problem(*row, id, error, language));
     report.refused.extend(errors);
-    let valid = if read.errors.is_empty() {
-        document::mark_retractions(workspace, read.valid)?
-    } else {
-        if !read.valid.is_empty() {
-            let whole = Remark::new("/", &read.valid.len().to_string(), "import.epcis.whole");
-            report.refused.push(row_problem(0, "", &whole, language));
+    if !read.errors.is_empty() && !read.valid.is_empty() {
+        let whole = Remark::new("/", &read.valid.len().to_string(), "import.epcis.whole");
+        report.refused.push(row_problem(0, "", &whole, language));
+        read.valid.clear();
+    }
+    let mut checked = document::check(workspace, read.valid, language)?;
+    let mut goods = None;
+    if let Some(named) = named.filter(|_| read.errors.is_empty()) {
+        let choices = file.options.defaults.clone().unwrap_or_default();
+        goods = event_goods::plan(workspace, named, read.header.as_ref(), choices, language)?;
+        if goods.is_none() {
+            let too_many = Remark::new("/", "—", document::TOO_MANY_GOODS);
+            report.refused.push(row_problem(0, "", &too_many, language));
+            checked = CheckedRows::default();
         }
-        Vec::new()
-    };
-    let checked = Checker::new(workspace, language)?.check(valid)?;
+    }
     report.refused.extend(checked.refused);
     report.doubtful.extend(checked.doubtful);
     let mut plan = ImportPlan {
