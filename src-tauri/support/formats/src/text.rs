@@ -62,6 +62,13 @@ pub fn without_bom(bytes: &[u8]) -> &[u8] {
     bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes)
 }
 
+/// Whether a JSON text has too many objects and lists to become a `serde_json::Value`. An object takes about 700 bytes,
+/// however short its text is.
+pub fn is_too_large_for_tree(json: &[u8]) -> bool {
+    const MAX_CONTAINERS: usize = 1_500_000;
+    memchr::memchr2_iter(b'{', b'[', json).count() > MAX_CONTAINERS
+}
+
 fn detect(bytes: &[u8]) -> &'static Encoding {
     if std::str::from_utf8(bytes).is_ok() {
         // The detector would say the same, but take a second for a large file.

@@ -5,6 +5,7 @@ use crate::testing::{self, call_error_code};
 use ::formats::status_words::StatusKind;
 use base::convert::decode_base64;
 use shipping::journey::types::StatusEvent;
+use shipping::temperature::logger;
 use shipping::tracking;
 use shipping::tracking::dcsa::read_document;
 use std::io::Write as _;
@@ -70,6 +71,17 @@ fn only_the_newest_version_of_an_event_counts() {
         let error = read_document(text.as_bytes()).unwrap().unwrap_err();
         assert_eq!(error.code, "feeds.not-dcsa", "{text}");
     }
+}
+
+#[test]
+fn json_whose_tree_would_exhaust_memory_is_refused() {
+    let file = format!(r#"{{"events":[],"other":[{}0]}}"#, "[],".repeat(1_500_000));
+    let error = read_document(file.as_bytes()).unwrap().unwrap_err();
+    assert_eq!(error.code, "feeds.too-many");
+    let error = logger::read(file.as_bytes(), logger::LoggerSetting::default())
+        .map(drop)
+        .unwrap_err();
+    assert_eq!(error.code, "temperature.too-many");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Collects the temperatures among the sensor reports of EPCIS 2.0, in JSON or XML.
 
 use super::words::{Reading, Words, hundredths};
-use super::{LoggerData, Period};
+use super::{LoggerData, MAX_READINGS, Period};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::DateTime;
 use formats::table::ods::{attribute, xml_reader};
@@ -167,6 +167,9 @@ pub(super) fn read(bytes: &[u8]) -> Result<Option<LoggerData>> {
     let text = text.trim_start_matches('\u{feff}');
     let mut data = LoggerData::default();
     match text.trim_start().chars().next() {
+        Some('{') if formats::text::is_too_large_for_tree(bytes) => {
+            return Err(ErrorCode::TemperatureTooMany.at("file").with("most", MAX_READINGS));
+        }
         Some('{') => {
             let document: Value = serde_json::from_str(text).map_err(|error| damaged(error.line()))?;
             visit_json(&mut data, &document);

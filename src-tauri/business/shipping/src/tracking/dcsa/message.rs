@@ -273,6 +273,9 @@ pub fn read_document(bytes: &[u8]) -> Option<Result<Vec<StatusEvent>>> {
     if !is_json || has(b"\"epcisBody\"") || !(has(b"\"events\"") || has(b"\"eventClassifierCode\"")) {
         return None;
     }
+    if formats::text::is_too_large_for_tree(bytes) {
+        return Some(Err(too_many()));
+    }
     let read = || -> Result<Vec<StatusEvent>> {
         let mut message = Message::default();
         message.add(&serde_json::from_slice(bytes).map_err(|_| ErrorCode::FeedsNotDcsa)?)?;
