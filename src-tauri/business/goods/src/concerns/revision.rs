@@ -47,6 +47,9 @@ pub(super) fn of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<us
 /// Runs `read` so that it depends only on the lot's revision. Use it for details that no packing changes, such as the
 /// place. The result is current only once the lot has been derived, so query it together with the lots.
 pub fn read_lot_details<T>(pending: &PendingView<'_>, lot: &Subject, read: impl FnOnce() -> Result<T>) -> Result<T> {
+    if !node::is_recording_inputs() {
+        return read();
+    }
     node::with_revisions(|| match of(pending, lot) {
         Ok(Some(revision)) => (read(), BTreeMap::from([(lot.clone(), revision)])),
         Ok(None) => (read(), BTreeMap::new()),

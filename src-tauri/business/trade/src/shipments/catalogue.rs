@@ -2,6 +2,7 @@
 //! holds. They are *bought in* if they came with another shipment.
 
 use base::error::Result;
+use goods::concerns::read_lot_details;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::origin::lot_origin;
 use goods::supply_chain::products::articles::shipped_product;
@@ -61,23 +62,31 @@ impl Catalogue {
     }
 
     /// Adds the contents of packages with their products.
+    ///
+    /// A derivation that uses a lot's origin or carton number must be queried together with the lots. One that uses
+    /// only its product need not, since that changes only with the packing.
     pub(crate) fn add_packages(&mut self, pending: &PendingView<'_>, packages: &[Package]) -> Result<()> {
         for content in packages.iter().flat_map(|package| &package.contents) {
-            if self.goods.contains_key(&content.subject) {
-                continue;
+            let goods = &content.subject;
+            if !self.goods.contains_key(goods) {
+                read_lot_details(pending, goods, || self.add_packed(pending, goods))?;
             }
-            self.add_carton_number(pending, &content.subject)?;
-            // A correction of the origin may be unconfirmed.
-            let state = pending.state(&content.subject)?;
-            let mut links = state.iter().flat_map(|state| state.links());
-            let product = links.find(|link| link.is_a(SubjectType::Product));
-            let origin = state
-                .as_ref()
-                .map_or(Ok(None), |state| lot_origin(pending, &content.subject, state))?;
-            let product = product.unwrap_or_else(|| content.subject.clone());
-            self.add_product(pending, &product)?;
-            self.add_goods(content.subject.clone(), product, origin);
         }
+        Ok(())
+    }
+
+    fn add_packed(&mut self, pending: &PendingView<'_>, goods: &Subject) -> Result<()> {
+        self.add_carton_number(pending, goods)?;
+        // A correction of the origin may be unconfirmed.
+        let state = pending.state(goods)?;
+        let mut links = state.iter().flat_map(|state| state.links());
+        let product = links.find(|link| link.is_a(SubjectType::Product));
+        let origin = state
+            .as_ref()
+            .map_or(Ok(None), |state| lot_origin(pending, goods, state))?;
+        let product = product.unwrap_or_else(|| goods.clone());
+        self.add_product(pending, &product)?;
+        self.add_goods(goods.clone(), product, origin);
         Ok(())
     }
 

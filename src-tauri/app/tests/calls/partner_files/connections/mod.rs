@@ -1,5 +1,6 @@
 //! Firms on solo ledgers whose files go by themselves.
 
+mod growth;
 mod links;
 mod mishaps;
 mod model;

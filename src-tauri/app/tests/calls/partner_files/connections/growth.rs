@@ -1,0 +1,18 @@
+//! A sale costs the same however many have gone before it.
+
+use super::*;
+use crate::testing::read_model::depends_on_whole_lot;
+
+#[test]
+fn a_packing_leaves_the_other_orders_of_its_lot_current() {
+    let pair = Pair::apart();
+    let seller = &pair.seller;
+    let sale = sell(seller, "SO-1", &pair.to_buyer, 100);
+    depart(seller, &pair.ship("S-1", &sale, 100));
+    seller.wait_until_sent();
+    assert!(!depends_on_whole_lot(
+        seller.app(),
+        &sale,
+        &seller.subject("lot", "L-1")
+    ));
+}
