@@ -6,6 +6,7 @@ use super::advice::Advice;
 use super::intake::Intake;
 use base::error::Result;
 use formats::serial_ranges::expand;
+use goods::concerns::read_lot_details;
 use goods::data_sheets::travel::{self, Delivery};
 use goods::passport::partners::Permissions;
 use goods::passport::witnesses::lots_in;
@@ -49,7 +50,7 @@ pub(super) fn add_to_advice(workspace: &Workspace, advice: &mut Advice, partner:
 pub(super) fn watch(derivation: &Derivation<'_>) -> Result<()> {
     if travel::is_used(derivation.workspace)? {
         for lot in lots_in(derivation.pending, derivation.subject)? {
-            travel::watch(derivation.workspace, &lot)?;
+            read_lot_details(derivation.pending, &lot, || travel::watch(derivation.workspace, &lot))?;
         }
     }
     Ok(())

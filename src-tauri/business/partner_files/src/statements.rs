@@ -9,6 +9,7 @@ use crate::senders::Pin;
 use crate::witnesses::acts::{self, Witnessed};
 use crate::witnesses::{MAX_STATEMENTS, sign};
 use base::error::Result;
+use goods::concerns::read_lot_details;
 use goods::passport::partners::Permissions;
 use goods::passport::witnesses::{self, Received, lots_in};
 use goods::supply_chain::suppliers::delivered_lot;
@@ -34,11 +35,8 @@ fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -
     }
     let mut all = acts::of_shipment(pending, shipment)?;
     for lot in lots_in(pending, shipment)? {
-        all.extend(if is_customer {
-            acts::made(pending, &lot)?
-        } else {
-            acts::inspected(pending, &lot)?
-        });
+        let act = if is_customer { acts::made } else { acts::inspected };
+        all.extend(read_lot_details(pending, &lot, || act(pending, &lot))?);
     }
     if is_customer {
         return Ok(all);

@@ -19,7 +19,7 @@ pub mod types;
 pub use finder::Finder;
 pub use home::add_entry as add_home_entry;
 pub(crate) use recalls::status_of;
-pub use revision::read_lot_details;
+pub use revision::{read_cargo_details, read_lot_details};
 
 use base::error::Result;
 use base::logging::warn_on_error;

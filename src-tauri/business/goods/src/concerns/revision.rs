@@ -8,6 +8,7 @@ use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::{HasSubjectType, KindId, SubjectType};
+use workspace::query::origins::nearest_origins;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 
@@ -47,14 +48,45 @@ pub(super) fn of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<us
 /// Runs `read` so that it depends only on the lot's revision. Use it for details that no packing changes, such as the
 /// place. The result is current only once the lot has been derived, so query it together with the lots.
 pub fn read_lot_details<T>(pending: &PendingView<'_>, lot: &Subject, read: impl FnOnce() -> Result<T>) -> Result<T> {
+    read_details(pending, || Ok(vec![lot.clone()]), read)
+}
+
+/// Like [`read_lot_details`], for the lots in a shipment and all that they are made from.
+pub fn read_cargo_details<T>(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    read: impl FnOnce() -> Result<T>,
+) -> Result<T> {
+    read_details(
+        pending,
+        || nearest_origins(pending.workspace, shipment, usize::MAX),
+        read,
+    )
+}
+
+fn read_details<T>(
+    pending: &PendingView<'_>,
+    find_goods: impl FnOnce() -> Result<Vec<Subject>>,
+    read: impl FnOnce() -> Result<T>,
+) -> Result<T> {
     if !node::is_recording_inputs() {
         return read();
     }
-    node::with_revisions(|| match of(pending, lot) {
-        Ok(Some(revision)) => (read(), BTreeMap::from([(lot.clone(), revision)])),
-        Ok(None) => (read(), BTreeMap::new()),
+    // Finding the goods reads them too.
+    node::with_revisions(|| match find_goods().and_then(|goods| of_each(pending, goods)) {
+        Ok(revisions) => (read(), revisions),
         Err(error) => (Err(error), BTreeMap::new()),
     })
+}
+
+fn of_each(pending: &PendingView<'_>, goods: Vec<Subject>) -> Result<BTreeMap<Subject, usize>> {
+    let mut revisions = BTreeMap::new();
+    for lot in goods {
+        if let Some(revision) = of(pending, &lot)? {
+            revisions.insert(lot, revision);
+        }
+    }
+    Ok(revisions)
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {

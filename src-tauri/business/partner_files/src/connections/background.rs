@@ -82,7 +82,8 @@ impl Watcher {
             return Ok(());
         }
         // Closing the ledger waits for this thread, so it must not be the one that works off a long read model backlog.
-        if self.height != Some(workspace.height()) && read_model::long_backlog(workspace, documents::TYPES)?.is_some() {
+        let types = documents::CONCERNS.types;
+        if self.height != Some(workspace.height()) && read_model::long_backlog(workspace, types)?.is_some() {
             return Ok(());
         }
         let is_thorough = self.take_thorough_turn(workspace.height());

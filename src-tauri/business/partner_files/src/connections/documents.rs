@@ -28,8 +28,12 @@ use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_on_this_device;
 
 pub(super) const TYPES: &[SubjectType] = &[SubjectType::Order, SubjectType::Shipment];
-/// Our documents by each connected partner that they concern, the last derived first.
-const CONCERNS: Role = Role::new("concerns-connected", TYPES);
+/// Our documents by each connected partner that they concern, the last derived first. A shipment depends on the
+/// revisions of its lots, so the lots are derived with it.
+pub(super) const CONCERNS: Role = Role::new(
+    "concerns-connected",
+    &[SubjectType::Lot, SubjectType::Order, SubjectType::Shipment],
+);
 /// Our open orders with connected partners, by [`likeness`].
 const OPEN_ORDERS: Role = Role::new("open-with-connected", &[SubjectType::Order]);
 /// Marks an entry of [`CONCERNS`] whose document [`is_finished`].

@@ -5,6 +5,7 @@ use crate::advice::cargo_description;
 use crate::describe::{add_cargo, gravest_recall, next_version};
 use crate::plans;
 use base::error::Result;
+use goods::concerns::read_cargo_details;
 use ledger::Subject;
 use systems::SubjectType;
 use systems::logistics::records::{Cargo, Package};
@@ -20,8 +21,9 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
-/// Our shipments whose forwarder lacks their present packing data, under the empty target.
-const OUTDATED: Role = Role::new("booking-outdated", &[SubjectType::Shipment]);
+/// Our shipments whose forwarder lacks their present packing data, under the empty target. They depend on the revisions
+/// of their lots, so the lots are derived with them.
+const OUTDATED: Role = Role::new("booking-outdated", &[SubjectType::Lot, SubjectType::Shipment]);
 /// A round waits until its records are confirmed, so it is kept short for the other work of the background thread.
 const BOOKINGS_PER_ROUND: u32 = 50;
 
@@ -56,24 +58,24 @@ fn changed(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Booki
     Ok((signed.as_ref() != Some(&booking)).then_some(booking))
 }
 
-pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Result<()> {
-    let us = derivation.workspace.party();
-    let is_booked_with_member = matches!(state.forwarder, Some(PartyRef::Party(firm)) if firm != us);
-    if !is_booked_with_member {
-        return Ok(());
-    }
-    let workspace = derivation.workspace;
-    let shipment = derivation.subject;
-    let is_outdated = match state.stage {
+fn is_outdated(pending: &PendingView<'_>, shipment: &Subject, state: &ShipmentState) -> Result<bool> {
+    let workspace = pending.workspace;
+    Ok(match state.stage {
         Stage::Cancelled => false,
         // After delivery, only a change of the recall is worth a new booking.
         Stage::Delivered => {
             let signed = details::read::<Booking>(workspace, shipment)?.unwrap_or_default();
             signed.recalled != gravest_recall(workspace, shipment)?
         }
-        _ => changed(derivation.pending, shipment)?.is_some(),
-    };
-    if is_outdated {
+        _ => changed(pending, shipment)?.is_some(),
+    })
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Result<()> {
+    let Derivation { pending, subject, .. } = *derivation;
+    let us = derivation.workspace.party();
+    let is_booked_with_member = matches!(state.forwarder, Some(PartyRef::Party(firm)) if firm != us);
+    if is_booked_with_member && read_cargo_details(pending, subject, || is_outdated(pending, subject, state))? {
         derivation.relate(OUTDATED, "");
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! A sale costs the same however many have gone before it.
 
 use super::*;
+use crate::goods::data_sheets::save;
 use crate::testing::read_model::depends_on_whole_lot;
 
 #[test]
@@ -13,6 +14,25 @@ fn a_packing_leaves_the_other_orders_of_its_lot_current() {
     assert!(!depends_on_whole_lot(
         seller.app(),
         &sale,
+        &seller.subject("lot", "L-1")
+    ));
+}
+
+#[test]
+fn a_packing_leaves_the_shipments_to_a_connected_partner_current() {
+    let pair = Pair::connected();
+    let seller = &pair.seller;
+    save(seller, "LAMP", None, &json!({ "template": "battery" }));
+    seller.call(
+        json!({ "call": "passport-partner-save", "firm": { "partner": pair.to_buyer },
+        "permissions": { "witnesses": true } }),
+    );
+    let sale = sell(seller, "SO-1", &pair.to_buyer, 100);
+    let shipment = pair.ship("S-1", &sale, 100);
+    seller.wait_until_sent();
+    assert!(!depends_on_whole_lot(
+        seller.app(),
+        &shipment,
         &seller.subject("lot", "L-1")
     ));
 }

@@ -1,6 +1,7 @@
 //! The forwarder gets the packing data, and works on its customer's shipment under a number of its own.
 
 use super::*;
+use crate::testing::read_model::depends_on_whole_lot;
 use ledger::disclosure::Audience;
 use workspace::query::disclosures;
 
@@ -209,4 +210,18 @@ fn a_usually_dangerous_product_is_asked_about_until_it_is_stated() {
         let codes = ["consequence.maybe-dangerous", "consequence.dangerous-goods"];
         assert_eq!(codes.map(|code| review.contains(code)), effects, "{stated}: {review}");
     }
+}
+
+#[test]
+fn a_packing_leaves_the_other_bookings_of_its_lot_current() {
+    let trade = Trade::new(Tie::Members);
+    trade.ship();
+    let seller = &trade.seller;
+    seller.wait_until_sent();
+    let shipment = json!(seller.subject("shipment", "SH-1"));
+    assert!(!depends_on_whole_lot(
+        seller.app(),
+        &shipment,
+        &seller.subject("lot", "SECRET-LOT")
+    ));
 }
