@@ -6,7 +6,7 @@ use crate::advice::{Advice, HEAD_FIELD};
 use crate::describe::Outgoing;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
-use goods::supply_chain::foreign_keys::own_subject;
+use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::disclosure::{Audience, Disclosure};
@@ -30,7 +30,7 @@ use workspace::signing::plan::Plan;
 /// How long an alliance may take to confirm the advice.
 pub(crate) const CONFIRMATION_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Details about a partner: the record of an advice that names it.
+/// The record of an advice that names a partner, as details about its [`advices_key`].
 #[derive(Serialize, Deserialize)]
 pub(super) struct SentAdvice(Hash);
 
@@ -41,13 +41,23 @@ impl Details for SentAdvice {
     const MERGE: Merge = Merge::EveryVersion;
 }
 
+/// The advices are listed apart from the partner's own details. Reading one of those, such as its terms, would
+/// otherwise pass over a record for every letter.
+fn advices_key(workspace: &Workspace, partner: &Subject) -> Result<Subject> {
+    foreign_key(workspace, &format!("advices {partner}"))
+}
+
 /// Erases a partner's name from the advices that we have sent.
 pub struct Advices;
 
 impl StorageHooks for Advices {
     fn personal_fields(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(Hash, &'static str)>> {
+        let reader = DetailsReader::new(workspace)?;
+        let mut records = reader.versions::<SentAdvice>(&advices_key(workspace, partner)?)?;
+        // Earlier releases listed them on the partner itself.
+        records.extend(reader.versions::<SentAdvice>(partner)?);
         let mut fields = Vec::new();
-        for record in DetailsReader::new(workspace)?.versions::<SentAdvice>(partner)? {
+        for record in records {
             let sent = private::read_private_field::<SentAdvice>(workspace, &record, SentAdvice::NAME)?;
             fields.extend(sent.map(|sent| (sent.0, HEAD_FIELD)));
         }
@@ -75,7 +85,8 @@ pub fn sign(workspace: &Workspace, outgoing: Outgoing<'_>) -> Result<Vec<u8>> {
     let mut changes = outgoing.changes;
     let record = plan.add(vec![(payload, fields)])?.pop().ok_or(ErrorCode::BadRecord)?;
     for named in &outgoing.named {
-        changes.push(details::change(plan.after(), named, &SentAdvice(record))?);
+        let key = advices_key(workspace, named)?;
+        changes.push(details::change(plan.after(), &key, &SentAdvice(record))?);
     }
     plan.add(changes)?;
     plan.sign()?;
