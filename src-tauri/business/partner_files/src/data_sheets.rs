@@ -37,7 +37,7 @@ pub(super) fn add_to_advice(workspace: &Workspace, advice: &mut Advice, partner:
             lot: &lot.id,
             with_restricted: permissions.restricted_values == Some(true),
             // If only part of a lot is shipped, the customer gets the values of just the units entered as shipped.
-            has_unit: &|serial| is_whole || shipped.contains(serial),
+            serials: (!is_whole).then_some(&shipped),
         };
         advice
             .sheets

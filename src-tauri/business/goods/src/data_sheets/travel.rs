@@ -18,7 +18,7 @@ use formats::table::Cell;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
@@ -72,8 +72,8 @@ pub struct Delivery<'a> {
     pub lot: &'a Subject,
     /// Whether it is given the restricted values too.
     pub with_restricted: bool,
-    /// Whether it gets the unit with this serial number.
-    pub has_unit: &'a dyn Fn(&str) -> bool,
+    /// The serial numbers of the units that it gets; `None` if it gets the whole lot.
+    pub serials: Option<&'a BTreeSet<String>>,
 }
 
 /// The sheet that a customer gets with a lot; `None` if we have never saved the product's sheet. `room` is the number
@@ -96,11 +96,15 @@ pub fn for_customer(
         values
     };
     let values = given(sheet.values(None));
+    let delivered = match delivery.serials {
+        Some(serials) => units::read_some(workspace, delivery.lot, serials)?,
+        None => units::read_all(workspace, delivery.lot, sheet.nearest())?,
+    };
     let mut units = BTreeMap::new();
-    for (serial, unit) in units::read_all(workspace, delivery.lot, sheet.nearest())? {
+    for (serial, unit) in delivered {
         let mut differing = given(sheet.values(Some(&unit)));
         differing.retain(|key, value| values.get(key) != Some(value));
-        if !differing.is_empty() && (delivery.has_unit)(&serial) {
+        if !differing.is_empty() {
             units.insert(serial, differing);
         }
     }

@@ -76,6 +76,16 @@ pub(super) fn read_all(workspace: &Workspace, lot: &Subject, stored: &StoredShee
     Ok(all)
 }
 
+/// The units with these serial numbers. Only their groups are read.
+pub(super) fn read_some(workspace: &Workspace, lot: &Subject, serials: &BTreeSet<String>) -> Result<Units> {
+    let mut found = Units::new();
+    for group in BTreeSet::from_iter(serials.iter().map(|serial| group_of(serial))) {
+        let units = read_group(workspace, lot, group)?.into_iter();
+        found.extend(units.filter(|(serial, _)| serials.contains(serial)));
+    }
+    Ok(found)
+}
+
 fn grouped(units: &Units) -> BTreeMap<u8, UnitGroup> {
     let mut groups = BTreeMap::<u8, UnitGroup>::new();
     for (serial, values) in units.iter().filter(|(_, values)| **values != UnitValues::default()) {
