@@ -290,3 +290,11 @@ fn a_job_sheet_whose_statuses_add_nothing_imports_again_without_a_remark() {
         "{again}"
     );
 }
+
+#[test]
+fn an_unknown_shipment_has_no_progress_and_is_not_taken_for_cancelled() {
+    let firm = forwarder();
+    let request = json!({ "call": "shipment-progress", "shipment": firm.subject("shipment", "NONE") });
+    let error = firm.app().call(request).unwrap_err();
+    assert_eq!([&error["code"], &error["field"]], ["unknown-subject", "shipment"]);
+}

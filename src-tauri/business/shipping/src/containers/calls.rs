@@ -2,8 +2,9 @@
 
 use super::eta_slips;
 use super::types::ShipmentProgress;
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use ledger::Subject;
+use systems::{HasSubjectType, SubjectType};
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -15,8 +16,12 @@ calls!(
         /// The shipment.
         shipment: Subject,
     ) -> Result<Option<ShipmentProgress>> {
-        let Some(journey) = super::load(&workspace.pending(), &shipment)? else {
-            return Ok(None);
+        let pending = workspace.pending();
+        let Some(journey) = super::load(&pending, &shipment)? else {
+            return match pending.state(&shipment)? {
+                Some(_) if shipment.is_a(SubjectType::Shipment) => Ok(None),
+                _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", &shipment)),
+            };
         };
         Ok(Some(super::summarise(&journey.with_sources(workspace)?).of_boxes()))
     }
