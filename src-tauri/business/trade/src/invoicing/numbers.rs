@@ -32,15 +32,18 @@ pub(super) fn revision_of(number: &str, is_taken: impl Fn(&str) -> Result<bool>)
     }
 }
 
-/// Whether an invoice of ours has this number, even a void one.
+/// Whether an invoice of ours, even a void one, has this number in upper or lower case.
 pub(super) fn is_taken(workspace: &Workspace, number: &str) -> Result<bool> {
-    let Ok(invoice) = SubjectType::Invoice.subject(&workspace.party(), number) else {
-        return Ok(false);
-    };
-    Ok(workspace
-        .pending()
-        .state(&invoice)?
-        .is_some_and(|state| !state.is_vacant()))
+    let mut invoices = UsedNumbers::read(workspace, SeriesKind::Invoice)?.holders(SeriesKind::Invoice, number)?;
+    // The read model lacks what a correction has only planned, so the states decide.
+    invoices.extend(SubjectType::Invoice.subject(&workspace.party(), number).ok());
+    let pending = workspace.pending();
+    for invoice in &invoices {
+        if pending.state(invoice)?.is_some_and(|state| !state.is_vacant()) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Gives the dated draft of a credit note its number, which no other credit note may have.

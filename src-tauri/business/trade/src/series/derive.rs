@@ -34,9 +34,10 @@ pub(super) const NUMBERED: Role = Role::new("numbered", TYPES);
 /// The numbers to learn from, by kind and computer's letter, the last first. Its data is the day and the number.
 pub(super) const EXAMPLE: Role = Role::new("number-example", TYPES);
 
-/// The target of a number in the read model. The length comes first, so that `9` sorts before `10`.
+/// The target of a number in the read model. The length comes first, so that `9` sorts before `10`. Case is
+/// ignored, because a buyer's books and a bank transfer's reference ignore it.
 pub(super) fn number_key(kind: SeriesKind, length: usize, number: &str) -> String {
-    format!("{} {length} {number}", kind.name())
+    format!("{} {length} {}", kind.name(), number.to_ascii_uppercase())
 }
 
 /// The series and number of the document that a payload of ours issues. `None` for a web shop's, which numbers its own.

@@ -17,8 +17,7 @@ pub(super) fn check(workspace: &Workspace, note: &Credited) -> Result<Option<Use
         return Ok(None);
     }
     let used = UsedNumbers::read(workspace, SeriesKind::CreditNote)?;
-    let is_same =
-        |decoded: &DecodedRecord| matches!(&decoded.payload, Payload::Credited(other) if other.number == note.number);
+    let is_same = |decoded: &DecodedRecord| matches!(&decoded.payload, Payload::Credited(other) if other.number.eq_ignore_ascii_case(&note.number));
     // The holders include void notes, so each invoice's standing records decide.
     for invoice in used.holders(SeriesKind::CreditNote, &note.number)? {
         let found = workspace.pending().find(&invoice)?;

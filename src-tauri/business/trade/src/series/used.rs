@@ -99,13 +99,14 @@ impl<'a> UsedNumbers<'a> {
     fn counters(&self, affixes: &Affixes, within: RangeInclusive<u32>, descending: bool) -> Result<Vec<u32>> {
         let unrecorded = self.unrecorded.iter().filter_map(|one| affixes.counter(&one.number));
         let mut counters = Vec::from_iter(unrecorded.filter(|counter| within.contains(counter)));
+        let after = affixes.suffix.to_ascii_uppercase();
         for digits in 1..=MAX_DIGITS {
             let length = affixes.prefix.len() + digits + affixes.suffix.len();
             let before = number_key(self.kind, length, &affixes.prefix);
             let query = CounterQuery {
                 before: &before,
                 digits,
-                after: &affixes.suffix,
+                after: &after,
                 within: within.clone(),
                 descending,
             };

@@ -157,3 +157,21 @@ fn orders_follow_their_series_and_not_a_customers_number() {
     let review = firm.call(json!({ "call": "order-review", "input": input }));
     assert_eq!(review["records"][0]["payload"]["body"]["number"], "AB-102");
 }
+
+#[test]
+fn numbers_that_differ_only_in_case_are_one_number() {
+    let (firm, ..) = factory();
+    sign(&firm, bill(invoice(&firm, Some("RE-a7"), "2025-12-20")));
+    let mut again = invoice(&firm, Some("re-A7"), "2025-12-20");
+    again["vat_treatment"] = json!("outside-scope");
+    assert_eq!(refusal(&firm, bill(again))[0], "billing.number-taken");
+
+    let credit = |number: &str| {
+        bill(
+            json!({ "about": firm.subject("invoice", "RE-a7"), "lines": [], "reduction": 100, "number": number,
+            "day": "2025-12-22" }),
+        )
+    };
+    sign(&firm, credit("GS-1"));
+    assert_eq!(refusal(&firm, credit("gs-1"))[0], "billing.number-taken");
+}
