@@ -630,3 +630,22 @@ fn the_term_of_a_unit_runs_from_the_shipment_for_which_its_serial_number_was_ent
         assert_eq!(line.unwrap()["term_ends"], expected, "{serial}");
     }
 }
+
+/// An inspection that cites the certificate `R-1`.
+fn inspect(firm: &Machine, lot: &str, standard: &str, outcome: &str, days: i64) {
+    let certificate = json!({ "standard": standard, "number": "R-1", "issuer": "Lab",
+        "valid_from": time(firm, -30), "valid_until": time(firm, 400) });
+    let body = json!({ "about": lot, "outcome": outcome, "at": at(firm, days), "certificate": certificate });
+    sign(firm, "supply-chain.inspected", body);
+}
+
+#[test]
+fn a_result_supersedes_one_whose_standard_is_spelt_differently() {
+    let firm = solo();
+    product(&firm, "Train", Some("950300"));
+    let trains = lot(&firm, "T-1", "Train", &[]);
+    inspect(&firm, &trains, "EN 71-3", "passed", -9);
+    inspect(&firm, &trains, "en71-3", "failed", -5);
+    let report = firm.call(json!({ "call": "badges", "subject": trains }));
+    assert_eq!(column(&report["badges"], "/status"), json!(["superseded", "failed"]));
+}

@@ -11,6 +11,7 @@ use base::convert::any_language;
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::day::Day;
+use formats::spelling::spelling_key;
 use ledger::{Party, Subject, Time};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -93,6 +94,13 @@ fn revoke_copies(badges: &mut [Badge]) {
     }
 }
 
+/// Whether two inspections test the same thing. They do unless they name different standards, however these are spelt.
+pub(crate) fn is_same_test(standard: Option<&str>, other: Option<&str>) -> bool {
+    standard
+        .zip(other)
+        .is_none_or(|(one, other)| spelling_key(one) == spelling_key(other))
+}
+
 /// Marks an inspection as superseded if the same firm later reached another outcome, unless under another standard. The
 /// time of the inspection decides, so a result that was entered late does not replace a newer one.
 fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
@@ -102,8 +110,9 @@ fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
     let mut later: Vec<(Option<String>, Option<String>, Option<Outcome>)> = Vec::new();
     for badge in badges.iter_mut().rev().filter(|one| one.issuer.party.is_some()) {
         let is_superseded = later.iter().any(|(party, standard, outcome)| {
-            let is_same_test = standard.is_none() || badge.standard.is_none() || *standard == badge.standard;
-            *party == badge.issuer.party && is_same_test && *outcome != badge.outcome
+            *party == badge.issuer.party
+                && is_same_test(standard.as_deref(), badge.standard.as_deref())
+                && *outcome != badge.outcome
         });
         if is_superseded {
             badge.status = BadgeStatus::Superseded;

@@ -8,12 +8,12 @@ use super::revision;
 use super::scope::current_state;
 use super::types::Concern;
 use super::types::ConcernKind::{self, Counterfeit, Expiry, FailedInspection, MaterialRecall, Recall};
+use crate::badges::recorded::is_same_test;
 use crate::supply_chain::expiry;
 use crate::{history, serials};
 use base::error::Result;
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
-use formats::spelling::spelling_key;
 use ledger::{Party, Subject, Time};
 use systems::parties::records::Role;
 use systems::projection::AttestedInspection;
@@ -47,8 +47,7 @@ struct Inspection {
 impl Inspection {
     /// A firm's result replaces its own earlier result, unless the two name different standards.
     fn replaces(&self, earlier: &Self) -> bool {
-        let standards = self.standard.as_ref().zip(earlier.standard.as_ref());
-        self.author == earlier.author && standards.is_none_or(|(one, other)| spelling_key(one) == spelling_key(other))
+        self.author == earlier.author && is_same_test(self.standard.as_deref(), earlier.standard.as_deref())
     }
 }
 
