@@ -649,3 +649,18 @@ fn a_result_supersedes_one_whose_standard_is_spelt_differently() {
     let report = firm.call(json!({ "call": "badges", "subject": trains }));
     assert_eq!(column(&report["badges"], "/status"), json!(["superseded", "failed"]));
 }
+
+#[test]
+fn a_superseded_pass_is_no_certificate() {
+    let firm = solo();
+    product(&firm, "Train", Some("950300"));
+    let trains = lot(&firm, "T-1", "Train", &[]);
+    for (outcome, days, expected) in [
+        ("passed", -9, json!(["conforming", ["valid"]])),
+        ("failed", -5, json!(["not-conforming", ["missing"]])),
+        ("passed", -2, json!(["conforming", ["valid"]])),
+    ] {
+        inspect(&firm, &trains, "EN 71-3", outcome, days);
+        assert_eq!(states(&firm.call(query(&trains))), expected, "{days}");
+    }
+}

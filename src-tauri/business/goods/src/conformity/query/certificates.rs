@@ -15,16 +15,13 @@ impl Goods {
     /// Its certificates and those of its product, as they stand on a day.
     pub(crate) fn certificates(&self, workspace: &Workspace, day: Day) -> Result<Vec<GoodsCertificate>> {
         let badges = recorded::read(workspace, self, None, day)?;
-        Ok(badges
-            .into_iter()
-            .filter_map(|badge| certificate_of(badge, day))
-            .collect())
+        Ok(badges.into_iter().filter_map(certificate_of).collect())
     }
 }
 
-/// The certificate that a badge is, copies, or cites for a passed inspection.
-fn certificate_of(badge: Badge, day: Day) -> Option<GoodsCertificate> {
-    if badge.outcome.is_some_and(|outcome| outcome != Outcome::Passed) {
+/// The certificate that a badge is, copies, or cites for a passed inspection that no later result has superseded.
+fn certificate_of(badge: Badge) -> Option<GoodsCertificate> {
+    if badge.status == BadgeStatus::Superseded || badge.outcome.is_some_and(|outcome| outcome != Outcome::Passed) {
         return None;
     }
     let signer = any_language(&badge.issuer.name);
@@ -35,11 +32,10 @@ fn certificate_of(badge: Badge, day: Day) -> Option<GoodsCertificate> {
         valid_from: badge.valid_from,
         valid_until: badge.valid_until,
     };
-    // The dates are compared again, since a superseded inspection's status does not say whether they have passed.
     let validity = match badge.status {
         BadgeStatus::Revoked => Validity::Revoked,
-        _ if terms.valid_until.is_some_and(|until| until < day) => Validity::Expired,
-        _ if terms.valid_from.is_some_and(|from| day < from) => Validity::Early,
+        BadgeStatus::Expired => Validity::Expired,
+        BadgeStatus::Early => Validity::Early,
         _ => Validity::Valid,
     };
     Some(GoodsCertificate {
