@@ -664,3 +664,25 @@ fn a_superseded_pass_is_no_certificate() {
         assert_eq!(states(&firm.call(query(&trains))), expected, "{days}");
     }
 }
+
+#[test]
+fn the_code_of_a_destination_decides_its_market_before_a_stated_country() {
+    let firm = solo();
+    product(&firm, "Train", Some("950300"));
+    let trains = lot(&firm, "T-1", "Train", &[]);
+    sign(
+        &firm,
+        "parties.partner-named",
+        json!({ "number": "K", "profile": test_profile() }),
+    );
+    let from = place("Ningbo", "CNNBO");
+    let to = json!({ "name": "Hamburg", "locode": "DEHAM", "country": "CN" });
+    let plan = json!({ "number": "S1", "consignor": { "party": firm.party },
+        "consignee": { "partner": firm.subject("partner", "K") }, "legs": [{ "from": from, "to": to, "mode": "vessel" }] });
+    sign(&firm, "logistics.shipment-planned", plan);
+    let shipment = firm.subject("shipment", "S1");
+    let packages = json!([{ "mark": "1", "kind": "CT", "contents": [{ "subject": trains, "quantity": pieces(10) }] }]);
+    let packed = json!({ "shipment": shipment, "packages": packages, "place": from, "at": at(&firm, -15) });
+    sign(&firm, "logistics.packed", packed);
+    assert_eq!(firm.call(query(&shipment))["goods"][0]["markets"][0]["market"], "EU");
+}

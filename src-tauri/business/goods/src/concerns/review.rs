@@ -3,10 +3,11 @@
 //! A *review* shows the user the records that are about to be signed together. Each record that decides about goods,
 //! such as an order or a packing, adds them to one scope, which is then checked once.
 
-use super::scope::{Scope, country_of, stated_arrival};
+use super::scope::{Scope, stated_arrival};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
 use super::{Finder, holds};
 use crate::supply_chain::booking::booking_day;
+use crate::supply_chain::lots::making::country_of;
 use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use base::logging::warn_on_error;

@@ -6,6 +6,7 @@ use super::certificates::Use;
 use super::findings::Findings;
 use super::holds;
 use super::types::ConcernKind;
+use crate::supply_chain::lots::making::country_of;
 use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use chrono::NaiveDate;
@@ -15,7 +16,7 @@ use std::sync::Arc;
 use systems::grants::grant_subject;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::marketplace::records::Delivery;
-use systems::shared::goods::{PartyRef, Place};
+use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::view::OrderView;
 use systems::{HasSubjectType, Payload, State, SubjectType};
@@ -34,12 +35,6 @@ pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Res
         return Ok(None);
     }
     Ok(state)
-}
-
-/// The country of a place. A UN/LOCODE begins with it, as in `DEHAM`.
-pub(super) fn country_of(place: &Place) -> Option<String> {
-    let by_code = place.locode.as_deref().and_then(|code| code.get(..2));
-    by_code.or(place.country.as_deref()).map(str::to_owned)
 }
 
 /// The day of arrival that a record announces.

@@ -13,6 +13,7 @@ use super::types::{
 };
 use crate::data_sheets::missing_attributes;
 use crate::supply_chain::goods::Goods;
+use crate::supply_chain::lots::making::country_of;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
 use ledger::{Subject, Time};
@@ -77,8 +78,7 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
         [shipment] if shipment.is_a(SubjectType::Shipment) => {
             let view = shipment_view(&workspace.pending(), shipment)?;
             let last = view.legs.last();
-            let by_code = || Some(last?.to.locode.as_deref()?.get(..2)?.to_owned());
-            market = market.or_else(|| last?.to.country.clone()).or_else(by_code);
+            market = market.or_else(|| country_of(&last?.to));
             let expected = view.expected.as_deref().and_then(|time| time.parse::<Time>().ok());
             if let Some(arrival) = expected.or(last.and_then(|leg| leg.arrives)) {
                 day = day.max(day_of(arrival));
