@@ -354,3 +354,17 @@ fn the_export_is_valid_under_the_battery_pass_schemas() {
     }
     assert!(judge(&files).contains("batteryMass"));
 }
+
+#[test]
+fn milli_is_not_taken_for_mega() {
+    let firm = empty_battery();
+    let row = json!({ "key": "own-1", "label": { "en": "Power" }, "type": "number", "unit": "MW" });
+    save(
+        &firm,
+        "B",
+        None,
+        &json!({ "rows": [row], "values": { "own-1": "5 MW", "mass": "2 KG" } }),
+    );
+    let milli = request("B", None, &json!({ "values": { "own-1": "5 mW" } }));
+    assert_eq!(firm.app().call(milli).unwrap_err()["code"], "data-sheet.number");
+}

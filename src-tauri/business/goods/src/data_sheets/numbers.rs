@@ -29,12 +29,22 @@ pub(super) struct Surroundings<'a> {
     pub inherited: Option<&'a str>,
 }
 
+/// Whether two texts name one unit. Case is ignored, as in `KG` or `Min`, except where it alone tells milli from mega
+/// before a capital symbol, as in `mW` and `MW`.
+fn is_same_unit(one: &str, other: &str) -> bool {
+    let is_milli_and_mega = |milli: &str, mega: &str| {
+        let symbol = milli.strip_prefix('m');
+        symbol == mega.strip_prefix('M') && symbol.is_some_and(|symbol| symbol.starts_with(char::is_uppercase))
+    };
+    one.eq_ignore_ascii_case(other) && !is_milli_and_mega(one, other) && !is_milli_and_mega(other, one)
+}
+
 /// The power of ten that converts a stated unit into the attribute's. An attribute without a unit is a count, which
 /// Chinese writes with 次 ("times").
 fn exponent(attribute: &Attribute, stated: &str) -> Option<i8> {
     let unit = attribute.unit.as_deref().unwrap_or_default();
     let conversion = CONVERSIONS.iter().find(|(from, to, _)| *from == stated && *to == unit);
-    let is_same = stated.is_empty() || stated.eq_ignore_ascii_case(unit) || matches!((stated, unit), ("次", ""));
+    let is_same = stated.is_empty() || is_same_unit(stated, unit) || matches!((stated, unit), ("次", ""));
     conversion.map(|(.., exponent)| *exponent).or(is_same.then_some(0))
 }
 
