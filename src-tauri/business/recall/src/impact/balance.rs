@@ -217,12 +217,13 @@ impl Balance {
         was_away && is_to_us(to) == Some(true)
     }
 
-    /// Whether a shipment goes to the firm that had sent us the goods.
-    fn goes_back(&self, snapshot: &Snapshot<'_>, from: &Subject, to: &Subject) -> bool {
-        let both = self.shipments.get(from).zip(self.shipments.get(to));
-        both.is_some_and(|(from, to)| {
-            snapshot.is_us(&from.state.consignee) && from.state.consignor == to.state.consignee
-        })
+    /// Whether a shipment goes to the firm that had sent us the goods, and is no sale to that firm.
+    fn goes_back(&self, snapshot: &Snapshot<'_>, from: &Subject, to: &Subject) -> Result<bool> {
+        let Some((from, to)) = self.shipments.get(from).zip(self.shipments.get(to)) else {
+            return Ok(false);
+        };
+        let is_to_sender = snapshot.is_us(&from.state.consignee) && from.state.consignor == to.state.consignee;
+        Ok(is_to_sender && !is_sale(snapshot, &to.state)?)
     }
 
     /// The lots that go back to their supplier from our stock or from customers' returns, each with the shipment.
@@ -283,7 +284,7 @@ impl Balance {
             let comes_back = self.comes_back(snapshot, &lot, from.as_ref(), &to);
             let is_to_supplier = to_suppliers.contains(&(lot.clone(), to.clone()));
             let goes_back = match &from {
-                Some(from) => self.goes_back(snapshot, from, &to),
+                Some(from) => self.goes_back(snapshot, from, &to)?,
                 None => is_to_supplier,
             };
             // Goods of ours from a shipment that we do not know came through a firm to which we never sent them.

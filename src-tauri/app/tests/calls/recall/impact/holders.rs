@@ -200,3 +200,23 @@ fn a_delivery_that_is_sent_back_whole_stays_affected_and_recovered() {
     let own = firm.machine.call(page(&id))["holdings"]["own"]["amounts"][0].take();
     assert_eq!([&own["affected"], &own["recovered"]], [&pieces(30), &pieces(30)]);
 }
+
+#[test]
+fn a_supplier_that_buys_goods_of_its_own_delivery_is_a_customer() {
+    let mut firm = Firm::new(&["Maker"]);
+    firm.go_back(3);
+    firm.make("L1", 100, Some("Maker"));
+    let lot = firm.own("lot", "L1");
+    firm.ship("IN", ["Maker", US], &[firm.take("subject", &lot, 100, None)], 3);
+    firm.sign();
+    firm.go_back(0);
+    let order = firm.order("sale", "Maker", 10);
+    firm.ship("OUT", [US, "Maker"], &[firm.take("subject", &lot, 10, Some("IN"))], 1);
+    firm.waiting[0]["body"]["orders"] = json!([order]);
+    firm.sign();
+    let holders = firm.impact(json!({ "subjects": [lot] })).holders;
+    let held = holders
+        .iter()
+        .map(|holder| (holder.role, holder.totals[0].quantity.value));
+    assert_eq!(json!(Vec::from_iter(held)), json!([["own", 90], ["customer", 10]]));
+}
