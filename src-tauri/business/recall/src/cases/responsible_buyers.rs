@@ -14,6 +14,7 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::open_ledger::Workspace;
@@ -34,6 +35,22 @@ pub(super) struct Followed {
     /// The ids of the two recalls.
     theirs: String,
     ours: String,
+    /// Entries of earlier releases lack it.
+    buyer: Option<PartyRef>,
+}
+
+impl Followed {
+    /// The buyer's newest report of the recall. The id alone is not enough, since another firm can use it too.
+    fn newest_report<'a>(&self, workspace: &Workspace, reports: &'a [Report]) -> Result<Option<&'a Report>> {
+        let mut found = Vec::new();
+        for report in reports.iter().filter(|report| report.recall.recall == self.theirs) {
+            let buyer = self.buyer.as_ref().unwrap_or(&report.buyer);
+            if names::resolve(workspace, buyer)? == names::resolve(workspace, &report.buyer)? {
+                found.push(report);
+            }
+        }
+        Ok(found.into_iter().max_by_key(|report| report.as_of))
+    }
 }
 
 impl Details for Followed {
@@ -89,6 +106,7 @@ fn follow(workspace: &Workspace, report: &Report) -> Result<()> {
         report: id,
         theirs: report.recall.recall.clone(),
         ours: prepared.id.unwrap_or_default(),
+        buyer: Some(report.buyer.clone()),
     };
     sign_changes(workspace, vec![recall_cases::change(workspace, &followed)?]).map(drop)
 }
@@ -119,7 +137,7 @@ pub(super) fn home_entries(workspace: &Workspace, reports: &[Report]) -> Result<
     // `Declined` also stores the ids of the entries that a person has noted.
     let noted = stored::<Declined>(workspace)?;
     for followed in stored::<Followed>(workspace)? {
-        let report = reports.iter().find(|report| report.recall.recall == followed.theirs);
+        let report = followed.newest_report(workspace, reports)?;
         let case = recall_cases::find(workspace, &followed.ours)?;
         let Some((report, case)) = report.zip(case.filter(|case| case.status() != RecallStatus::Withdrawn)) else {
             continue;

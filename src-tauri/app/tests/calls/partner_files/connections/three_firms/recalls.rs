@@ -1,6 +1,8 @@
 //! A buyer's recall reaches its supplier.
 
 use super::*;
+use goods::supply_chain::recalls::recall_cases;
+use recall::cases::buyer_recalls::Report;
 
 #[test]
 fn a_buyers_recall_is_a_task_until_the_supplier_recalls_too() {
@@ -92,6 +94,31 @@ fn the_responsible_persons_recall_is_published_without_a_decision() {
         sign(&trade.buyer, &trade.buyer.call(end));
         trade.until("the withdrawal", || has_task("recall-withdrawn-by-buyer"));
     }
+}
+
+#[test]
+fn another_firms_report_with_the_same_id_withdraws_no_followed_recall() {
+    let trade = Trade::new(Tie::Connected);
+    let seller = &trade.seller;
+    let buyer = open(seller, &trade.order)["view"]["buyer"].take();
+    seller.call(json!({ "call": "passport-responsible", "product": "BAT", "firm": buyer }));
+    trade.ship();
+    trade.deliver(0);
+    let id = trade.recall_by_buyer()["id"].take();
+    let has_task = |code: &str| home_codes(seller).contains(&code.to_owned());
+    trade.until("the recall", || has_task("recall-followed-buyer"));
+
+    // Its number sorts before the buyer's.
+    partner(seller, "0", "Other", "DE");
+    let workspace = seller.app().workspace().unwrap();
+    let terms =
+        json!({ "hazard": "serious", "reason": { "en": "None" }, "instruction": { "en": "Sell" }, "contact": "" });
+    let report = json!({ "buyer": { "partner": seller.subject("partner", "0") }, "as_of": workspace.clock.now(),
+        "recall": { "recall": id, "number": "1", "status": "withdrawn", "terms": terms, "lots": [], "cartons": [] } });
+    let report: Report = serde_json::from_value(report).unwrap();
+    let change = recall_cases::change(&workspace, &report).unwrap();
+    workspace::signing::review::sign_changes(&workspace, vec![change]).unwrap();
+    assert!(has_task("recall-followed-buyer") && !has_task("recall-withdrawn-by-buyer"));
 }
 
 #[test]
