@@ -55,15 +55,12 @@ export function OrderFigures({ detail, view }: { detail: Detail; view: OrderView
     balance && amount ? { label, value: f.money({ amount, currency: balance.currency }) } : undefined;
   const isKnown = isAgreed && !balance?.is_incomplete;
   const toInvoice = isKnown && money(t("columns.uninvoiced"), settlement?.uninvoiced);
+  // The lines keep the agreed prices, so a total that differs from theirs says why.
+  const totalLabel = t(balance?.ordered === undefined ? "billing.total" : "billing.repriced-total");
   const deposit = isKnown && money(t("billing.deposit-open"), book ? book.advances[0]?.open : balance?.deposit_open);
   return (
     <KeyFigures
-      figures={[
-        goodsLeft,
-        toInvoice || money(t("billing.total"), balance?.total),
-        outstanding ?? deposit,
-        deliveryDate,
-      ]}
+      figures={[goodsLeft, toInvoice || money(totalLabel, balance?.total), outstanding ?? deposit, deliveryDate]}
     />
   );
 }
