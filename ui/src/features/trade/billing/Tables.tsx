@@ -185,9 +185,9 @@ export function BilledTable({ billed, names, isCredit }: { billed: Billed; names
   );
 }
 
-/** The states that the ledger does not tell from cancelled or settled. */
+/** The states that the ledger does not tell from open or settled. */
 export function refinedState(invoice: InvoiceSheet): string | undefined {
-  if (invoice.void) return "void";
+  if (invoice.void) return "cancelled";
   if (invoice.is_part_paid) return "part-paid";
   return !invoice.cancelled && (invoice.balance?.open ?? 0) < 0 ? "in-credit" : undefined;
 }
