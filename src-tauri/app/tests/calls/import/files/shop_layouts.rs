@@ -126,3 +126,11 @@ fn buyers_beside_their_goods_are_not_taken_for_partners() {
     let sale = order(&app, "STALL-W1").sale;
     assert_eq!(json!([sale.currency, sale.amounts.total]), json!(["GBP", 1_900]));
 }
+
+#[test]
+fn numbered_partners_are_not_taken_for_a_shops_orders() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let text = "Number,Name,Country,Address,Role\nC1,Weber GmbH,DE,Hafenstr 1,customer\n";
+    assert_eq!(preview(&app, "firms.csv", text.as_bytes(), None)["as"], "partners");
+}

@@ -71,12 +71,16 @@ pub(in crate::files) fn is_requested(choices: &ReadOptions<'_>, options: &Import
 }
 
 /// Whether a sheet that looks like a list of partners has the columns of orders, so that its names are buyers'.
+/// Headers such as `Number` and `Name` fit both, so at least one of those columns must mean nothing for a partner.
 fn lists_orders(headers: &[String]) -> bool {
     let columns = ShopLayout::custom()
         .map(|custom| custom.columns(headers))
         .unwrap_or_default();
-    let typical = ["number", "product", "quantity"];
-    typical.into_iter().filter(|field| columns.contains_key(field)).count() > 1
+    let fields = ["number", "product", "quantity"];
+    let typical = Vec::from_iter(fields.into_iter().filter_map(|field| columns.get(field)));
+    let of_partners = SheetKind::Partners.guess_mapping(headers).columns;
+    let is_unexplained = |at: &usize| !of_partners.contains_key(&headers[*at]);
+    typical.len() > 1 && typical.into_iter().flatten().any(is_unexplained)
 }
 
 /// The layout in which a sheet is read as a shop's orders; none for any other sheet. A platform's layout wins. The
