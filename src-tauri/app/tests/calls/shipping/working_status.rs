@@ -392,3 +392,27 @@ fn a_renumbered_job_updates_the_stored_one() {
     assert_eq!(texts(&board(&firm, "", "all", "number")["rows"], "/number"), "A");
     assert!(customer_report(&firm).contains("EVER ART"));
 }
+
+#[test]
+fn no_container_arrives_before_it_has_departed() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,CSNU6101003 / CSNU6101019", "JOB2,TGHU4810373"], 1);
+    let rows = [
+        ("CSNU6101003,Departed,Yantian,", -10),
+        ("TGHU4810373,Departed,Yantian,", -10),
+    ];
+    take(&firm, statuses(&firm, &rows));
+
+    let sheet = statuses(&firm, &[("CSNU6101003,Arrived,Hamburg,", -12)]);
+    let seen = preview(firm.app(), "sheet", sheet.as_bytes(), None);
+    assert_eq!(texts(&seen["report"]["refused"], "/code"), "status.conflict");
+
+    for (job, containers) in [("JOB1", json!(["CSNU6101003"])), ("JOB2", json!([]))] {
+        let arrive = |days: i64| {
+            let entry = json!({ "containers": containers, "kind": "arrived", "time": day(&firm, days) });
+            json!({ "call": "review-status", "shipment": firm.subject("shipment", job), "entry": entry })
+        };
+        assert_eq!(firm.app().call(arrive(-12)).unwrap_err()["code"], "status.order");
+        firm.call(arrive(-2));
+    }
+}

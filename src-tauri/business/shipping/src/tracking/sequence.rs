@@ -58,7 +58,6 @@ impl<S: Sink> Intake<'_, S> {
     }
 
     /// The conflict of a report whose day is impossible beside a known report, such as a gate-out before the discharge.
-    /// The order of two movements is checked when they are signed.
     pub(super) fn out_of_sequence(&self, report: &Report) -> Option<Taken> {
         let journey = &self.journey;
         bounds(journey, report)?;
@@ -77,6 +76,13 @@ impl<S: Sink> Intake<'_, S> {
         if known.iter().any(|other| other.covers(report)) {
             return None;
         }
+        // Two movements are compared when one is signed, and a delivery on its own. The former stops neither a person
+        // nor the report of one container among several, so their arrivals are compared here.
+        let is_early_arrival = |first: &Report, second: &Report| {
+            first.kind() == StatusKind::Arrived
+                && (report.by_hand || (self.is_partial(report) && first.container == second.container))
+                && !self.is_of_missed_vessel(first)
+        };
         let cannot_precede = |first: &Report, second: &Report| {
             // A container may pass a second gate, or be unloaded again at a warehouse.
             let is_again = |other: &Report| {
@@ -86,15 +92,18 @@ impl<S: Sink> Intake<'_, S> {
             };
             first.time() < second.time()
                 && day_of_event(&first.status.at) < day_of_event(&second.status.at)
-                && !(first.is_movement() && second.is_movement())
                 && bounds(journey, first)
                     .zip(bounds(journey, second))
                     .is_some_and(|((least, _), (_, most))| least > most)
+                && (!(first.is_movement() && second.is_movement()) || is_early_arrival(first, second))
                 && !known.iter().any(is_again)
         };
         let other = known
             .iter()
             .find(|other| cannot_precede(other, report) || cannot_precede(report, other))?;
+        if report.is_movement() && other.is_movement() {
+            return Some(Taken::conflict(ErrorCode::StatusOrder, Some(&other.status), true));
+        }
         let reason = ErrorCode::StatusSequence
             .with("value", day_of_event(&report.status.at))
             .with("known", day_of_event(&other.status.at));
