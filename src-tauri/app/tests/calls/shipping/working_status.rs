@@ -416,3 +416,17 @@ fn no_container_arrives_before_it_has_departed() {
         firm.call(arrive(-2));
     }
 }
+
+#[test]
+fn an_accepted_slip_follows_a_corrected_container_number() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,TGHU4810373"], 5);
+    take(&firm, statuses(&firm, &[("TGHU4810373,ETA,Hamburg,", 12)]));
+    let shipment = firm.subject("shipment", "JOB1");
+    firm.call(json!({ "call": "eta-slip-settle", "shipment": shipment, "is_mistake": false }));
+
+    let mut body = firm.call(json!({ "call": "open", "subject": shipment }))["amendment"]["body"].take();
+    body["details"]["container"] = json!("TGHU4810748");
+    firm.sign("logistics.shipment-amended.1", body, json!({}));
+    assert_eq!(working(&firm, "JOB1")["eta_slip"]["is_open"], false);
+}

@@ -238,7 +238,9 @@ impl Journey {
                     .chain(&mut self.log.removed_entries)
                     .chain(&mut self.shared);
                 let settled = self.log.settled_rollovers.iter_mut().map(|(container, _)| container);
-                for number in reports.map(|report| &mut report.container).chain(settled).flatten() {
+                let accepted = self.log.accepted_slips.iter_mut().map(|slip| &mut slip.container);
+                let reported = reports.map(|report| &mut report.container);
+                for number in reported.chain(settled).chain(accepted).flatten() {
                     if *number == *old {
                         number.clone_from(new);
                     }
