@@ -218,7 +218,7 @@ export function SplitAction({ view }: { view: ShipmentView }) {
   );
 }
 
-export function ContainersSection({ view }: { view: ShipmentView }) {
+export function ContainersSection({ view, isWithheld }: { view: ShipmentView; isWithheld?: boolean }) {
   const { t } = useLocale();
   const session = useSession();
   const shipment = view.subject;
@@ -241,7 +241,7 @@ export function ContainersSection({ view }: { view: ShipmentView }) {
               row={row}
               isOnly={rows.length === 1}
               hasOwnSlip={rows.some((other) => other.eta_slip?.days !== row.eta_slip?.days)}
-              onEdit={session.locked ? undefined : setOpen}
+              onEdit={session.locked || isWithheld ? undefined : setOpen}
             />
           ))}
         </tbody>

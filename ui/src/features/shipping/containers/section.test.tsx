@@ -178,3 +178,14 @@ it("shows each event of a container in the time of its place", async () => {
   });
   await waitFor(() => expect(screen.getByTestId("container-history")).toHaveTextContent("08:05 (+08:00)"));
 });
+
+it("offers no entry of a status or ETA on the copy of a replaced forwarder", async () => {
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({ ...shipmentDetail(), withheld: true, forwarded: true }),
+    "shipment-progress": () => ({ containers: containers.slice(0, 1), split_into: [] }),
+  });
+  await screen.findByTestId("shipment-arrival", {}, { timeout: 9000 });
+  await screen.findByTestId("containers");
+  expect(screen.queryByText("Enter status")).toBeNull();
+  expect(screen.queryByTestId("eta-enter")).toBeNull();
+});

@@ -402,7 +402,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         later={isLost ? actions.map(({ kind }) => kind) : [...secondaryActions(view, row), INVOICE_KIND]}
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}
       />
-      <ShipmentFigures view={view} row={row} />
+      <ShipmentFigures view={view} row={row} isWithheld={detail.withheld} />
       <DetailTop>
         <CustomsWarnings view={view} />
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
@@ -420,7 +420,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
       </DetailTop>
       <UnsentCertificateFiles subject={view.subject} />
       <BoughtIn view={view} lots={detail.bought_in} />
-      <ContainersSection view={view} />
+      <ContainersSection view={view} isWithheld={detail.withheld} />
       <FreeTime shipment={row.subject} number={row.number} />
       <ShipmentReceipts shipment={view.subject} />
       <PackingSection detail={detail} view={view} list={packing.data} />

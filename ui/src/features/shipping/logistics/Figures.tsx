@@ -41,7 +41,12 @@ function EnterEta({ shipment }: { shipment: string }) {
   );
 }
 
-function useArrival({ stops, cargo }: Journey, row: Row, progress: ShipmentProgress | undefined): KeyFigure {
+function useArrival(
+  { stops, cargo }: Journey,
+  row: Row,
+  progress: ShipmentProgress | undefined,
+  isWithheld?: boolean,
+): KeyFigure {
   const { t, f } = useLocale();
   const id = "shipment-arrival";
   const destination = stops.at(-1);
@@ -56,7 +61,7 @@ function useArrival({ stops, cargo }: Journey, row: Row, progress: ShipmentProgr
     const place = port && destination && !isSamePlace(port, destination.place) && port;
     return { id, tone, label: t("fields.eta"), value: f.eventDay(eta), note: place && f.town(place) };
   }
-  const note = <EnterEta shipment={row.subject} />;
+  const note = !isWithheld && <EnterEta shipment={row.subject} />;
   // A rollover outdates the plan.
   const planned = cargo?.status !== "rolled" && destination?.arrives;
   if (planned) return { id, tone, label: t("shipments.planned-arrival"), value: f.day(planned), note };
@@ -97,11 +102,11 @@ function useFreeTime(shipment: string): Array<KeyFigure | undefined> {
   ];
 }
 
-export function ShipmentFigures({ view, row }: { view: ShipmentView; row: Row }) {
+export function ShipmentFigures({ view, row, isWithheld }: { view: ShipmentView; row: Row; isWithheld?: boolean }) {
   const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data ?? undefined;
   const journey = journeyOf(view, progress);
   const location = useLocation(journey, progress?.is_mixed ?? false);
-  const arrival = useArrival(journey, row, progress);
+  const arrival = useArrival(journey, row, progress, isWithheld);
   const holds = useHolds(progress);
   const freeTime = useFreeTime(view.subject);
   if (!progress || row.status === "cancelled") return null;
