@@ -365,3 +365,15 @@ fn a_part_of_a_master_waybill_delivers_none_of_its_jobs() {
     let seen = preview(firm.app(), "sheet", sheet.as_bytes(), Some("events"));
     assert!(seen.to_string().contains("status.part-delivery"), "{}", seen["report"]);
 }
+
+#[test]
+fn a_line_that_leaves_out_a_summed_figure_is_pointed_out() {
+    let firm = forwarder();
+    let job = "FCL,Lux,Weber,Yantian,Hamburg,Lamps";
+    let sheet = format!(
+        "Job No,Container,Mode,Shipper,Consignee,POL,POD,Goods,Pkgs,CBM\n\
+         A,TGHU4810373,{job},10,1.5\nA,TGHU4810748,{job},20,\n"
+    );
+    let seen = preview(firm.app(), "sheet", sheet.as_bytes(), None);
+    assert_eq!(texts(&seen["report"]["doubtful"], "/code"), "import.shipment-line-gap");
+}

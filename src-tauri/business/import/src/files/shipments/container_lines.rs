@@ -59,6 +59,7 @@ pub(in crate::files) fn merge(parsed: &mut ParsedSheet, answers: &Answers) {
             answers.leave_out(row.row, "cancelled");
             continue;
         }
+        let gaps = gaps_in_sums(shipment, &row);
         let dropped = add_line(shipment, &mut row);
         answers.leave_out(row.row, "part");
         let is_new = |warning: &Remark| shipment.warnings.iter().all(|known| known.value != warning.value);
@@ -67,7 +68,7 @@ pub(in crate::files) fn merge(parsed: &mut ParsedSheet, answers: &Answers) {
             row.warnings
                 .push(Remark::new("", &dropped.join(", "), "import.shipment-line"));
         }
-        let remarks = row.warnings.into_iter();
+        let remarks = row.warnings.into_iter().chain(gaps);
         parsed
             .skipped
             .extend(remarks.map(|remark| (row.row, row.id.clone(), remark)));
@@ -84,6 +85,19 @@ fn is_line_of(line: &ValidRow, shipment: &ValidRow) -> bool {
     let direct = |plan: &ShipmentPlanned| route::direct_leg(&plan.legs).map(|leg| (leg.from, leg.to, leg.mode));
     (&shipment.consignor, &shipment.consignee, direct(shipment)) == (&line.consignor, &line.consignee, direct(line))
         && line.container.as_ref().is_some_and(is_new)
+}
+
+/// Warns of each figure that the earlier lines state and a line with cargo of its own leaves out. The figure stays,
+/// since a sheet may give the job's total in its first row.
+fn gaps_in_sums(shipment: &ValidRow, line: &ValidRow) -> Vec<Remark> {
+    let states = |row: &ValidRow, field: &str| row.private.contains_key(field);
+    let has_cargo = plan_of(&line.payload).is_some_and(|plan| plan.cargo.is_some())
+        || SUMMED_FIELDS.into_iter().any(|field| states(line, field));
+    SUMMED_FIELDS
+        .into_iter()
+        .filter(|field| has_cargo && states(shipment, field) && !states(line, field))
+        .map(|field| Remark::new(field, "", "import.shipment-line-gap"))
+        .collect()
 }
 
 fn text<'a>(fields: &'a PrivateValues, name: &str) -> Option<&'a str> {
