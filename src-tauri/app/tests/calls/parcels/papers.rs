@@ -56,8 +56,13 @@ fn papers_state_lots_and_intrinsic_values_and_skip_unpaid_orders() {
     let [gap] = first["gaps"].as_array().unwrap().as_slice() else {
         panic!("{}", first["gaps"])
     };
+    let mut files = first["files"].as_array().unwrap().iter();
     assert!(
-        !read(&shop, &first, "CN22", TEXT).contains("0.900"),
+        !files.any(|file| file["name"].as_str().unwrap().starts_with("CN22")),
+        "an unknown mass may exceed the limit"
+    );
+    assert!(
+        !read(&shop, &first, "CN23", TEXT).contains("0.900"),
         "the net mass is no gross mass"
     );
     let entry = json!({ "about": gap["about"], "name": gap["name"], "value": "50" });

@@ -103,19 +103,32 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     Ok(())
 }
 
-/// Whether value, weight and lines are within the limits of the short form. A currency without a known limit gets CN23.
+/// Whether value, weight and lines are known to be within the limits of the short form. A currency without a known
+/// limit gets CN23.
 fn fits_cn22(document: &DeclarationDocument) -> bool {
     let limit = CN22_VALUES
         .iter()
         .find(|(currency, _)| document.currency.as_deref() == Some(*currency));
-    limit.is_some_and(|&(_, most)| document.goods <= Some(most.into()))
-        && document.gross.or(document.net) <= Some(CN22_KILOGRAMS.into())
+    limit
+        .zip(total_value(document))
+        .is_some_and(|(&(_, most), value)| value <= Decimal::from(most))
+        && gross_mass(document).is_some_and(|mass| mass <= Decimal::from(CN22_KILOGRAMS))
         && document.lines.len() <= CN22_LINES
 }
 
 /// Zero stands for an unknown value or mass.
 fn known(value: Option<Decimal>) -> Option<Decimal> {
     value.filter(|value| *value > Decimal::ZERO)
+}
+
+/// Unknown if the value of any line is.
+fn total_value(document: &DeclarationDocument) -> Option<Decimal> {
+    known(document.goods).filter(|_| document.lines.iter().all(|line| known(line.total).is_some()))
+}
+
+/// Unknown if the mass of any line or of the packaging is.
+fn gross_mass(document: &DeclarationDocument) -> Option<Decimal> {
+    known(document.gross).filter(|_| document.lines.iter().all(|line| known(line.net).is_some()))
 }
 
 struct Layout<'a> {
@@ -213,14 +226,8 @@ impl Layout<'_> {
     }
 
     fn totals(&self, document: &DeclarationDocument, currency: &str) -> Vec<Cell> {
-        // A total is left blank if one of its parts is.
-        let has_all =
-            |part: fn(&DeclaredLine) -> Option<Decimal>| document.lines.iter().all(|line| known(part(line)).is_some());
-        let gross = self.figure(document.gross.filter(|_| has_all(|line| line.net)), KILOGRAM_DIGITS);
-        let value = self.figure(
-            document.goods.filter(|_| has_all(|line| line.total)),
-            minor_digits(currency),
-        );
+        let gross = self.figure(gross_mass(document), KILOGRAM_DIGITS);
+        let value = self.figure(total_value(document), minor_digits(currency));
         vec![
             self.field("Total gross weight (kg)", &gross),
             self.field(&format!("Total value ({currency})"), &value),
