@@ -244,13 +244,17 @@ impl<'a> Assessor<'a> {
         Ok(())
     }
 
-    /// The reason if another case has the MRN of the case at position `at`.
+    /// The reason if another case has the MRN of the case at position `at`. Another firm's case goes first.
     fn shared_mrn(&self, at: usize, case: &Case) -> Option<RiskReason> {
         let holders = self.mrns.get(&valid_mrn(case)?)?;
-        let (_, firm) = holders.iter().find(|(other, _)| *other != at)?;
+        let is_same_firm = |firm: &str| spelling_key(firm) == spelling_key(&case.shown.firm);
+        let mut others = holders.iter().filter(|(other, _)| *other != at);
+        let (_, firm) = others
+            .clone()
+            .find(|(_, firm)| !is_same_firm(firm))
+            .or_else(|| others.next())?;
         // One firm's MRN twice gets no points, since a table may repeat a filing.
-        let is_same_firm = spelling_key(firm) == spelling_key(&case.shown.firm);
-        let (key, points) = if is_same_firm {
+        let (key, points) = if is_same_firm(firm) {
             ("risk.reasons.mrn-twice", 0)
         } else {
             ("risk.reasons.mrn-shared", SHARED_MRN_POINTS)

@@ -158,3 +158,20 @@ fn tables_are_checked_with_our_own_rule_pack() {
     );
     assert_eq!(find(&app, "")["reasons"][0]["points"], 8);
 }
+
+#[test]
+fn a_repeated_filing_hides_no_other_firm_with_its_mrn() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let table = format!(
+        "Declaration ID,MRN,Importer,HS code\nA1,{MRN},Brandt,420221\nA2,{MRN},Brandt,610910\nA3,{MRN},Hansa,420221\n"
+    );
+    call_ok(&app, open_call("mrn.csv", table.as_bytes()));
+    let page = call_ok(&app, list_call(false, "Brandt"));
+    for at in 0..2 {
+        assert_eq!(
+            page["cases"][at]["reasons"][0]["text"]["en"],
+            "A declaration of Hansa has the same MRN."
+        );
+    }
+}
