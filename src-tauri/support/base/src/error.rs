@@ -365,6 +365,7 @@ error_codes! {
     FilingsElementForm = "filings.element-form",
     FilingsMalformed = "filings.malformed",
     FilingsNoReceipts = "filings.no-receipts",
+    FilingsOtherSubject = "filings.other-subject",
     FilingsPackFile = "filings.pack-file",
     FilingsPackGap = "filings.pack-gap",
     FilingsPackRule = "filings.pack-rule",

@@ -68,6 +68,9 @@ pub fn by_mrn(workspace: &Workspace, part: &str, limit: usize) -> Result<Vec<Sub
 
 /// A filing by its subject.
 pub(crate) fn find_filing(workspace: &Workspace, filing: &Subject) -> Result<FilingView> {
+    if !filing.is_a(SubjectType::Filing) {
+        return Err(ErrorCode::FilingsOtherSubject.at("filing").with("value", filing));
+    }
     let found = load_filings(workspace, [filing.clone()])?.pop();
     found.ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", filing))
 }

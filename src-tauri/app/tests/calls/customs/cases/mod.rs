@@ -316,6 +316,8 @@ fn eu_declaration_exports_as_data_elements() {
         call_error_code(&border.app, export(border.export_filing())),
         "format.regime"
     );
+    let shipment = border.import_filing().replacen("filing:", "shipment:", 1);
+    assert_eq!(call_error_code(&border.app, export(shipment)), "filings.other-subject");
 }
 
 #[test]
