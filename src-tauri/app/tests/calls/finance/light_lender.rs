@@ -263,3 +263,50 @@ fn a_guarantor_that_reads_no_prices_pays_and_recovers() {
     });
     assert_eq!(buyer.call(sheet)["calls"][0]["recourse"], Value::Null);
 }
+
+#[test]
+fn settling_one_claim_leaves_the_dispute_of_another() {
+    let firms = Firms::new();
+    let Firms {
+        seller,
+        buyer,
+        bank,
+        order,
+        ordered,
+        ..
+    } = &firms;
+    let contract = buyer.subject("contract", "K");
+    let clause = json!({ "when": { "late": { "grace": 0, "held_apart": true } },
+        "owes": { "per-day": { "share": 50, "cap": 500 } } });
+    let terms = json!({ "number": "K", "order": order, "buyer": buyer.party, "seller": seller.party,
+        "lines": ordered["lines"], "incoterm": "DAP", "place": ordered["delivery"]["place"],
+        "by": ordered["delivery"]["by"], "clauses": [clause, clause], "dispute_days": 5, "law": "DE", "forum": "DIS" });
+    confirm(buyer, "contracts.offered", terms);
+    confirm(
+        seller,
+        "contracts.accepted",
+        json!({ "contract": contract, "order": order }),
+    );
+    let [settled, disputed] = [0, 1].map(|clause| {
+        let claim = json!({ "contract": contract, "clause": clause, "as_of": days_ago(buyer, 1), "share": 500 });
+        confirm(buyer, "contracts.claimed", claim)
+    });
+    let dispute = json!({ "contract": contract, "claim": disputed, "reason": "beyond" });
+    confirm(seller, "contracts.disputed", dispute);
+    let settlement = json!({ "contract": contract, "claim": settled, "share": 200 });
+    let offer = confirm(seller, "contracts.settlement-offered", settlement);
+    confirm(
+        buyer,
+        "contracts.settlement-accepted",
+        json!({ "contract": contract, "offer": offer }),
+    );
+
+    firms.deliver("S-1", 20);
+    let request = json!({ "number": "F", "invoice": firms.accepted_invoice(), "lenders": [bank.party] });
+    confirm_review(seller, &json!({ "call": "finance-request-review", "request": request }));
+    firms.expect_receipt(&json!(["received", true, null]));
+    let assessment = json!({ "call": "lending-assessment", "subject": seller.subject("finance", "F") });
+    bank.wait_until(&assessment, "the dispute shows", |page| {
+        page["alerts"] == json!(["dispute"])
+    });
+}

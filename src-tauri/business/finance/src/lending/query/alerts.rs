@@ -6,7 +6,7 @@ use base::error::Result;
 use goods::concerns::Finder;
 use goods::concerns::types::{ConcernKind, Concerns};
 use ledger::Subject;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
 use systems::shared::money::Bps;
 use systems::{Payload, RowStatus};
@@ -88,30 +88,36 @@ fn of_invoiced_order(pending: &PendingView<'_>, invoice: &Subject, subject: &Sub
     Ok(alerts)
 }
 
-/// Whether a disputed claim has been neither awarded nor settled. A lender cannot read the contract, so this looks at
-/// the contract's records in the order's history.
+/// Whether a disputed claim may be neither awarded nor settled. A lender cannot read the contract, so this looks at the
+/// contract's records in the order's history. These lack the offers, which say what a settlement is for. A clause is
+/// settled only once, so a dispute has certainly ended when there are as many settlements as claimed clauses.
 fn has_disputed_claim(records: &[DecodedRecord]) -> bool {
-    let find = |id: &ledger::Hash| records.iter().find(|one| one.stored.record.id() == *id);
-    let mut open = BTreeSet::new();
+    let mut clause_of_claim = BTreeMap::new();
+    let mut claimed = BTreeSet::new();
+    let mut disputed = BTreeSet::new();
+    let mut settlements = 0;
     for decoded in records {
         match &decoded.payload {
-            Payload::ClaimDisputed(record) => {
-                open.insert(record.claim);
+            Payload::ContractClaimed(record) => {
+                let clause = (&record.contract, record.clause);
+                clause_of_claim.insert(decoded.stored.record.id(), clause);
+                claimed.insert(clause);
             }
+            Payload::ClaimDisputed(record) => disputed.extend(clause_of_claim.get(&record.claim).copied()),
             Payload::DisputeAnswered(record) => {
-                open.retain(|open| record.award().is_none_or(|(claim, _)| claim != *open));
+                if let Some(clause) = record.award().and_then(|(claim, _)| clause_of_claim.get(&claim)) {
+                    claimed.remove(clause);
+                    disputed.remove(clause);
+                }
             }
-            Payload::SettlementAccepted(record) => match find(&record.offer).map(|offer| &offer.payload) {
-                Some(Payload::SettlementOffered(offer)) => {
-                    open.remove(&offer.claim);
+            Payload::SettlementAccepted(_) => {
+                settlements += 1;
+                if settlements >= claimed.len() {
+                    disputed.clear();
                 }
-                // The offer may be missing from the order's history. It has settled some claim, so one is dropped.
-                _ => {
-                    open.pop_first();
-                }
-            },
+            }
             _ => {}
         }
     }
-    !open.is_empty()
+    !disputed.is_empty()
 }
