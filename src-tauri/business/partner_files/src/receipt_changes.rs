@@ -15,13 +15,13 @@ use ledger::disclosure::Audience;
 use systems::KindId;
 use systems::shared::goods::PartyRef;
 use trade::purchases::{changed_receipts, drop_made_shipment};
-use trade::shipments::steps::may_sign;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::reads::if_on_this_device;
 use workspace::signing::plan::Plan;
+use workspace::signing::sign::may_sign;
 
 /// Makes the books independent of whether the file or the receipt came first.
 pub struct LateFiles;

@@ -4,7 +4,7 @@
 
 use super::entry::Entry;
 use super::purchase::Purchase;
-use crate::shipments::steps::{delivery_steps, explain, may_sign, plain_plan, route, shipment_state};
+use crate::shipments::steps::{delivery_steps, explain, plain_plan, route, shipment_state};
 use base::error::Result;
 use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{Subject, Time};
@@ -18,6 +18,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::Plan;
+use workspace::signing::sign::may_sign;
 
 /// Whether the rules let us count a shipment on its order.
 pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<bool> {

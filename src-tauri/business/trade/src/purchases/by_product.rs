@@ -20,6 +20,7 @@ use workspace::open_ledger::Workspace;
 use workspace::reads::if_on_this_device;
 use workspace::records::details::Details as _;
 use workspace::signing::plan::{Plan, Step};
+use workspace::signing::sign::may_sign;
 
 /// Books the count of a delivery. If it cannot be divided among a product's lots, that product's stock stays as it is,
 /// and Home lists the difference.
@@ -138,7 +139,7 @@ pub fn complete_counts(
     delivers: bool,
 ) -> Result<Vec<Received>> {
     let mut counts = Vec::new();
-    if !steps::may_sign(workspace, KindId::GoodsReceived)? {
+    if !may_sign(workspace, KindId::GoodsReceived)? {
         return Ok(counts);
     }
     let purchases = purchases_of(workspace, shipment)?;

@@ -17,7 +17,7 @@ use super::entry::{Entry, Line};
 use super::purchase::{Article, Purchase};
 use super::types::{GoodsReceiptInput, LotSource};
 use super::{ahead, draft, expected, input, lots, warnings};
-use crate::shipments::steps::{self, explain, shipment_state};
+use crate::shipments::steps::{explain, shipment_state};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::receipts::{self, Receipt};
 use goods::supply_chain::stocks::lot_state;
@@ -30,11 +30,12 @@ use workspace::query::names::number_of;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 use workspace::signing::plan::Plan;
+use workspace::signing::sign::may_sign;
 use workspace::signing::types::Review;
 
 /// Whether this key may sign the details by which stock follows a receipt.
 pub(super) fn may_book(workspace: &Workspace) -> Result<bool> {
-    steps::may_sign(workspace, KindId::SupplyChainAnnotated)
+    may_sign(workspace, KindId::SupplyChainAnnotated)
 }
 
 /// Returns the error to show if `lines` accept less of a lot than has already been packed or otherwise used.

@@ -11,9 +11,8 @@ use systems::marketplace::records::Delivery;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
 use systems::shared::places::country_name;
 use systems::view::Stage;
-use systems::{KindId, Payload, State};
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
-use workspace::keys;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::{self, number_of};
@@ -65,19 +64,6 @@ pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Resul
         Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
         _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
     }
-}
-
-/// Whether our key may sign this kind of record. A warehouse's may be limited to shipments, an accountant's to orders.
-pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
-    let identity = workspace.identity();
-    if let Some(key) = workspace.public_key(&identity.key)
-        && let Some(state) = keys::party_state(workspace, &identity.party)?
-        && let Ok(kind) = kind.text().parse()
-    {
-        let height = workspace.height().saturating_add(1);
-        return Ok(state.may_sign(&identity.party, &key, &kind, height, workspace.clock.now()));
-    }
-    Ok(false)
 }
 
 /// Adds a sentence about a shipment to the review.

@@ -14,7 +14,6 @@ use super::unpacked::Sale;
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::read_invoice;
 use crate::shipments::goods_issue::IssueLine;
-use crate::shipments::steps::may_sign;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
@@ -30,6 +29,7 @@ use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::records::details;
 use workspace::signing::plan::Plan;
+use workspace::signing::sign::may_sign;
 use workspace::signing::types::{Review, SigningEffect};
 
 /// Our order, or our invoice without one. With `is_closing` an order counts as closed before the buyer has agreed.
