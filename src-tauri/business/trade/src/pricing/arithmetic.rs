@@ -10,7 +10,7 @@ pub(super) fn sum(amounts: impl IntoIterator<Item = i64>) -> i64 {
 }
 
 /// `amount × part / whole`, rounded half up; 0 if there is no whole.
-pub(super) fn fraction(amount: i64, part: i64, whole: i64) -> i64 {
+pub fn pro_rata(amount: i64, part: i64, whole: i64) -> i64 {
     let product = i128::from(amount) * i128::from(part);
     let whole = i128::from(whole);
     i64::try_from((product + whole / 2).checked_div(whole).unwrap_or_default()).unwrap_or(i64::MAX)
@@ -18,7 +18,7 @@ pub(super) fn fraction(amount: i64, part: i64, whole: i64) -> i64 {
 
 /// A rate of an amount, rounded half up as a spreadsheet does.
 pub(super) fn percentage(amount: i64, rate: Bps) -> i64 {
-    fraction(amount, rate.0.into(), Bps::WHOLE.0.into())
+    pro_rata(amount, rate.0.into(), Bps::WHOLE.0.into())
 }
 
 /// Divides an amount by weights, or evenly if no weight is positive. The shares with the largest remainders are rounded
@@ -40,11 +40,4 @@ pub fn apportion(amount: i64, weights: &[i64]) -> Vec<i64> {
         shares[index] += 1;
     }
     shares
-}
-
-/// `amount × part ÷ whole`, rounded half up; 0 if there is no whole.
-pub fn pro_rata(amount: i64, part: i64, whole: i64) -> i64 {
-    let doubled = 2 * i128::from(amount) * i128::from(part) + i128::from(whole);
-    let share = doubled.checked_div(2 * i128::from(whole)).unwrap_or_default();
-    i64::try_from(share).unwrap_or(i64::MAX)
 }

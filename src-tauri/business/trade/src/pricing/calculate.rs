@@ -4,7 +4,7 @@
 //! - The document's discount is apportioned to the lines by their amounts. Fees are not discounted.
 //! - VAT is rounded once for each rate, and then apportioned to the lines and fees with that rate.
 
-use super::arithmetic::{apportion, fraction, percentage, sum};
+use super::arithmetic::{apportion, percentage, pro_rata, sum};
 use super::types::{
     Calculation, CommercialLine, Discount, Fee, FeeKind, MAX_AMOUNT, MAX_LINES, PricedFee, PricedLine, Pricing,
     SellingUnit, TaxGroup, Vat,
@@ -241,7 +241,7 @@ impl Calculation {
             // A VAT of 19 % is 19/100 of a net price, and 19/119 of a price that includes it.
             let whole = i64::from(Bps::WHOLE.0) + if self.vat_included { points } else { 0 };
             // An adjusted tax must still lie between nothing and its base.
-            let group_tax = rounded(rate, fraction(base, points, whole)).min(base).max(0);
+            let group_tax = rounded(rate, pro_rata(base, points, whole)).min(base).max(0);
             for ((_, net, tax), share) in taxed.into_iter().zip(apportion(group_tax, &weights)) {
                 *tax = share;
                 *net -= if self.vat_included { share } else { 0 };
@@ -282,7 +282,7 @@ impl Calculation {
             if self.vat_included {
                 let gross = sum([net, tax]);
                 let points = i64::from(rate.0);
-                let tax = fraction(gross, points, i64::from(Bps::WHOLE.0) + points);
+                let tax = pro_rata(gross, points, i64::from(Bps::WHOLE.0) + points);
                 TaxGroup {
                     rate,
                     net: gross - tax,

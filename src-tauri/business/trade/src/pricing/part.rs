@@ -6,7 +6,7 @@
 //!
 //! In every method, `self` is the whole document. Amounts are in minor units (cents).
 
-use super::arithmetic::{fraction, percentage, sum};
+use super::arithmetic::{percentage, pro_rata, sum};
 use super::calculate::is_amount;
 use super::types::{Calculation, PricedFee, PricedLine};
 use base::error::{ErrorCode, Result};
@@ -127,7 +127,7 @@ impl Calculation {
         for (index, (line, taken)) in self.lines.iter().zip(self.taken(part.earlier)).enumerate() {
             let quantity = part.quantities.get(index).copied().unwrap_or_default();
             // At the agreed price, so that an earlier part at another price shifts no share.
-            let agreed = fraction(line.amount, taken.quantity, millionths(line));
+            let agreed = pro_rata(line.amount, taken.quantity, millionths(line));
             let charged = if line.free { 0 } else { taken.value - taken.discount };
             // Each earlier part has rounded twice: the line's value and its discount.
             earlier_subtotal = sum([earlier_subtotal, rest_or(agreed, charged, 2 * taken.parts)]);
@@ -146,7 +146,7 @@ impl Calculation {
             if is_complete {
                 amount
             } else {
-                fraction(amount, so_far, self.subtotal).min(amount)
+                pro_rata(amount, so_far, self.subtotal).min(amount)
             }
         };
         // Only the completing part takes over what the earlier ones have rounded: a cent for each.
@@ -202,7 +202,7 @@ impl Calculation {
         let exact = if is_price_exact {
             line.value_of(&part, &self.currency)?
         } else {
-            Some(fraction(line.value, quantity, millionths(line))).filter(is_amount)?
+            Some(pro_rata(line.value, quantity, millionths(line))).filter(is_amount)?
         };
         let beyond = sum([taken.quantity, quantity]) - millionths(line);
         // A part takes the rest if it completes the line, or if rounding up would bill more than the line has left.
@@ -221,7 +221,7 @@ impl Calculation {
         // The whole line keeps its discount as it stands; only a share of it is calculated from the rate again.
         let discount = match line.discount_rate {
             Some(rate) if value != line.value => percentage(charged, rate),
-            _ => fraction(line.discount, charged, line.value),
+            _ => pro_rata(line.discount, charged, line.value),
         };
         let discount = rounded(discount, line.discount - taken.discount).min(charged);
         Some(PricedLine {

@@ -2,7 +2,7 @@
 //!
 //! An *agreed price* is that of the line's selling unit, such as a carton, or without one that of a unit of the stock.
 
-use super::arithmetic::{fraction, percentage, sum};
+use super::arithmetic::{percentage, pro_rata, sum};
 use super::types::{Calculation, PricedLine};
 use super::unit_price::UnitPrice;
 use base::error::{ErrorCode, Result};
@@ -12,7 +12,7 @@ use systems::shared::money::Bps;
 fn scaled(discount: i64, rate: Option<Bps>, before: i64, after: i64) -> i64 {
     match rate {
         Some(rate) => percentage(after, rate),
-        None => fraction(discount, after, before),
+        None => pro_rata(discount, after, before),
     }
 }
 

@@ -3,7 +3,7 @@
 //! A line's `quantity` and `price` always count the stock unit. At 14.50 a carton, the `price` of a piece is rounded to
 //! 1.2083. So calculate with the *agreed price*: that of the selling unit if the line has one, and otherwise `price`.
 
-use super::arithmetic::fraction;
+use super::arithmetic::pro_rata;
 use super::calculate::is_amount;
 use super::types::{CommercialLine, PricedLine, SellingUnit, SellingUnitKind};
 use super::unit_price::{ListPrice, UnitPrice};
@@ -16,7 +16,7 @@ const ONE: i64 = 1_000_000;
 impl UnitPrice {
     /// The nearest price of `new_size`, if this is the price of `size`.
     fn rescaled(self, size: i64, new_size: i64) -> Self {
-        Self(fraction(self.0, new_size, size))
+        Self(pro_rata(self.0, new_size, size))
     }
 }
 
