@@ -5,7 +5,7 @@ use ledger::Subject;
 use systems::logistics::records::{Content, Leg, Package, ShipmentPlanned};
 use systems::shared::goods::{Mode, PartyRef};
 use trade::consumers::types::ConsumerOrder;
-use trade::shipments::steps::country_place;
+use trade::shipments::steps::{country_place, plain_plan};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 
@@ -18,33 +18,24 @@ const BOX: &str = "BX";
 
 /// The plan of a parcel's shipment. `home` is the country that the parcel is sent from.
 pub(crate) fn plan(workspace: &Workspace, shipment: &Subject, order: &ConsumerOrder, home: &str) -> ShipmentPlanned {
+    let sides = [
+        PartyRef::Party(workspace.party()),
+        PartyRef::Partner(order.shop.clone()),
+    ];
+    let leg = Leg {
+        from: country_place(home),
+        to: country_place(&order.sale.country),
+        mode: if order.sale.country == home {
+            Mode::Truck
+        } else {
+            Mode::Air
+        },
+        departs: None,
+        arrives: None,
+    };
     ShipmentPlanned {
-        number: number_of(shipment),
-        consignor: PartyRef::Party(workspace.party()),
-        consignee: PartyRef::Partner(order.shop.clone()),
-        legs: vec![Leg {
-            from: country_place(home),
-            to: country_place(&order.sale.country),
-            mode: if order.sale.country == home {
-                Mode::Truck
-            } else {
-                Mode::Air
-            },
-            departs: None,
-            arrives: None,
-        }],
         orders: Some(vec![order.order.clone()]),
-        container: None,
-        tracking: None,
-        due: None,
-        more_containers: None,
-        bill_of_lading: None,
-        reference: None,
-        carrier: None,
-        conveyance: None,
-        eta: None,
-        cargo: None,
-        forwarder: None,
+        ..plain_plan(number_of(shipment), sides, leg)
     }
 }
 

@@ -38,7 +38,7 @@ pub fn country_place(country: &str) -> Place {
 }
 
 /// The plan of a shipment of which only the two sides and the way are known.
-pub(crate) fn plain_plan(number: String, [consignor, consignee]: [PartyRef; 2], leg: Leg) -> ShipmentPlanned {
+pub fn plain_plan(number: String, [consignor, consignee]: [PartyRef; 2], leg: Leg) -> ShipmentPlanned {
     ShipmentPlanned {
         number,
         consignor,
