@@ -10,7 +10,6 @@ use base::convert::{decode_base64, encode_base64};
 use base::files::{read_file, write_file};
 use base::platform::unused_path;
 use clap::{ArgGroup, Args};
-use node::Clock as _;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -399,17 +398,12 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
 
 pub(super) fn confirm(context: &CliContext, args: &ConfirmArgs) -> Result<u8> {
     let client = Client::open_readable(context)?;
-    let mut filter = args.selection.filter(None);
-    let is_today = filter["numbers"].is_null() && filter["day"].is_null();
-    if is_today {
-        filter["day"] = json!(node::calendar::day_of(node::SystemClock.now()).to_string());
-    }
-    let orders: Vec<String> = client.call_as(json!({ "call": "parcels-select", "filter": filter }))?;
+    let orders = args.selection.orders_or_todays(&client)?;
     make_folder(&args.out)?;
     let confirmations = write_confirmations(context, &client, &json!(orders), Some(args), &args.out)?;
     let mut reply = confirmations.clone();
     append_questions(&mut reply, &confirmations, "problems");
     let confirmed = text_field(&reply, "confirmed").parse().unwrap_or(0);
-    let hint = (is_today && orders.is_empty()).then_some("parcel-batch.hint-day");
+    let hint = (args.selection.is_default() && orders.is_empty()).then_some("parcel-batch.hint-day");
     report(context, &reply, args.json, ("parcel-batch.confirmed", confirmed), hint)
 }

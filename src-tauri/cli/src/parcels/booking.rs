@@ -10,7 +10,6 @@ use app::{ErrorCode, Result};
 use base::convert::encode_base64;
 use base::files::read_file;
 use clap::Args;
-use node::Clock as _;
 use parcels::booking::types::{BookingColumn, BookingField, BookingService, BookingTemplate};
 use serde_json::json;
 use std::path::PathBuf;
@@ -184,12 +183,7 @@ pub(super) fn template(context: &CliContext, args: &TemplateArgs) -> Result<u8> 
 
 pub(super) fn book(context: &CliContext, args: &BookArgs) -> Result<u8> {
     let client = Client::open_readable(context)?;
-    let mut filter = args.selection.filter(None);
-    let is_today = filter["numbers"].is_null() && filter["day"].is_null();
-    if is_today {
-        filter["day"] = json!(node::calendar::day_of(node::SystemClock.now()).to_string());
-    }
-    let orders: Vec<String> = client.call_as(json!({ "call": "parcels-select", "filter": filter }))?;
+    let orders = args.selection.orders_or_todays(&client)?;
     let mut reply = client
         .call(json!({ "call": "parcels-booking", "orders": orders, "template": args.template, "force": args.force }))?;
     make_folder(&args.out)?;
@@ -198,7 +192,7 @@ pub(super) fn book(context: &CliContext, args: &BookArgs) -> Result<u8> {
     super::papers::report_gaps(context, &reply, "booking.gaps-cli");
     let hint = match list_field(&reply, "forceable").next() {
         Some(_) => Some("booking.hint-force"),
-        None => (is_today && orders.is_empty()).then_some("parcel-batch.hint-day"),
+        None => (args.selection.is_default() && orders.is_empty()).then_some("parcel-batch.hint-day"),
     };
     let parcels = text_field(&reply, "parcels").parse().unwrap_or(0);
     report(context, &reply, args.json, ("booking.written", parcels), hint)

@@ -15,6 +15,8 @@ use crate::client::Client;
 use crate::files::import_export::{ImportArgs, import};
 use app::Result;
 use clap::{Args, Subcommand};
+use node::calendar::day_of;
+use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
 /// The verbs of `sealroad parcels`.
@@ -93,16 +95,30 @@ pub(super) struct Selection {
 }
 
 impl Selection {
+    /// Whether neither orders nor a day are named, so that a command's default applies.
+    fn is_default(&self) -> bool {
+        self.numbers.is_empty() && self.day.is_none()
+    }
+
     /// The filter of the calls. The default stage applies unless orders or a day are named.
     fn filter(&self, default_stage: Option<&str>) -> Value {
         let numbers = Some(&self.numbers).filter(|numbers| !numbers.is_empty());
-        let stage = default_stage.filter(|_| numbers.is_none() && self.day.is_none());
+        let stage = default_stage.filter(|_| self.is_default());
         json!({ "numbers": numbers, "shop": self.shop, "day": self.day, "stage": stage })
     }
 
     /// The subjects of the orders, oldest first.
     fn orders(&self, client: &Client, default_stage: Option<&str>) -> Result<Vec<String>> {
         client.call_as(json!({ "call": "parcels-select", "filter": self.filter(default_stage) }))
+    }
+
+    /// Like [`Self::orders`], by default those that were shipped today.
+    fn orders_or_todays(&self, client: &Client) -> Result<Vec<String>> {
+        let mut filter = self.filter(None);
+        if self.is_default() {
+            filter["day"] = json!(day_of(SystemClock.now()).to_string());
+        }
+        client.call_as(json!({ "call": "parcels-select", "filter": filter }))
     }
 }
 

@@ -8,10 +8,8 @@ use crate::output::errln;
 use app::{Result, UserError};
 use base::convert::decode_base64;
 use clap::Args;
-use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
-use workspace::query::days::day_of;
 
 #[derive(Debug, Args)]
 pub(crate) struct PrintArgs {
@@ -33,13 +31,13 @@ pub(crate) struct PrintArgs {
 
 pub(super) fn print(context: &CliContext, args: &PrintArgs) -> Result<u8> {
     let client = Client::open_readable(context)?;
-    let mut filter = args.selection.filter(None);
-    if args.missing {
+    let orders: Vec<String> = if args.missing {
+        let mut filter = args.selection.filter(None);
         filter["status"] = json!("unprinted");
-    } else if args.selection.numbers.is_empty() && args.selection.day.is_none() {
-        filter["day"] = json!(day_of(SystemClock.now()).to_string());
-    }
-    let orders: Vec<String> = client.call_as(json!({ "call": "parcels-select", "filter": filter }))?;
+        client.call_as(json!({ "call": "parcels-select", "filter": filter }))?
+    } else {
+        args.selection.orders_or_todays(&client)?
+    };
     if orders.is_empty() {
         errln!("{}", context.translate("parcel-papers.none", &[]));
         return Ok(1);
