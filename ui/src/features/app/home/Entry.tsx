@@ -14,14 +14,12 @@ import { EditConflict } from "../../../shared/subject/EditConflict";
 import { StateChip } from "../../../shared/subject/State";
 import { ReadWebsite } from "../../goods/website/LostRecalls";
 import { payableUrl } from "../../trade/payables/Payables";
-import { BoughtReturn } from "./BoughtReturn";
 import { BUYER_RECALL_CODES, BuyerRecall } from "./BuyerRecall";
-import { CountSettlement } from "./CountSettlement";
 import { DiscardDraft } from "./DiscardDraft";
 import { DismissDelay } from "./DismissDelay";
-import { LotOrigins } from "./LotOrigins";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
+import { BoughtReturn, CountSettlement, LotOrigins } from "./StockQuestions";
 
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
