@@ -28,7 +28,7 @@ use systems::parties::sealed;
 /// A handle onto an open ledger with its keystore, local store and caches.
 ///
 /// Handles are cheap, and differ only in what they carry for the work that they are passed to: the steps of a
-/// [`Plan`](crate::signing::plan::Plan), and what is [`Carried`].
+/// [`Plan`](crate::signing::plan::Plan), and a [`CallContext`].
 #[derive(Clone)]
 pub struct Workspace {
     /// The node that stores the ledger.
@@ -43,13 +43,13 @@ pub struct Workspace {
     pub listeners: Listeners,
     /// The business systems, which live in the crates above this one.
     pub systems: &'static Systems,
-    pub(crate) carried: Carried,
+    pub(crate) carried: CallContext,
     shared: Arc<Shared>,
 }
 
 /// The values of the work that a handle is passed to. Background work begins with none.
 #[derive(Clone, Default)]
-pub(crate) struct Carried {
+pub(crate) struct CallContext {
     /// None if there is no caller to ask.
     pub count_question: Option<Arc<CountQuestion>>,
     /// The import to which submitted records belong.
@@ -142,7 +142,7 @@ impl Workspace {
             clock,
             listeners: listeners.clone(),
             systems,
-            carried: Carried::default(),
+            carried: CallContext::default(),
             shared: Arc::new(Shared {
                 extensions: Mutex::default(),
                 background: Mutex::default(),
@@ -171,7 +171,7 @@ impl Workspace {
     #[must_use]
     pub fn for_background(&self) -> Self {
         Self {
-            carried: Carried::default(),
+            carried: CallContext::default(),
             ..self.without_plan()
         }
     }

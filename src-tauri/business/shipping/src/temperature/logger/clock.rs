@@ -2,7 +2,7 @@
 
 use super::LoggerSetting;
 use super::layout::{Role, Table, ZONE, text_at};
-use super::words::Words;
+use super::words::Tokens;
 use crate::temperature::types::LoggerFileReport;
 use base::error::{ErrorCode, Result};
 use chrono::{NaiveDateTime, TimeDelta};
@@ -53,7 +53,7 @@ fn offset_in(text: &str, local: NaiveDateTime) -> Option<TimeDelta> {
 
 /// The zone that these lines state, the last first.
 pub(super) fn zone_line(lines: &[String]) -> Option<&String> {
-    let is_labelled = |line: &&String| Words::of(&line.replace(' ', "")).has(ZONE.trim_end_matches("|offset"));
+    let is_labelled = |line: &&String| Tokens::of(&line.replace(' ', "")).has(ZONE.trim_end_matches("|offset"));
     let mut lines = lines.iter().rev();
     lines
         .clone()

@@ -1,6 +1,6 @@
 //! Collects the temperatures among the sensor reports of EPCIS 2.0, in JSON or XML.
 
-use super::words::{Reading, Words, hundredths};
+use super::words::{Reading, Tokens, hundredths};
 use super::{LoggerData, MAX_READINGS, Period};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::DateTime;
@@ -43,7 +43,7 @@ fn add_report(data: &mut LoggerData, report: Fields<'_>, inherited: &Inherited) 
     {
         return;
     }
-    let unit = report("uom").and_then(|code| Words::of(&code).as_unit());
+    let unit = report("uom").and_then(|code| Tokens::of(&code).as_unit());
     let degrees = |name: &str| hundredths(Reading::parse(&report(name)?)?.number, unit?);
     let seconds = |text: &Option<String>| Some(DateTime::parse_from_rfc3339(text.as_ref()?.trim()).ok()?.timestamp());
     let written = report("time").or_else(|| inherited.time.clone());

@@ -1,6 +1,6 @@
 //! Finds the tables in a logger's file, and what each of their columns holds.
 
-use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, UNIT, Words};
+use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, Tokens, UNIT};
 use formats::dates::{self, ParsedDate};
 use formats::table::Cell;
 
@@ -60,7 +60,7 @@ fn is_dated(row: &[Cell]) -> bool {
 
 /// Guesses what a column holds from its title and its first cells. The first rule in `roles` that applies wins.
 fn role(title: &str, cells: &[&str]) -> Role {
-    let words = Words::of(
+    let tokens = Tokens::of(
         &title
             .to_lowercase()
             .replace("stempel", "")
@@ -69,41 +69,41 @@ fn role(title: &str, cells: &[&str]) -> Role {
     let readings = Vec::from_iter(cells.iter().filter_map(|text| Reading::parse(text)));
     let has_numbers = readings.len() * 2 > cells.len();
     let has_fractions = has_numbers && cells.iter().any(|text| text.contains(['.', ',']));
-    let has_unit = !Words::of(title).units("(|[").is_empty()
+    let has_unit = !Tokens::of(title).units("(|[").is_empty()
         || readings.iter().any(|reading| reading.unit.is_some() && has_fractions);
-    let is_unit = |text: &&str| text.len() > 1 && Words::of(text).as_unit().is_some();
+    let is_unit = |text: &&str| text.len() > 1 && Tokens::of(text).as_unit().is_some();
     // A title such as `Probe 2` or `Sensor A` names one channel of values, and not a column of device names.
-    let is_numbered = words.tokens.last().is_some_and(|last| last.len() == 1) && !words.has("/");
-    let is_measured = words.has(TEMPERATURE) || has_unit;
+    let is_numbered = tokens.0.last().is_some_and(|last| last.len() == 1) && !tokens.has("/");
+    let is_measured = tokens.has(TEMPERATURE) || has_unit;
     let roles = [
         (
             Role::Zone,
-            words.has(ZONE) && !is_measured && !cells.iter().any(|text| is_dated(&[Cell::from_text(text)])),
+            tokens.has(ZONE) && !is_measured && !cells.iter().any(|text| is_dated(&[Cell::from_text(text)])),
         ),
         (
             Role::Unit,
-            cells.iter().any(is_unit) || (words.has(UNIT) && !words.has(COUNTERS) && !has_numbers),
+            cells.iter().any(is_unit) || (tokens.has(UNIT) && !tokens.has(COUNTERS) && !has_numbers),
         ),
-        (Role::Time, words.has(TIME) && !is_measured),
+        (Role::Time, tokens.has(TIME) && !is_measured),
         (
             Role::Other,
-            words.has(SETTINGS) || words.has("dew|dewpoint|taupunkt|露点"),
+            tokens.has(SETTINGS) || tokens.has("dew|dewpoint|taupunkt|露点"),
         ),
         (
             Role::Device,
-            words.has(DEVICE) && !has_unit && !has_fractions && (words.has(COUNTERS) || (!has_numbers && !is_numbered)),
+            tokens.has(DEVICE)
+                && !has_unit
+                && !has_fractions
+                && (tokens.has(COUNTERS) || (!has_numbers && !is_numbered)),
         ),
         (Role::Temperature, is_measured),
-        (Role::Other, words.has(OTHER_MEASURES)),
-        (
-            Role::Label,
-            words.has(COUNTERS) || words.tokens.is_empty() || !has_numbers,
-        ),
+        (Role::Other, tokens.has(OTHER_MEASURES)),
+        (Role::Label, tokens.has(COUNTERS) || tokens.0.is_empty() || !has_numbers),
         (
             Role::Value,
-            words.has(VALUE) || (words.has(DEVICE) && (is_numbered || has_fractions)),
+            tokens.has(VALUE) || (tokens.has(DEVICE) && (is_numbered || has_fractions)),
         ),
-        (Role::Device, words.has(DEVICE)),
+        (Role::Device, tokens.has(DEVICE)),
     ];
     roles
         .iter()
@@ -117,7 +117,7 @@ impl<'a> Table<'a> {
     fn at(rows: &'a [Vec<Cell>]) -> Option<Self> {
         let (header, mut rows) = rows.split_first()?;
         let names_time = |cell: &Cell| {
-            !cell.text.starts_with(|c: char| c.is_ascii_digit() || c == '-') && Words::of(&cell.text).has(TIME)
+            !cell.text.starts_with(|c: char| c.is_ascii_digit() || c == '-') && Tokens::of(&cell.text).has(TIME)
         };
         if header.len() < 2 || !header.iter().any(names_time) || is_dated(header) {
             return None;
@@ -125,7 +125,7 @@ impl<'a> Table<'a> {
         let mut titles = Vec::from_iter(header.iter().map(|cell| cell.text.clone()));
         let (below, rest) = rows.split_first()?;
         // A second header row may hold the units.
-        if !is_dated(below) && below.iter().any(|cell| Words::of(&cell.text).as_unit().is_some()) {
+        if !is_dated(below) && below.iter().any(|cell| Tokens::of(&cell.text).as_unit().is_some()) {
             let units = titles.iter_mut().zip(below).filter(|(_, cell)| !cell.text.is_empty());
             units.for_each(|(title, cell)| *title = format!("{title} ({})", cell.text));
             rows = rest;
@@ -182,7 +182,7 @@ impl<'a> Table<'a> {
 
     pub(super) fn is_summary(&self) -> bool {
         self.columns(Role::Time)
-            .any(|column| Words::of(&self.titles[column]).has(SUMMARY))
+            .any(|column| Tokens::of(&self.titles[column]).has(SUMMARY))
     }
 }
 

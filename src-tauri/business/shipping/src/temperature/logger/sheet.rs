@@ -2,7 +2,7 @@
 //! column of temperatures, and the *preamble* is the text above a table, which may state unit, time zone and device.
 
 use super::layout::{self, DEVICE, Role, Table, line, text_at};
-use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, UNIT, Words, hundredths};
+use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, Tokens, UNIT, hundredths};
 use super::{LoggerData, LoggerSetting, MAX_READINGS, clock, series_name};
 use crate::temperature::types::TemperatureUnit;
 use base::error::{ErrorCode, Result};
@@ -46,12 +46,12 @@ struct Preamble {
 
 impl Preamble {
     fn update(&mut self, lines: &[String]) {
-        let read = Vec::from_iter(lines.iter().map(|line| (Words::of(line), line.as_str())));
+        let read = Vec::from_iter(lines.iter().map(|line| (Tokens::of(line), line.as_str())));
         let in_lines = |topic: Option<&str>, after: &str| {
             let lines = read
                 .iter()
-                .filter(|(words, _)| topic.is_none_or(|topic| words.has(topic)));
-            let lines = lines.map(|(words, line)| (words.units(after), *line));
+                .filter(|(tokens, _)| topic.is_none_or(|topic| tokens.has(topic)));
+            let lines = lines.map(|(tokens, line)| (tokens.units(after), *line));
             let (units, lines): (Vec<_>, Vec<_>) = lines.filter(|(units, _)| !units.is_empty()).unzip();
             Stated::agreed(&units.concat(), &lines.join("; "))
         };
@@ -70,7 +70,7 @@ impl Preamble {
         }
         let devices = Vec::from_iter(
             read.iter()
-                .filter(|(words, _)| words.has(DEVICE))
+                .filter(|(tokens, _)| tokens.has(DEVICE))
                 .map(|(_, line)| *line),
         );
         if !devices.is_empty() {
@@ -93,7 +93,7 @@ impl Channel {
     fn new(table: &Table<'_>, column: usize, preamble: &Preamble) -> Self {
         let title = &table.titles[column];
         let cells = |column: usize| table.rows.iter().map(move |row| text_at(row, column));
-        let words = Words::of(title);
+        let tokens = Tokens::of(title);
         // Among `Probe A` and `Probe B`, the C of `Probe C` is no unit, so a unit counts only in brackets.
         let are_lettered = table.titles.iter().any(|title| title.ends_with(" B"));
         let after = if are_lettered {
@@ -101,20 +101,20 @@ impl Channel {
         } else {
             format!("{TEMPERATURE}|{UNIT}|value|wert|t|in|(|[|/|0")
         };
-        let own = Stated::agreed(&words.units(&after), title);
-        let own = own.or_else(|| words.has_foreign_unit().then(|| Stated::Unclear(title.clone())));
-        let is_its_unit = |words: Words| {
-            words.as_unit().is_some() || (own.is_none() && !words.tokens.is_empty() && !words.has(OTHER_MEASURES))
+        let own = Stated::agreed(&tokens.units(&after), title);
+        let own = own.or_else(|| tokens.has_foreign_unit().then(|| Stated::Unclear(title.clone())));
+        let is_its_unit = |tokens: Tokens| {
+            tokens.as_unit().is_some() || (own.is_none() && !tokens.0.is_empty() && !tokens.has(OTHER_MEASURES))
         };
         let units = table
             .columns(Role::Unit)
-            .filter(|unit| cells(*unit).map(Words::of).any(is_its_unit));
+            .filter(|unit| cells(*unit).map(Tokens::of).any(is_its_unit));
         Self {
             column,
             unit_column: units.min_by_key(|unit| (unit.abs_diff(column), *unit < column)),
             unit: own.or_else(|| preamble.unit.clone()),
             // With fractions in its cells, the title states a resolution.
-            steps: Some(words.steps())
+            steps: Some(tokens.steps())
                 .filter(|steps| *steps > 1.0 && !cells(column).any(|text| text.contains(['.', ','])))
                 .unwrap_or(1.0),
         }
@@ -201,17 +201,15 @@ fn devices(table: &Table<'_>, times: &[Option<i64>]) -> Vec<String> {
 }
 
 /// What a row's other cells say about its value.
-fn remarks(table: &Table<'_>, row: &[Cell]) -> Words {
+fn remarks(table: &Table<'_>, row: &[Cell]) -> Tokens {
     let columns = [Role::Label, Role::Other, Role::Device]
         .into_iter()
         .flat_map(|role| table.columns(role));
     let texts = columns
         .map(|column| text_at(row, column))
         .filter(|text| text.starts_with(char::is_alphabetic));
-    let affirmed = texts.map(Words::of).filter(|words| !words.has("no|kein|无故障"));
-    Words {
-        tokens: affirmed.flat_map(|words| words.tokens).collect(),
-    }
+    let affirmed = texts.map(Tokens::of).filter(|tokens| !tokens.has("no|kein|无故障"));
+    Tokens(affirmed.flat_map(|tokens| tokens.0).collect())
 }
 
 /// Adds each row of each channel as a reading, or notes it as skipped.
@@ -239,11 +237,11 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
                 .map(|column| text_at(row, column))
                 .filter(|text| !text.is_empty());
             // Whether the row holds another measure, such as humidity. A unit in a row holds for the rows below too.
-            let is_other = match unit_text.map(|text| (Words::of(text), text)) {
-                Some((words, _)) if words.has(OTHER_MEASURES) => true,
-                Some((words, text)) => {
+            let is_other = match unit_text.map(|text| (Tokens::of(text), text)) {
+                Some((tokens, _)) if tokens.has(OTHER_MEASURES) => true,
+                Some((tokens, text)) => {
                     stated = Some(
-                        words
+                        tokens
                             .as_unit()
                             .map_or_else(|| Stated::Unclear(text.to_owned()), Stated::Unit),
                     );
@@ -252,7 +250,7 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
                 None => holds_any_measure && remarks.has(OTHER_MEASURES) && !remarks.has(TEMPERATURE),
             };
             let is_empty = text_at(row, channel.column).is_empty() && !remarks.has(FAULTS);
-            if is_other || is_empty || (time.is_none() && Words::of(&line(row)).has(STATISTICS)) {
+            if is_other || is_empty || (time.is_none() && Tokens::of(&line(row)).has(STATISTICS)) {
                 data.note_skipped(&line(row));
                 continue;
             }

@@ -12,11 +12,9 @@ pub(super) const OTHER_MEASURES: &str = "%|rh|rf|hum|humid|feucht|湿度|batt|vo
 const FLAGS: &str = "h|l|hi|lo|high|low|alarm|ok|hoch|tief|高|低|报警|超温|超限|超标|正常";
 
 /// A text in lower case, as runs of Latin letters, of digits and of other scripts, and single signs.
-pub(super) struct Words {
-    pub(super) tokens: Vec<String>,
-}
+pub(super) struct Tokens(pub(super) Vec<String>);
 
-impl Words {
+impl Tokens {
     pub(super) fn of(text: &str) -> Self {
         let text = to_half_width(text)
             .replace("oF", "°F")
@@ -34,25 +32,23 @@ impl Words {
             run.iter()
                 .any(|c| c.is_alphanumeric() || "°*%([/?\u{fffd}".contains(*c))
         });
-        Self {
-            tokens: runs.map(String::from_iter).collect(),
-        }
+        Self(runs.map(String::from_iter).collect())
     }
 
     /// Whether the text has a word of the `|`-separated list. Words of over three bytes also match inside a compound.
     pub(super) fn has(&self, list: &str) -> bool {
-        self.tokens.iter().any(|word| mentions(word, list))
+        self.0.iter().any(|word| mentions(word, list))
     }
 
     /// Whether it has nothing but units, signs and these words.
     fn has_only(&self, list: &str) -> bool {
         let is_known = |word: &String| unit_word(word).is_some() || is_degree(word) || is_listed(word, list);
-        self.tokens.iter().all(|word| is_known(word) || is_listed(word, "(|["))
+        self.0.iter().all(|word| is_known(word) || is_listed(word, "(|["))
     }
 
     /// The unit, if the text is nothing else.
     pub(super) fn as_unit(&self) -> Option<TemperatureUnit> {
-        self.tokens
+        self.0
             .iter()
             .find_map(|word| unit_word(word))
             .filter(|_| self.has_only(""))
@@ -62,10 +58,10 @@ impl Words {
     pub(super) fn units(&self, after: &str) -> Vec<TemperatureUnit> {
         let units_after = |is_mark: &dyn Fn(&str) -> bool| {
             let is_unit = |(at, word): &(usize, &String)| {
-                word.len() > 1 || self.tokens[..*at].last().is_some_and(|before| is_mark(before))
+                word.len() > 1 || self.0[..*at].last().is_some_and(|before| is_mark(before))
             };
             let mut units = Vec::from_iter(
-                self.tokens
+                self.0
                     .iter()
                     .enumerate()
                     .filter(is_unit)
@@ -86,12 +82,12 @@ impl Words {
     /// Whether it names an unsupported scale, such as Rankine, or a sensor's raw signal.
     pub(super) fn has_foreign_unit(&self) -> bool {
         let is_foreign = |pair: &[String]| pair[0] == "°" && pair[1].starts_with(char::is_alphabetic);
-        self.tokens.windows(2).any(is_foreign) || self.has("rankine|aumur|mv|ma|ohm|adc|raw|rohwert")
+        self.0.windows(2).any(is_foreign) || self.has("rankine|aumur|mv|ma|ohm|adc|raw|rohwert")
     }
 
     /// Into how many steps a title divides a degree: `0.1 °C`, `1/10 °C`, `°C x100`.
     pub(super) fn steps(&self) -> f64 {
-        let text = format!(" {} ", self.tokens.join(" "));
+        let text = format!(" {} ", self.0.join(" "));
         let has = |forms: [&str; 4]| forms.iter().any(|form| text.contains(form));
         let forms = [
             (10.0, [" 0 1 ° ", " 1 / 10 ", " x 10 ", " * 10 "]),
@@ -156,19 +152,15 @@ impl Reading {
         let is_numeral = |c: char| c.is_ascii_digit() || "+-.".contains(c);
         let (before, rest) = text.split_at(text.find(is_numeral)?);
         let (number, after) = rest.split_at(rest.find(|c| !is_numeral(c)).unwrap_or(rest.len()));
-        let prefix = Words::of(before);
-        let suffix = Words::of(after);
+        let prefix = Tokens::of(before);
+        let suffix = Tokens::of(after);
         let bounds = "over|under|above|below|über|unter|大于|小于|高于|低于";
         // Spreadsheets put a negative number in brackets.
         let is_understood =
             prefix.has_only(&format!("{FLAGS}|{bounds}")) && suffix.has_only(FLAGS) && !before.ends_with('(');
         is_understood.then_some(Self {
             number: number.parse().ok()?,
-            unit: suffix
-                .tokens
-                .iter()
-                .chain(&prefix.tokens)
-                .find_map(|word| unit_word(word)),
+            unit: suffix.0.iter().chain(&prefix.0).find_map(|word| unit_word(word)),
             is_off_scale: text.contains(['<', '>', '≤', '≥']) || prefix.has(bounds),
         })
     }
