@@ -25,7 +25,6 @@ const REMOVED: &[&str] = &[
     "skip_doubtful",
     "with_figures",
     "with_packed",
-    // Goods
     // Parcels, customs and shipping
     "ask_key",
     "ask_refunds",

@@ -62,7 +62,6 @@ pub(super) fn status(workspace: &Workspace) -> Result<ParcelSiteStatus> {
     let target = target(workspace)?;
     Ok(ParcelSiteStatus {
         base_url: base_url(workspace)?,
-        is_static: target.is_some(),
         is_served: goods::passport::printed::is_served(workspace)?,
         folder: target.and_then(|target| target.folder),
     })

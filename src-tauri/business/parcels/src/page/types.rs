@@ -45,8 +45,6 @@ pub struct ParcelSiteStatus {
     pub base_url: Option<String>,
     /// The folder that was written last; null for an archive.
     pub folder: Option<String>,
-    /// Whether pages were written, so that Home tells when they are out of date.
-    pub is_static: bool,
     /// Whether `passport serve` is said to answer at that address.
     pub is_served: bool,
 }
