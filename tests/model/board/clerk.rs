@@ -185,10 +185,7 @@ impl Clerk {
                 self.bulk(&[*job], &json!({ "arrive": arrival }))
             }
             Step::BulkEta(jobs, day) => self.bulk(jobs, &json!({ "edit": { "eta": end_of(*day) } })),
-            Step::BulkDelivery(jobs) => self.bulk(
-                jobs,
-                &json!({ "deliver": { "skip_held": true, "at": event_time(DELIVERY_DAY) } }),
-            ),
+            Step::BulkDelivery(jobs) => self.bulk(jobs, &json!({ "deliver": { "at": event_time(DELIVERY_DAY) } })),
             Step::Split(at) => {
                 let container = &book.containers[*at];
                 let number = &book.jobs[container.job].number;

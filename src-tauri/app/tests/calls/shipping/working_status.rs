@@ -73,7 +73,7 @@ fn only_what_has_arrived_and_is_free_is_delivered_in_bulk() {
     assert_eq!(sign(json!({ "arrive": { "at": at(-4) } }))["changed"], 3);
     take(&firm, statuses(&firm, &[("TGHU4810373,Customs hold,Hamburg,", -3)]));
 
-    let result = sign(json!({ "deliver": { "at": at(-1), "skip_held": true } }));
+    let result = sign(json!({ "deliver": { "at": at(-1) } }));
     assert_eq!(
         texts(&result["passed_over"], "/passed_over/code"),
         "bulk.cargo-rolled bulk.cargo-held"

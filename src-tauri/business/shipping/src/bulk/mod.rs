@@ -145,7 +145,7 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
     let mut step = match action {
         BulkAction::Depart(movement) => move_cargo(workspace, shipment, StatusKind::Departed, movement)?,
         BulkAction::Arrive(movement) => move_cargo(workspace, shipment, StatusKind::Arrived, movement)?,
-        BulkAction::Deliver { at, skip_held } => movements::deliver(pending, shipment, at, *skip_held == Some(true))?,
+        BulkAction::Deliver { at } => movements::deliver(pending, shipment, at)?,
         BulkAction::Delay(delay) => rolled_etas::delay(workspace, shipment, delay)?,
         BulkAction::EndDelay { note } => movements::end_delay(shipment, note),
         // The latest movement is either only in the log, or else on the ledger.

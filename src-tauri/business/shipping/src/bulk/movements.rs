@@ -138,9 +138,9 @@ fn report_delivery(workspace: &Workspace, shipment: &Shipment, at: &EventTime) -
     Ok(step)
 }
 
-pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &EventTime, skip_held: bool) -> Result<Step> {
+pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &EventTime) -> Result<Step> {
     let view = &shipment.view;
-    require_deliverable(pending, &shipment.subject, at, skip_held)?;
+    require_deliverable(pending, &shipment.subject, at)?;
     // A shortage needs a person to state how many packages were delivered.
     if view.exceptions.iter().any(|open| open.code == ExceptionCode::Shortage) {
         return Err(ErrorCode::BulkShort.into());

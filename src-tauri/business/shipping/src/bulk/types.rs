@@ -33,9 +33,6 @@ pub enum BulkAction {
     Deliver {
         /// When.
         at: EventTime,
-        /// True to pass over what customs or the carrier hold, as the window does. Otherwise the delivery ends the hold.
-        #[ts(optional)]
-        skip_held: Option<bool>,
     },
     /// Its plan changes: train, carrier, dates or references.
     Edit(BulkEdit),

@@ -88,20 +88,13 @@ fn require_after_reports(freight: &Freight, at: &EventTime) -> Result<()> {
     }
 }
 
-/// Refuses a delivery in a bulk action if an obstacle stands against it. A hold counts only with `skip_held`.
-pub(crate) fn require_deliverable(
-    pending: &PendingView<'_>,
-    shipment: &Subject,
-    at: &EventTime,
-    skip_held: bool,
-) -> Result<()> {
+/// Refuses a delivery in a bulk action if an obstacle stands against it.
+pub(crate) fn require_deliverable(pending: &PendingView<'_>, shipment: &Subject, at: &EventTime) -> Result<()> {
     let freight = Freight::read(pending, shipment)?;
     if freight.is_log_missing {
         return Err(ErrorCode::DetailsNotHere.into());
     }
-    let mut found = obstacles(&freight, shipment);
-    found.retain(|obstacle, _| skip_held || *obstacle != Obstacle::Held);
-    let Some((obstacle, containers)) = found.pop_first() else {
+    let Some((obstacle, containers)) = obstacles(&freight, shipment).pop_first() else {
         return require_after_reports(&freight, at);
     };
     let code = match obstacle {

@@ -104,7 +104,6 @@ export function assemble(
     const { load, ...terms } = body;
     return { action: { edit: { freight: { ...terms, is_lcl: load ? load === "LCL" : undefined } } }, problems };
   }
-  if (name === "deliver") body.skip_held = true;
   if (values.reported) body.reported = true;
   return { action: { [name === "eta" || name === "assign" ? "edit" : name]: body } as BulkAction, problems };
 }

@@ -82,11 +82,6 @@ describe("a train", () => {
     expect(assemble("delay", draft, delay).action).toMatchObject({ delay: { rolled_onto: "X8155" } });
   });
 
-  it("is delivered without what is held", () => {
-    const { action } = assemble("deliver", DRAFT, initialValues("deliver", DRAFT));
-    expect(action).toMatchObject({ deliver: { skip_held: true } });
-  });
-
   it("is rerouted by overwriting, clearing and adding stops", () => {
     const start = initialValues("reroute", DRAFT);
     const via = { name: "Khorgos" };
