@@ -20,7 +20,6 @@ mod migrate;
 mod moving;
 mod record_effects;
 mod removed_members;
-mod renumbered_lots;
 pub mod sample;
 mod search;
 mod sign;

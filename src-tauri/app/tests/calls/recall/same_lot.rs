@@ -461,25 +461,6 @@ fn a_lot_that_may_be_recalled_is_not_picked_until_someone_decides() {
 }
 
 #[test]
-fn a_script_names_a_renumbered_lot_by_the_subject_of_its_new_number() {
-    let dealer = Dealer::new();
-    let firm = &dealer.firm;
-    dealer.enter("OLD", 50);
-    dealer.correct(&firm.subject("lot", "OLD"), json!({ "number": "NEW" }));
-    let new = firm.subject("lot", "NEW");
-    assert_eq!(dealer.open(&new)["row"]["number"], "NEW");
-    deliver(firm, "S-1", &dealer.hansa, content(&new, 20));
-    dealer.correct(&new, json!({ "origin": "VN" }));
-    let id = start(firm, json!({ "subjects": [new] }));
-    assert_eq!(customers(&firm.call(page(&id))), json!([["Hansa", 20, 0]]));
-
-    let pots = dealer.making("NEW", "POT", 5, &dealer.supplier).0;
-    let cargo = packing(firm, &plan(firm, "S-2", &dealer.hansa), content(&new, 5));
-    let review = firm.call(json!({ "call": "review", "payloads": [pots, cargo] }));
-    assert_eq!(review["problems"], json!([]));
-}
-
-#[test]
 fn a_number_labels_and_traces_all_deliveries_and_a_later_label_shows_it() {
     let dealer = Dealer::new();
     let firm = &dealer.firm;
