@@ -1,6 +1,6 @@
 //! Compiles SQLite3 Multiple Ciphers with one cipher, ChaCha20-Poly1305.
 
-const OPTIONS: [(&str, &str); 15] = [
+const OPTIONS: [(&str, &str); 16] = [
     ("SQLITE_THREADSAFE", "1"),
     ("SQLITE_USE_URI", "1"),
     ("SQLITE_DEFAULT_FOREIGN_KEYS", "1"),
@@ -9,6 +9,8 @@ const OPTIONS: [(&str, &str); 15] = [
     ("SQLITE_ENABLE_FTS5", "1"),
     ("SQLITE_ENABLE_STAT4", "1"),
     ("HAVE_USLEEP", "1"),
+    // To count its memory, SQLite would take one lock of the whole process for every allocation.
+    ("SQLITE_DEFAULT_MEMSTATUS", "0"),
     // The cipher does not cover temporary files, so there are none.
     ("SQLITE_TEMP_STORE", "3"),
     ("HAVE_CIPHER_AES_128_CBC", "0"),
@@ -24,6 +26,10 @@ fn main() {
     let mut build = cc::Build::new();
     for (name, value) in OPTIONS {
         build.define(name, value);
+    }
+    // As SQLite's own build does there. A commit then does not wait for the file's time of change to be saved too.
+    if std::env::var("CARGO_CFG_TARGET_OS").is_ok_and(|system| system == "linux") {
+        build.define("HAVE_FDATASYNC", "1");
     }
     build
         .file(sqlite3mc_src::source_dir().join(sqlite3mc_src::SOURCE_FILE))
