@@ -26,6 +26,8 @@ const SNAPSHOT_INTERVAL: u64 = 100;
 const MAX_PREFETCHED: usize = 64;
 /// Maximum files held in memory; the shortest, which is the quickest to fold again, makes room.
 const MAX_CACHED: usize = 1_024;
+/// Maximum records that these files have folded together, since a file keeps something of every deal.
+const MAX_CACHED_RECORDS: u64 = 250_000;
 
 /// The credit files loaded since the ledger was opened.
 #[derive(Default)]
@@ -45,6 +47,10 @@ impl Node {
     }
 }
 
+fn folded_records(files: &BTreeMap<Party, Arc<CreditFile>>) -> u64 {
+    files.values().map(|file| file.count).sum()
+}
+
 impl CreditFileCache {
     fn prefetch(&self, node: &Node, subject: &Subject) -> Result<()> {
         let (Some(party), Some(head)) = (subject.owner(), node.head()) else {
@@ -52,7 +58,9 @@ impl CreditFileCache {
         };
         let has_capacity = {
             let files = self.0.lock();
-            files.len() < MAX_PREFETCHED || files.contains_key(&party)
+            // Half, or files would be prefetched only to displace each other.
+            let has_room = files.len() < MAX_PREFETCHED && folded_records(&files) < MAX_CACHED_RECORDS / 2;
+            has_room || files.contains_key(&party)
         };
         if has_capacity
             && node
@@ -67,11 +75,12 @@ impl CreditFileCache {
     /// A party's file, read at least up to a height.
     fn read(&self, node: &Node, party: &Party, height: u64, budget: &Cell<u64>) -> Result<Arc<CreditFile>> {
         let mut files = self.0.lock();
-        if files.len() >= MAX_CACHED && !files.contains_key(party) {
-            let shortest = files.iter().min_by_key(|(_, file)| file.count);
-            if let Some(shortest) = shortest.map(|(party, _)| *party) {
-                files.remove(&shortest);
-            }
+        while files.len() >= MAX_CACHED || folded_records(&files) > MAX_CACHED_RECORDS {
+            let others = files.iter().filter(|(other, _)| *other != party);
+            let Some((&shortest, _)) = others.min_by_key(|(_, file)| file.count) else {
+                break;
+            };
+            files.remove(&shortest);
         }
         let cached = match files.entry(*party) {
             Entry::Occupied(known) => known.into_mut(),
