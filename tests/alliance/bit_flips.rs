@@ -54,7 +54,8 @@ type Dump = BTreeMap<String, Vec<Vec<Value>>>;
 /// Reads every table, both directly and through each of its indexes.
 fn dump_tables(folder: &Path) -> rusqlite::Result<Dump> {
     let file = Connection::open(folder.join("ledger.db"))?;
-    let mut statement = file.prepare("SELECT tbl_name, type, name, coalesce(sql, '') FROM sqlite_schema")?;
+    let sql = "SELECT tbl_name, type, name, coalesce(sql, '') FROM sqlite_schema WHERE type <> 'view'";
+    let mut statement = file.prepare(sql)?;
     let sources = statement.query_map([], |row| {
         let [table, kind, name, sql]: [String; 4] = [row.get(0)?, row.get(1)?, row.get(2)?, row.get(3)?];
         let condition = sql

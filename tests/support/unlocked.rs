@@ -1,6 +1,6 @@
 //! Looks into an encrypted folder, for tests of who holds a value. They include this file, since it needs `app`.
 
-use app::internals::{KeyLock, Keystore, is_locked, open_connection};
+use app::internals::{KeyLock, Keystore, decompress, is_locked, open_connection};
 use std::path::Path;
 
 /// What somebody who has the passphrase finds in a file: its bytes or, in an encrypted database, all values.
@@ -17,7 +17,7 @@ pub fn content(file: &Path, passphrase: &str) -> Vec<u8> {
         Keystore::open_in(folder, &KeyLock::Passphrase(passphrase.to_owned())).unwrap();
     }
     let database = open_connection(file).unwrap();
-    let sql = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type != 'virtual'";
+    let sql = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type NOT IN ('virtual', 'view')";
     let mut tables = database.prepare(sql).unwrap();
     for table in tables.query_map([], |row| row.get::<_, String>(0)).unwrap() {
         let mut all = database.prepare(&format!("SELECT * FROM {}", table.unwrap())).unwrap();
@@ -25,7 +25,7 @@ pub fn content(file: &Path, passphrase: &str) -> Vec<u8> {
         let mut rows = all.query([]).unwrap();
         while let Some(row) = rows.next().unwrap() {
             let values = (0..columns).filter_map(|at| row.get_ref_unwrap(at).as_bytes().ok());
-            values.for_each(|value| bytes.extend_from_slice(value));
+            values.for_each(|value| bytes.extend_from_slice(&decompress(value)));
         }
     }
     bytes

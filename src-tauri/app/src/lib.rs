@@ -49,5 +49,5 @@ pub mod internals {
     pub use crate::lifecycle::startup::SAMPLE_FOLDER;
     pub use crate::migrate::source::SourceLedger;
     pub use crate::sample::story::sample_story;
-    pub use node::{KeyLock, Keystore, is_locked, open_connection};
+    pub use node::{KeyLock, Keystore, decompress, is_locked, open_connection};
 }

@@ -108,6 +108,7 @@ pub use storage_key::StorageKey;
 pub use store::archive::ArchivedRecord;
 pub use store::archive_writer::{ARCHIVE_DRAFT_FILE, ArchiveWriter};
 pub use store::blob_store::{BlobStore, picture_type, seal};
+pub use store::compression::decompress;
 pub use store::journal::JournalPosition;
 pub use store::local_store::LocalStore;
 pub use store::protection::KIT_SLOTS_SPACE;

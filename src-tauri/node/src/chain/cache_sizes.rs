@@ -1,14 +1,11 @@
-//! Fits the caches of states and pages to the load.
+//! Fits the cache of states to the load.
 
-use super::{Chain, PreparedBlock, state_cache};
-use crate::error::Result;
-use ledger::Profile;
+use super::{Chain, state_cache};
+use ledger::{Profile, Time};
 
-/// A block that rewrites this many stored subjects changes about half of the ordinary page cache.
-const SCATTERED_ROWS: usize = 2_048;
-
-/// The caches shrink after each such time without a large block. An idle alliance still commits empty blocks.
-pub const SHRINK_INTERVAL_MILLIS: i64 = 600_000;
+/// The cache is halved after each such time, and grows again as far as states are missed. An idle alliance still
+/// commits empty blocks.
+const SHRINK_INTERVAL_MILLIS: i64 = 600_000;
 
 impl Chain {
     fn is_one_firms_ledger(&self) -> bool {
@@ -28,23 +25,11 @@ impl Chain {
         });
     }
 
-    /// Adjusts the caches before a block is written.
-    pub(super) fn resize_caches(&mut self, block: &PreparedBlock) -> Result<()> {
-        let is_large = block.changed.len() >= state_cache::LARGE_BLOCK_SUBJECTS;
-        if !is_large && block.header.time < self.shrink_caches_at {
-            return Ok(());
-        }
-        self.shrink_caches_at = block.header.time.plus_millis(SHRINK_INTERVAL_MILLIS);
-        if !is_large {
+    /// Halves the cache if that is due at a block's time.
+    pub(super) fn shrink_state_cache(&mut self, time: Time) {
+        if time >= self.shrink_cache_at {
+            self.shrink_cache_at = time.plus_millis(SHRINK_INTERVAL_MILLIS);
             self.overlay.cache.halve();
-            return self.store.set_scattered_writes(false);
         }
-        let rewritten = block
-            .changed
-            .partition_point(|(_, changed)| changed.next.row.number <= self.newest_subject);
-        if rewritten >= SCATTERED_ROWS && !self.is_one_firms_ledger() {
-            self.store.set_scattered_writes(true)?;
-        }
-        Ok(())
     }
 }

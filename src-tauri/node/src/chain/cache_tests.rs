@@ -128,6 +128,28 @@ impl Trade {
     }
 }
 
+/// All that a reader finds of each subject.
+fn stored_subjects(store: &Store) -> Vec<String> {
+    let mut states = Vec::new();
+    let add = |name: &str, state: &[u8]| states.push((name.to_owned(), state.to_vec()));
+    store.for_each_state(add).unwrap();
+    let describe = |(name, state): &(String, Vec<u8>)| {
+        let subject = name.parse().unwrap();
+        let row = store.subject(&subject).unwrap().unwrap();
+        let all = store.contiguous_record_numbers(row.number).unwrap();
+        assert_eq!(all.len() as u64, row.entry.count);
+        assert_eq!(
+            store.record_numbers(row.number, 1, 2).unwrap(),
+            all[1..all.len().min(3)]
+        );
+        assert_eq!(*state, row.entry.state.to_canonical());
+        assert_eq!(store.state_bytes(&subject).unwrap().as_ref(), Some(state));
+        assert_eq!(store.changed_at(&subject.index_key()).unwrap(), Some(row.entry.changed));
+        format!("{name} {row:?} {all:?}")
+    };
+    states.iter().map(describe).collect()
+}
+
 /// Fills a new ledger, and returns its newest block's id and its stored states.
 fn resulting_ledger(name: &str, fill: impl FnOnce(&mut Chain)) -> (Hash, Vec<String>) {
     let folder = std::env::temp_dir().join(format!("sealroad-cache-{name}-{}", std::process::id()));
@@ -136,8 +158,7 @@ fn resulting_ledger(name: &str, fill: impl FnOnce(&mut Chain)) -> (Hash, Vec<Str
     fill(&mut Chain::open(&folder, None).unwrap());
     // Opening hashes the stored rows and compares them with the header.
     let chain = Chain::open(&folder, None).unwrap();
-    let sql = "SELECT number || name || CAST(state AS TEXT) FROM subjects ORDER BY number";
-    let states = chain.store.connection.query_column(sql, []).unwrap();
+    let states = stored_subjects(&chain.store);
     let block = chain.head.unwrap().block;
     drop(chain);
     std::fs::remove_dir_all(&folder).unwrap();
@@ -222,26 +243,53 @@ fn a_panicking_or_refused_record_leaves_no_trace() {
 }
 
 #[test]
-fn the_page_cache_shrinks_after_a_quiet_interval() {
-    resulting_ledger("quiet", |chain| {
-        let settings = |chain: &Chain| -> [i64; 2] {
-            let file = &chain.store.connection;
-            ["cache_size", "wal_autocheckpoint"]
-                .map(|name| file.pragma_query_value(None, name, |row| row.get(0)).unwrap())
-        };
-        let commit_empty = |chain: &mut Chain, millis: i64| {
-            let built = chain.build::<Candidate>(RuleSet::NEWEST, now().plus_millis(millis), &[], true);
-            chain.commit(built.unwrap().1.unwrap(), None).unwrap();
-        };
-        commit_empty(chain, 0);
-        chain.store.set_scattered_writes(true).unwrap();
-        commit_empty(chain, cache_sizes::SHRINK_INTERVAL_MILLIS - 1);
-        assert_eq!(settings(chain), [-131_072, 48_000]);
-        commit_empty(chain, cache_sizes::SHRINK_INTERVAL_MILLIS);
-        assert_eq!(settings(chain), [-32_768, 16_000]);
+fn appended_changes_read_like_those_in_place() {
+    let records = Trade::signed().records;
+    for size in [1, 2] {
+        let in_place = resulting_ledger("in-place", |chain| {
+            append(chain, &records, size);
+            assert_eq!(chain.store.count_changes().unwrap(), 0);
+        });
+        // Merged after each block, now and then, at the end, and never, as after a crash.
+        for (changes, flushes) in [(1, false), (4, false), (1_000, true), (1_000, false)] {
+            let appended = resulting_ledger("appended", |chain| {
+                chain.append_limits = AppendLimits {
+                    rewritten_subjects: 1,
+                    changes,
+                };
+                // Each block then reads what the one before has written.
+                chain.overlay.cache.set_limit(0);
+                append(chain, &records, size);
+                let waiting = chain.store.count_changes().unwrap();
+                assert!(waiting < changes && (waiting > 0 || changes < 1_000), "{waiting}");
+                if flushes {
+                    chain.flush().unwrap();
+                    assert_eq!(chain.store.count_changes().unwrap(), 0);
+                }
+            });
+            assert_eq!(appended, in_place, "blocks of {size}, merged at {changes}");
+        }
+    }
+}
 
-        chain.store.disable_checkpoints().unwrap();
-        chain.store.set_scattered_writes(true).unwrap();
-        assert_eq!(settings(chain), [-131_072, 0]);
+#[test]
+fn only_the_states_of_a_large_block_are_compressed() {
+    let mut trade = Trade::signed();
+    let daily = trade.records.len();
+    for number in 0..300 {
+        let product =
+            json!({"number": format!("P{number}"), "name": {"en": "Duvet cover ".repeat(9).trim()}, "unit": "H87"});
+        trade.sign(SELLER, "supply-chain.product-defined.1", &product);
+    }
+    let (_, states) = resulting_ledger("large", |chain| {
+        let compressed = |chain: &Chain| {
+            let sql = "SELECT count(*) FROM subjects WHERE substr(state, 1, 1) <> x'7b'";
+            chain.store.connection.query_u64(sql, []).unwrap()
+        };
+        append(chain, &trade.records[..daily], 1);
+        assert_eq!(compressed(chain), 0);
+        append(chain, &trade.records[daily..], 300);
+        assert_eq!(compressed(chain), 300);
     });
+    assert!(states.last().unwrap().contains("Duvet cover Duvet cover"));
 }

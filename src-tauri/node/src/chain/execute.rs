@@ -3,7 +3,7 @@
 
 use super::state_cache::{CachedSubject, StateCache};
 use crate::error::Result;
-use crate::store::{ParsedBlock, Store, SubjectRow};
+use crate::store::{ParsedBlock, Store, SubjectRow, Touch};
 use ledger::history::{self, Frontier};
 use ledger::{Hash, Record, Subject, Time};
 use lru::LruCache;
@@ -369,7 +369,6 @@ impl Overlay {
     /// Moves a committed block's changes into the cache and returns them for consumers.
     pub fn commit(&mut self, changed: Vec<(Subject, ChangedSubject)>, newest_number: u64) -> Vec<SubjectUpdate> {
         self.newest_number = newest_number;
-        self.cache.reserve(changed.iter().map(|(_, changed)| &changed.next));
         changed
             .into_iter()
             .map(|(subject, changed)| {
@@ -402,18 +401,14 @@ impl Overlay {
 
 /// Renumbers the subjects that a block creates, those above `newest`, in the given order. Orders then share database
 /// pages with orders, so rewriting one does not rewrite products and lots, which seldom change.
-pub fn renumber_created(
-    newest: u64,
-    changed: &mut [(Subject, ChangedSubject)],
-    subject_writes: &mut [Vec<(u64, u64)>],
-) {
+pub fn renumber_created(newest: u64, changed: &mut [(Subject, ChangedSubject)], touches: &mut [Touch]) {
     let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.next.row.number);
     let created = numbers.filter(|number| **number > newest).zip(newest + 1..);
     let renumbered: HashMap<u64, u64, lru::DefaultHasher> = created
         .map(|(number, next)| (std::mem::replace(number, next), next))
         .collect();
-    for (number, _) in subject_writes.iter_mut().flatten() {
-        *number = renumbered.get(number).copied().unwrap_or(*number);
+    for touch in touches.iter_mut().filter(|touch| touch.subject > newest) {
+        touch.subject = renumbered.get(&touch.subject).copied().unwrap_or(touch.subject);
     }
 }
 

@@ -3,9 +3,10 @@
 use super::Chain;
 use crate::chain::execute::Overlay;
 use crate::error::Result;
-use crate::store::{HashedSubject, RecordPosition, SubjectRow};
+use crate::store::{HashedSubject, RecordPosition, SubjectRow, Touch};
 use crate::types::{Head, Outcome};
 use ledger::{Hash, Record, Subject, ValidatorSet};
+use std::borrow::Cow;
 use tracing::{debug, info};
 
 impl RecordPosition {
@@ -81,12 +82,17 @@ impl Chain {
         let mut outcomes = Vec::with_capacity(records.len());
         for (at, (record, place)) in (previous_count..).zip(records) {
             let number = self.import_record(record, place)?;
-            self.store.save_touches(number, &[vec![(row.number, at)]])?;
+            self.store.save_touches(&[Touch {
+                subject: row.number,
+                place: at,
+                record: number,
+            }])?;
             outcomes.push((record.id(), place.outcome()));
         }
         // The subject was numbered earlier, so it may or may not be stored already.
+        let state = hashed.state.as_deref().map(Cow::Borrowed);
         self.store
-            .save_subjects(self.newest_subject, std::iter::once((subject, row, hashed)))?;
+            .save_subjects(self.newest_subject, [(subject, row, hashed.key, state)])?;
         self.overlay.evict(subject);
         Ok(outcomes)
     }

@@ -27,7 +27,7 @@ pub use snapshot::Snapshot;
 
 use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};
-use crate::store::{HashedSubject, LEDGER_FILE, ParsedBlock, Store, TreeCache};
+use crate::store::{AppendLimits, HashedSubject, LEDGER_FILE, ParsedBlock, Store, Touch, TreeCache};
 use crate::types::{Head, Outcome};
 use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, Transitions, renumber_created};
 use hashing::hash_changed;
@@ -53,8 +53,8 @@ pub struct PreparedBlock {
     pub header: Header,
     /// Its records, in order.
     pub records: Arc<Vec<Record>>,
-    /// For each record, the subjects it writes: subject number and position in that subject's history.
-    subject_writes: Vec<Vec<(u64, u64)>>,
+    /// Sorted.
+    touches: Vec<Touch>,
     /// Sorted by number.
     changed: Vec<(Subject, ChangedSubject)>,
     hashed: Vec<HashedSubject>,
@@ -80,8 +80,9 @@ pub struct Chain {
     network: Hash,
     rules: RuleStatus,
     overlay: Overlay,
-    /// The block time from which a small block shrinks the caches.
-    shrink_caches_at: Time,
+    /// The block time at which the cache of states is next halved.
+    shrink_cache_at: Time,
+    append_limits: AppendLimits,
     newest_subject: u64,
     next_record: u64,
     /// The validator set of the next block.
@@ -109,7 +110,8 @@ impl Chain {
             network: genesis.network(),
             rules: RuleStatus::load(&store, next - 1)?,
             overlay: Overlay::new(newest_subject),
-            shrink_caches_at: Time::MIN,
+            shrink_cache_at: Time::MIN,
+            append_limits: AppendLimits::default(),
             newest_subject,
             next_record: newest.map_or(0, |block| block.first + block.count),
             head: newest.map(|block| Head {
@@ -268,7 +270,7 @@ impl Chain {
         };
         let mut outcomes = Vec::with_capacity(candidates.len());
         let mut records = Vec::with_capacity(candidates.len());
-        let mut subject_writes = Vec::with_capacity(candidates.len());
+        let mut touches = Vec::new();
         let mut places = HashMap::with_capacity_and_hasher(candidates.len(), lru::DefaultHasher::default());
         let ids = candidates.iter().map(|candidate| candidate.borrow().record.id());
         let known = self.store.record_numbers_by_id(ids)?;
@@ -289,8 +291,10 @@ impl Chain {
                 Ok(touched) => {
                     let index = u32::try_from(records.len()).unwrap_or(u32::MAX);
                     places.insert(id, index);
+                    let record = self.next_record + u64::from(index);
+                    let touch = |(subject, place)| Touch { subject, place, record };
+                    touches.extend(touched.into_iter().map(touch));
                     records.push(candidate.record.clone());
-                    subject_writes.push(touched);
                     outcomes.push(Outcome::Confirmed {
                         height: at.height,
                         index,
@@ -303,7 +307,7 @@ impl Chain {
         if records.is_empty() && !empty {
             return Ok((outcomes, None));
         }
-        let prepared = self.prepare(&at, records, subject_writes)?;
+        let prepared = self.prepare(&at, records, touches)?;
         Ok((outcomes, Some(prepared)))
     }
 
@@ -311,10 +315,11 @@ impl Chain {
         &mut self,
         at: &BlockContext<'_>,
         records: Vec<Record>,
-        mut subject_writes: Vec<Vec<(u64, u64)>>,
+        mut touches: Vec<Touch>,
     ) -> Result<PreparedBlock> {
         let mut changed = self.overlay.take_changed(self.newest_subject);
-        renumber_created(self.newest_subject, &mut changed, &mut subject_writes);
+        renumber_created(self.newest_subject, &mut changed, &mut touches);
+        touches.sort_unstable();
         let hashed = hash_changed(&mut changed);
         let changes: Vec<(Hash, Hash)> = hashed.iter().map(|hashed| (hashed.key, hashed.value)).collect();
         let batch = self.tree.compute_update(&self.store, &changes)?;
@@ -335,7 +340,7 @@ impl Chain {
         Ok(PreparedBlock {
             header,
             records: Arc::new(records),
-            subject_writes,
+            touches,
             changed,
             hashed,
             batch,
@@ -347,9 +352,8 @@ impl Chain {
         if !self.store.in_transaction() {
             self.store.begin()?;
         }
-        let written = self
-            .resize_caches(&prepared)
-            .and_then(|()| self.write_block(&prepared, certificate));
+        self.shrink_state_cache(prepared.header.time);
+        let written = self.write_block(&prepared, certificate);
         let PreparedBlock {
             header,
             records,
@@ -386,12 +390,10 @@ impl Chain {
         let header = &prepared.header;
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
-        self.store.save_touches(self.next_record, &prepared.subject_writes)?;
         let changed = prepared.changed.iter().zip(&prepared.hashed);
-        self.store.save_subjects(
-            self.newest_subject,
-            changed.map(|((subject, changed), hashed)| (subject, &changed.next.row, hashed)),
-        )?;
+        let changed = Vec::from_iter(changed.map(|((subject, changed), hashed)| (subject, &changed.next.row, hashed)));
+        self.store
+            .save_changes(self.newest_subject, &changed, &prepared.touches, self.append_limits)?;
         self.store.insert_block(header, self.next_record, certificate)?;
         self.store.append_history(header.height, &header.id())?;
         if header.next_validators != header.validators {
@@ -464,13 +466,15 @@ impl Chain {
         })
     }
 
-    /// Flushes the cached subject index; called when idle and before shutdown.
+    /// Flushes the cached subject index and merges the appended changes; called when idle and before shutdown.
     pub fn flush(&mut self) -> Result<()> {
-        let Some(head) = self.head.filter(|_| self.tree.is_dirty()) else {
+        let has_work = self.tree.is_dirty() || self.store.count_changes()? > 0;
+        let Some(head) = self.head.filter(|_| has_work) else {
             return Ok(());
         };
         let transaction = self.store.connection.unchecked_transaction()?;
         self.tree.flush(&self.store, head.height)?;
+        self.store.merge_changes()?;
         transaction.commit()?;
         self.tree.mark_flushed();
         Ok(())

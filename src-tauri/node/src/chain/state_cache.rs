@@ -1,5 +1,5 @@
-//! Keeps the recently used states parsed, within a number of bytes. The capacity grows only with large blocks and while
-//! states have to be read again, so a node with little open business stays small.
+//! Keeps the recently used states parsed, within a number of bytes. The capacity grows only while states have to be
+//! read again, so a node with little open business stays small.
 
 use crate::store::SubjectRow;
 use ledger::{Hash, Subject};
@@ -15,8 +15,6 @@ pub const VALIDATOR_LIMIT_BYTES: usize = 256 << 20;
 const OVERHEAD_BYTES: usize = 700;
 /// A miss adds room for this many states of its size, so that most of a growing working set is never read.
 const GROWTH_PER_MISS: usize = 8;
-/// A block that writes this many subjects shows a load at which reading them again would matter.
-pub const LARGE_BLOCK_SUBJECTS: usize = 256;
 
 /// A subject with what is known of its encoding.
 #[derive(Clone, Debug)]
@@ -93,14 +91,6 @@ impl StateCache {
             Ok(loaded)
         });
         found.map(Some).or_else(|error| error.map_or(Ok(None), Err))
-    }
-
-    /// Grows, so that the subjects of a large block evict no others.
-    pub fn reserve<'a>(&mut self, block: impl ExactSizeIterator<Item = &'a CachedSubject>) {
-        if block.len() >= LARGE_BLOCK_SUBJECTS {
-            let needed = self.used_bytes + block.map(CachedSubject::size).sum::<usize>();
-            self.capacity_bytes = self.capacity_bytes.max(needed).min(self.limit_bytes);
-        }
     }
 
     /// Halves the capacity, but not below the initial one.
@@ -188,17 +178,6 @@ mod tests {
             assert_eq!(cache.used_bytes, kept * MIB);
         }
         assert_eq!(misses(&mut cache, 88..100), 0);
-    }
-
-    #[test]
-    fn only_large_blocks_reserve_room() {
-        let mut cache = StateCache::new();
-        cache.set_limit(VALIDATOR_LIMIT_BYTES);
-        let written = sized(0, MIB / 4);
-        for (subjects, capacity) in [(255, INITIAL_BYTES), (256, 64 * MIB), (4_096, VALIDATOR_LIMIT_BYTES)] {
-            cache.reserve(std::iter::repeat_n(&written, subjects));
-            assert_eq!(cache.capacity_bytes, capacity);
-        }
     }
 
     #[test]

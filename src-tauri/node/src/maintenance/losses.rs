@@ -6,6 +6,7 @@ use crate::private::attachments::{ATTACHMENT_PREFIX, ATTACHMENTS_SPACE, Document
 use crate::private::fields::OPENINGS_SPACE;
 use crate::private::openings::{ERASED_SPACE, PROFILE_COPIES_SPACE};
 use crate::private::stored_openings::StoredOpenings;
+use crate::store::compression::Decompressed;
 use crate::store::local_store::LOCAL_STORE_FILE;
 use crate::store::{Sql as _, open_reader};
 use ledger::{Hash, Opening, Record};
@@ -129,7 +130,8 @@ impl EntryReader {
 
     pub(super) fn get(&self, space: &str, key: &str) -> Result<Option<Vec<u8>>> {
         let sql = "SELECT CAST(value AS BLOB) FROM desk WHERE space = ?1 AND key = ?2";
-        Ok(self.0.query_optional(sql, [space, key])?)
+        let value: Option<Decompressed> = self.0.query_optional(sql, [space, key])?;
+        Ok(value.map(|value| value.0))
     }
 }
 

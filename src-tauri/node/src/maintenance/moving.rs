@@ -6,6 +6,7 @@ use crate::folder::{DataFolder, rename_durably};
 use crate::folder_move::{self, ARCHIVE_FILE, FORMER_LEDGER_FILE, MOVED_DIR, MOVING_DIR};
 use crate::fs;
 use crate::membership::INVITATION_FILE;
+use crate::store::compression::Decompressed;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::store::{LEDGER_FILE, Store};
 use ledger::Record;
@@ -60,7 +61,8 @@ fn copy_entries(from: &Path, to: &Path, keeps: impl Fn(&str) -> bool, rewrite: i
     while let Some(row) = rows.next()? {
         let space: String = row.get(0)?;
         let key: String = row.get(1)?;
-        let value: String = row.get(2)?;
+        let Decompressed(value) = row.get(2)?;
+        let value = String::from_utf8(value).map_err(|error| NodeError::damaged(LOCAL_STORE_FILE, error))?;
         if keeps(&space) {
             transaction.execute(
                 "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",

@@ -360,7 +360,7 @@ impl Writer<'_> {
                     written += group.iter().map(VerifiedBatch::byte_len).sum::<usize>();
                     self.handle_batches(group);
                     // If a checkpoint is still running, retry after the next batch.
-                    if self.is_checkpoint_due(written) && self.checkpoint.try_send(()).is_ok() {
+                    if written >= CHECKPOINT_INTERVAL_BYTES && self.checkpoint.try_send(()).is_ok() {
                         written = 0;
                     }
                 }
@@ -390,13 +390,6 @@ impl Writer<'_> {
 
     fn now(&self) -> Now {
         self.driver.now(self.started.elapsed())
-    }
-
-    /// Scattered writes change the same pages again before the writer's own checkpoint, so one in the background would
-    /// only copy them twice. It is then needed only to make a gap between snapshots.
-    fn is_checkpoint_due(&self, written_bytes: usize) -> bool {
-        let is_useful = !self.driver.chain.store.has_scattered_writes() || self.shared.snapshots.is_locked();
-        is_useful && written_bytes >= CHECKPOINT_INTERVAL_BYTES
     }
 
     fn wait_timeout(&self) -> Duration {

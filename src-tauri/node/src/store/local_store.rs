@@ -6,6 +6,7 @@ use crate::failpoint::SaveCountdown;
 use crate::folder::DataFolder;
 use crate::inputs::{self, Input};
 use crate::key_note::KeyNote;
+use crate::store::compression::{Decompressed, compress_text};
 use crate::store::journal::{self, JournalPosition};
 use crate::store::protection::{Protection, WINDOW_SETTINGS};
 use crate::store::{Sql, open_database};
@@ -18,6 +19,9 @@ use std::path::Path;
 
 /// File name of the local store.
 pub const LOCAL_STORE_FILE: &str = "desk.db";
+
+/// So many values that are written together, as by an import, are compressed. Those of daily work stay text.
+const COMPRESSED_BATCH_VALUES: usize = 64;
 
 /// A value to be stored under a key.
 pub struct Change {
@@ -224,7 +228,13 @@ impl LocalStore {
         let now = chrono::Utc::now().timestamp_millis();
         let mut connection = self.writer()?;
         let transaction = connection.transaction()?;
+        let compresses = changes.len() >= COMPRESSED_BATCH_VALUES;
         for Change { space, key, value } in changes {
+            let value = if compresses {
+                compress_text(value)
+            } else {
+                value.as_str().into()
+            };
             transaction.execute_cached(
                 "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
                 params![space, key, value, now],
@@ -248,7 +258,7 @@ impl LocalStore {
     /// If the read fails, or the value has another form.
     pub fn get_as<T: DeserializeOwned>(&self, space: &str, key: &str) -> Result<Option<T>> {
         inputs::note(|| Input::local_value(space, key));
-        let text: Option<String> = self
+        let text: Option<Decompressed> = self
             .connection()
             .query_optional("SELECT value FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
         text.map(|text| parse(&text)).transpose()
@@ -280,7 +290,7 @@ impl LocalStore {
         while let Some(row) = rows.next()? {
             let space: String = row.get(0)?;
             let key: String = row.get(1)?;
-            let value: String = row.get(2)?;
+            let value: rusqlite::types::Value = row.get(2)?;
             transaction.execute(
                 "INSERT INTO desk VALUES(?1, ?2, ?3, ?4)",
                 params![space, key, value, row.get::<_, i64>(3)?],
@@ -341,7 +351,7 @@ impl LocalStore {
             params![space, after, limit],
             |row| {
                 let key = row.get(0)?;
-                let text: String = row.get(1)?;
+                let text: Decompressed = row.get(1)?;
                 Ok((key, parse(&text)?))
             },
         )
@@ -390,7 +400,7 @@ impl LocalStore {
         let sql = "SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
         self.reader_of(space).query_all(sql, [space], |row| {
             let key: String = row.get(0)?;
-            let text: String = row.get(1)?;
+            let text: Decompressed = row.get(1)?;
             let changed = Time::from_millis(row.get(2)?).unwrap_or(Time::MIN);
             Ok((key, parse(&text)?, changed))
         })
@@ -403,12 +413,12 @@ impl LocalStore {
 }
 
 fn entry_or_damaged<T: DeserializeOwned>(row: &rusqlite::Row<'_>) -> Result<(String, Option<T>)> {
-    let bytes: Vec<u8> = row.get(1)?;
+    let Decompressed(bytes) = row.get(1)?;
     Ok((row.get(0)?, serde_json::from_slice(&bytes).ok()))
 }
 
-fn parse<T: DeserializeOwned>(text: &str) -> Result<T> {
+fn parse<T: DeserializeOwned>(text: &Decompressed) -> Result<T> {
     // The parser's message may quote the value, which must not reach the log.
-    serde_json::from_str(text)
+    serde_json::from_slice(&text.0)
         .map_err(|error| NodeError::damaged("desk.db", format!("a value is malformed at column {}", error.column())))
 }

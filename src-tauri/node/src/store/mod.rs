@@ -6,8 +6,11 @@ pub mod archive_writer;
 pub mod blob_store;
 mod blocks;
 mod bloom;
+mod changes;
 pub mod chunks;
 pub(crate) mod clock_settings;
+pub(crate) mod compression;
+mod dictionary;
 mod exchange;
 mod hash_index;
 mod history;
@@ -36,13 +39,14 @@ pub mod wal;
 mod withheld;
 
 pub use blocks::{BlockRow, NEARBY_RECORDS, StoredBlock, StoredRecord, split_records};
+pub use changes::AppendLimits;
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub(crate) use hash_index::{HashIndex, hash_prefix};
 pub use light::RecordPosition;
 pub use parsed_blocks::ParsedBlock;
 pub(crate) use recent_hashes::SharedHashes;
-pub(crate) use sql::Sql;
-pub use subjects::{HashedSubject, SubjectRow};
+pub(crate) use sql::{Sql, insert_sorted};
+pub use subjects::{HashedSubject, SubjectRow, Touch};
 pub use tree::{TreeCache, UnflushedNodes};
 pub use votes::{Vote, VoteStore};
 pub use withheld::WithheldMark;
@@ -60,10 +64,10 @@ use std::path::Path;
 use std::time::Duration;
 use tracing::info;
 
-/// The schema version of ledger.db. Version 7 has the same tables (see `rule_sets`), so a migration must handle both.
+/// The schema version of a new ledger.db. The later formats come with their rule sets (see `rule_sets`).
 pub const LEDGER_SCHEMA_VERSION: i64 = 6;
 /// The migrations from an empty file; step i turns version i into version i + 1.
-const LEDGER_MIGRATIONS: &[&str] = &[
+pub(crate) const LEDGER_MIGRATIONS: &[&str] = &[
     include_str!("ledger.sql"),
     include_str!("ledger-2.sql"),
     include_str!("ledger-3.sql"),
@@ -71,6 +75,8 @@ const LEDGER_MIGRATIONS: &[&str] = &[
     include_str!("ledger-5.sql"),
     include_str!("ledger-6.sql"),
 ];
+/// What format 11 adds.
+pub(crate) const CHANGES_SCHEMA: &str = include_str!("ledger-11.sql");
 /// File name of the ledger.
 pub const LEDGER_FILE: &str = "ledger.db";
 /// The `meta` key that marks a ledger whose blocks are being refetched.
@@ -84,10 +90,6 @@ const PAGE_BYTES: i64 = 8192;
 const SMALL_CACHE_KIB: i64 = 2_048;
 /// The page cache of a connection that writes whole blocks, so that one fits.
 const BLOCK_CACHE_KIB: i64 = 32_768;
-/// That cache once blocks rewrite states all over the file.
-const SCATTERED_CACHE_KIB: i64 = 131_072;
-/// What then replaces [`AUTO_CHECKPOINT_PAGES`], which three such blocks reach.
-const SCATTERED_CHECKPOINT_PAGES: i64 = 48_000;
 /// WAL size, in pages, at which a writer checkpoints automatically.
 const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 
@@ -242,7 +244,8 @@ pub struct Store {
     parsed_outbox: pending::ParsedOutbox,
     archive: Option<Box<Archive>>,
     shows_archive: Cell<bool>,
-    has_scattered_writes: Cell<bool>,
+    /// Whether the file was seen to have the table `changes`, which it then keeps.
+    has_seen_changes_table: Cell<bool>,
     recent_chunks: RefCell<chunks::RecentChunks>,
     parsed_blocks: RefCell<Vec<ParsedBlock>>,
     read_cache: RefCell<read_cache::ReadCache>,
@@ -274,7 +277,7 @@ impl Store {
             parsed_outbox: shared.outbox,
             archive: None,
             shows_archive: Cell::new(false),
-            has_scattered_writes: Cell::new(false),
+            has_seen_changes_table: Cell::new(false),
             recent_chunks: RefCell::default(),
             parsed_blocks: RefCell::default(),
             read_cache: RefCell::default(),
@@ -325,31 +328,6 @@ impl Store {
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
-    pub(crate) const fn has_scattered_writes(&self) -> bool {
-        self.has_scattered_writes.get()
-    }
-
-    /// While set, keeps the pages of open trades in memory, and copies them from the log less often.
-    pub(crate) fn set_scattered_writes(&self, is_scattered: bool) -> Result<()> {
-        if self.has_scattered_writes.get() == is_scattered {
-            return Ok(());
-        }
-        let (cache_kib, checkpoint_pages) = if is_scattered {
-            (SCATTERED_CACHE_KIB, SCATTERED_CHECKPOINT_PAGES)
-        } else {
-            (BLOCK_CACHE_KIB, AUTO_CHECKPOINT_PAGES)
-        };
-        let file = &self.connection;
-        file.pragma_update(None, "cache_size", -cache_kib)?;
-        let interval: i64 = file.pragma_query_value(None, "wal_autocheckpoint", |row| row.get(0))?;
-        // Disabled checkpoints must stay so.
-        if interval > 0 {
-            file.pragma_update(None, "wal_autocheckpoint", checkpoint_pages)?;
-        }
-        self.has_scattered_writes.set(is_scattered);
-        Ok(())
-    }
-
     /// Begins a transaction; [`Store::commit`] or [`Store::roll_back`] ends it.
     pub(crate) fn begin(&self) -> Result<()> {
         // See `open_database` for why the writer takes its lock first.
@@ -374,12 +352,14 @@ impl Store {
         self.connection.execute_cached("BEGIN", [])?;
         self.ids.set_pinned(true);
         self.keys.set_pinned(true);
+        self.read_cache.borrow_mut().set_pinned(true);
         Ok(())
     }
 
     pub(crate) fn unpin(&self) -> Result<()> {
         self.ids.set_pinned(false);
         self.keys.set_pinned(false);
+        self.read_cache.borrow_mut().set_pinned(false);
         // Some failures end the transaction.
         if self.in_transaction() {
             self.connection.execute_cached("ROLLBACK", [])?;
@@ -407,6 +387,7 @@ impl Store {
     pub(crate) fn roll_back(&self) -> Result<()> {
         self.ids.on_rollback();
         self.keys.on_rollback();
+        self.has_seen_changes_table.set(false);
         if self.connection.is_autocommit() {
             return Ok(());
         }

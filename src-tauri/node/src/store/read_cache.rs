@@ -55,19 +55,35 @@ pub(super) struct ReadCache {
     data_version: u64,
     entries: Recent<Option<Entry>>,
     histories: Recent<Vec<StoredRecord>>,
+    is_pinned: bool,
+    /// Whether the version was compared since the connection was pinned, after which it sees no other.
+    is_compared: bool,
+}
+
+impl ReadCache {
+    /// Notes that a read transaction begins or ends.
+    pub(super) const fn set_pinned(&mut self, is_pinned: bool) {
+        self.is_pinned = is_pinned;
+        self.is_compared = false;
+    }
 }
 
 impl Store {
     /// Before reading, so that a write in between empties the cache again. SQLite does not count a connection's own
     /// writes, so only readers use the cache.
     fn empty_outdated_cache(&self) -> Result<()> {
-        let data_version = self.connection.query_u64("PRAGMA data_version", [])?;
-        if self.is_writer || self.read_cache.borrow().data_version != data_version {
-            self.read_cache.replace(ReadCache {
-                data_version,
-                ..ReadCache::default()
-            });
+        let mut cache = self.read_cache.borrow_mut();
+        // Some failures end the transaction.
+        if cache.is_compared && self.in_transaction() {
+            return Ok(());
         }
+        let data_version = self.connection.query_u64("PRAGMA data_version", [])?;
+        if self.is_writer || cache.data_version != data_version {
+            cache.data_version = data_version;
+            cache.entries = Recent::default();
+            cache.histories = Recent::default();
+        }
+        cache.is_compared = cache.is_pinned && !self.is_writer;
         Ok(())
     }
 

@@ -1,14 +1,14 @@
 //! Reads the rule set of a stored block, and maintains the format number that keeps older programs from opening a
 //! ledger they cannot validate.
 
-use super::{LEDGER_FILE, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, to_sql_int};
+use super::{CHANGES_SCHEMA, LEDGER_FILE, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::Hash;
 use serde::Deserialize;
 use systems::RuleSet;
 
-/// The database format of a full node's ledger under a rule set. The tables are the same, but a program that lacks the
-/// set would append blocks under its own; rejecting a newer format is the one check that every released program makes.
+/// The database format of a full node's ledger under a rule set. A program that lacks the set would append blocks under
+/// its own, and rejecting a newer format is the one check that every released program makes.
 pub(super) const fn format_for_rule_set(set: RuleSet) -> i64 {
     match set {
         RuleSet::One => LEDGER_SCHEMA_VERSION,
@@ -41,9 +41,22 @@ impl Store {
 
     /// Raises the format with the first block of a set, within that block's transaction.
     pub(crate) fn require_rule_set(&self, set: RuleSet) -> Result<()> {
+        if set >= RuleSet::Six && !self.has_changes_table()? {
+            self.connection.execute_batch(CHANGES_SCHEMA)?;
+        }
         Ok(self
             .connection
             .pragma_update(None, "user_version", format_for_rule_set(set))?)
+    }
+
+    /// Whether the ledger has format 11 or a later one, which append changes and may compress states.
+    pub(crate) fn has_changes_table(&self) -> Result<bool> {
+        if !self.light && !self.has_seen_changes_table.get() {
+            let format: i64 = self.connection.query_value("PRAGMA user_version", [])?;
+            self.has_seen_changes_table
+                .set(format >= format_for_rule_set(RuleSet::Six));
+        }
+        Ok(self.has_seen_changes_table.get())
     }
 
     /// Whether every program that opens this format reads compressed chunks.

@@ -3,7 +3,7 @@
 use super::from_sql_int;
 use crate::error::NodeError;
 use rusqlite::types::FromSql;
-use rusqlite::{Connection, OptionalExtension, Params, Result, Row, params_from_iter};
+use rusqlite::{Connection, OptionalExtension, Params, Result, Row, ToSql, params_from_iter};
 
 /// Rows inserted per statement; the overhead of a statement exceeds the cost of a row of integers.
 const INSERT_BATCH_ROWS: usize = 64;
@@ -47,17 +47,28 @@ pub(crate) trait Sql {
 
 /// Inserts rows of integers within the caller's transaction, which must be rolled back after an error.
 pub(super) fn insert_rows<const N: usize>(file: &Connection, table: &str, rows: &[[i64; N]]) -> Result<()> {
-    let placeholders = format!("({})", ["?"; N].join(","));
-    let (many, rest) = rows.split_at(rows.len() - rows.len() % INSERT_BATCH_ROWS);
-    for (rows, each) in [(many, INSERT_BATCH_ROWS), (rest, 1)] {
-        if rows.is_empty() {
+    let values = Vec::from_iter(rows.as_flattened().iter().map(|value| value as &dyn ToSql));
+    // OR FAIL avoids the statement journal, which copies changed pages so that one statement can be rolled back.
+    insert_values(file, &format!("INSERT OR FAIL INTO {table}"), N, &values)
+}
+
+/// Adds the keys with their ids that a table lacks, in its own order, so that each page is visited once.
+pub(crate) fn insert_sorted<K: Ord + ToSql>(file: &Connection, table: &str, mut entries: Vec<(K, i64)>) -> Result<()> {
+    entries.sort_unstable();
+    let values = Vec::from_iter(entries.iter().flat_map(|(key, id)| [key as &dyn ToSql, id]));
+    insert_values(file, &format!("INSERT OR IGNORE INTO {table}"), 2, &values)
+}
+
+fn insert_values(file: &Connection, insert: &str, columns: usize, values: &[&dyn ToSql]) -> Result<()> {
+    let (many, rest) = values.split_at(values.len() - values.len() % (INSERT_BATCH_ROWS * columns));
+    for (values, rows) in [(many, INSERT_BATCH_ROWS), (rest, 1)] {
+        if values.is_empty() {
             continue;
         }
-        // OR FAIL avoids the statement journal, which copies changed pages so that one statement can be rolled back.
-        let values = vec![placeholders.as_str(); each].join(",");
-        let mut insert = file.prepare_cached(&format!("INSERT OR FAIL INTO {table} VALUES {values}"))?;
-        for batch in rows.chunks(each) {
-            insert.execute(params_from_iter(batch.as_flattened()))?;
+        let row = format!("({})", vec!["?"; columns].join(","));
+        let mut statement = file.prepare_cached(&format!("{insert} VALUES {}", vec![row; rows].join(",")))?;
+        for batch in values.chunks(rows * columns) {
+            statement.execute(params_from_iter(batch))?;
         }
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! Persists subjects: the state of each, and the list of records that wrote it.
 
 use super::archive::is_archived;
+use super::compression::{Decompressed, decompress};
 use super::sql::insert_rows;
 use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
@@ -9,6 +10,7 @@ use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
 use rusqlite::{OptionalExtension, params};
+use std::borrow::Cow;
 use std::sync::Arc;
 use systems::{Entry, State};
 
@@ -48,6 +50,15 @@ impl SubjectRow {
             turn: self.entry.turn,
         }
     }
+}
+
+/// Says that a record has written a subject, both by their numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Touch {
+    pub subject: u64,
+    /// The record's position in the subject's history, from 0.
+    pub place: u64,
+    pub record: u64,
 }
 
 impl Store {
@@ -95,18 +106,18 @@ impl Store {
         let Some(number) = self.subject_number(&subject.index_key())? else {
             return Ok(None);
         };
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT number, count, turn, changed, frontier, state FROM subjects WHERE number = ?1")?;
+        let subjects = self.current("subjects")?;
+        let sql = format!("SELECT number, count, turn, changed, frontier, state FROM {subjects} WHERE number = ?1");
+        let mut statement = self.connection.prepare_cached(&sql)?;
         let mut rows = statement.query([to_sql_int(number)])?;
         let Some(row) = rows.next()? else { return Ok(None) };
         let damaged = |part: &str| NodeError::damaged(LEDGER_FILE, format!("{part} of subject {subject}"));
         let frontier: Vec<u8> = row.get(4)?;
-        let state = row.get_ref(5)?.as_blob().map_err(|_| damaged("state"))?;
+        let state = decompress(row.get_ref(5)?.as_blob().map_err(|_| damaged("state"))?);
         let found = SubjectRow {
             number: from_sql_int(row.get(0)?),
             entry: Entry {
-                state: Arc::new(State::parse(state).map_err(|_| damaged("state"))?),
+                state: Arc::new(State::parse(&state).map_err(|_| damaged("state"))?),
                 count: from_sql_int(row.get(1)?),
                 turn: from_sql_int(row.get(2)?),
                 changed: from_sql_int(row.get(3)?),
@@ -121,7 +132,7 @@ impl Store {
         let Some(number) = self.subject_number(key)? else {
             return Ok(None);
         };
-        let sql = format!("SELECT {column} FROM subjects WHERE number = ?1");
+        let sql = format!("SELECT {column} FROM {} WHERE number = ?1", self.current("subjects")?);
         Ok(self.connection.query_optional(&sql, [to_sql_int(number)])?)
     }
 
@@ -135,11 +146,12 @@ impl Store {
             .query_u64("SELECT coalesce(max(number), 0) FROM subjects", [])
     }
 
-    /// Saves subjects. Those numbered above `newest` are known to be new; the others may already have a row.
+    /// Saves subjects in place, each with its index key and its state unless the stored one stays. Those numbered above
+    /// `newest` are known to be new; the others may already have a row.
     pub(crate) fn save_subjects<'a>(
         &self,
         newest: u64,
-        subjects: impl Iterator<Item = (&'a Subject, &'a SubjectRow, &'a HashedSubject)>,
+        subjects: impl IntoIterator<Item = (&'a Subject, &'a SubjectRow, Hash, Option<Cow<'a, [u8]>>)>,
     ) -> Result<()> {
         let mut update = self.connection.prepare_cached(
             "UPDATE subjects SET count = ?2, turn = ?3, changed = ?4, frontier = ?5, state = coalesce(?6, state)
@@ -149,7 +161,8 @@ impl Store {
             .connection
             .prepare_cached("INSERT INTO subjects VALUES(?1, ?7, ?8, ?2, ?3, ?4, ?5, ?6)")?;
         let mut created = Vec::new();
-        for (subject, row, hashed) in subjects {
+        for (subject, row, key, state) in subjects {
+            let state = state.as_deref();
             let number = to_sql_int(row.number);
             let frontier = row.frontier.to_bytes();
             let Entry {
@@ -158,35 +171,33 @@ impl Store {
             let count = to_sql_int(count);
             let turn = to_sql_int(turn);
             let changed = to_sql_int(changed);
-            if row.number <= newest
-                && update.execute(params![number, count, turn, changed, frontier, hashed.state])? > 0
-            {
+            if row.number <= newest && update.execute(params![number, count, turn, changed, frontier, state])? > 0 {
                 continue;
             }
-            if hashed.state.is_none() {
+            if state.is_none() {
                 return Err(NodeError::damaged(LEDGER_FILE, format!("subject {subject} is missing")));
             }
-            let key = hashed.key.as_bytes();
             let name = subject.as_str();
-            insert.execute(params![number, count, turn, changed, frontier, hashed.state, key, name])?;
-            created.push((hashed.key, row.number));
+            insert.execute(params![
+                number,
+                count,
+                turn,
+                changed,
+                frontier,
+                state,
+                key.as_bytes(),
+                name
+            ])?;
+            created.push((key, row.number));
         }
         Ok(self.keys.add(&self.connection, &created)?)
     }
 
-    /// Saves, for each record from sequence number `first` on, the subjects it wrote: the subject's number and the
-    /// record's position (from 0) in its history.
-    pub(crate) fn save_touches(&self, first: u64, touches: &[Vec<(u64, u64)>]) -> Result<()> {
-        let mut sorted: Vec<[i64; 3]> = (first..)
-            .zip(touches)
-            .flat_map(|(record, touched)| {
-                touched
-                    .iter()
-                    .map(move |(subject, place)| [*subject, *place, record].map(to_sql_int))
-            })
-            .collect();
-        sorted.sort_unstable(); // neighbours share pages
-        Ok(insert_rows(&self.connection, "touches", &sorted)?)
+    /// Saves touches in place. Sorted ones share pages.
+    pub(crate) fn save_touches(&self, touches: &[Touch]) -> Result<()> {
+        let row = |touch: &Touch| [touch.subject, touch.place, touch.record].map(to_sql_int);
+        let rows = Vec::from_iter(touches.iter().map(row));
+        Ok(insert_rows(&self.connection, "touches", &rows)?)
     }
 
     /// Sequence numbers of a subject's records, oldest first.
@@ -194,8 +205,10 @@ impl Store {
         if let Some(archive) = self.shown_archive().filter(|_| is_archived(subject)) {
             return archive.record_numbers(self, subject, from, limit);
         }
+        let touches = self.current("touches")?;
+        // Only if `place` is selected does SQLite merge both parts of the view in order, instead of sorting them.
         self.connection.query_all(
-            "SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3",
+            &format!("SELECT record, place FROM {touches} WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3"),
             params![to_sql_int(subject), to_sql_int(from), limit],
             |row| Ok(from_sql_int(row.get(0)?)),
         )
@@ -203,10 +216,11 @@ impl Store {
 
     /// All sequence numbers of a subject's records in position order; empty unless the positions are exactly 0, 1, 2 …
     pub(crate) fn contiguous_record_numbers(&self, subject: u64) -> Result<Vec<u64>> {
-        let sql = "SELECT place, record FROM touches WHERE subject = ?1 ORDER BY place";
+        let touches = self.current("touches")?;
+        let sql = format!("SELECT place, record FROM {touches} WHERE subject = ?1 ORDER BY place");
         let rows: Vec<(i64, i64)> = self
             .connection
-            .query_all(sql, [to_sql_int(subject)], |row| Ok((row.get(0)?, row.get(1)?)))?;
+            .query_all(&sql, [to_sql_int(subject)], |row| Ok((row.get(0)?, row.get(1)?)))?;
         let in_order = (0..).zip(&rows).all(|(place, (found, _))| place == *found);
         Ok(if in_order {
             rows.into_iter().map(|(_, record)| from_sql_int(record)).collect()
@@ -215,14 +229,33 @@ impl Store {
         })
     }
 
+    /// Visits the name and the canonical state of every subject, and of those in the archive if it is shown.
+    pub(crate) fn for_each_state(&self, mut visit: impl FnMut(&str, &[u8])) -> Result<()> {
+        let archived = self
+            .shown_archive()
+            .map(|archive| (&archive.connection, "subjects".to_owned()));
+        for (file, subjects) in archived
+            .into_iter()
+            .chain([(&self.connection, self.current("subjects")?)])
+        {
+            file.query_all(&format!("SELECT name, state FROM {subjects}"), [], |row| {
+                let (name, Decompressed(state)): (String, _) = row.try_into()?;
+                visit(&name, &state);
+                Ok(())
+            })?;
+        }
+        Ok(())
+    }
+
     /// The name stored with a subject's key.
     pub(crate) fn subject_name(&self, subject: &Subject) -> Result<Option<String>> {
         self.subject_column("name", &subject.index_key())
     }
 
-    /// Canonical bytes of a subject's state, as stored.
+    /// The canonical bytes of a subject's state, without parsing them.
     pub(crate) fn state_bytes(&self, subject: &Subject) -> Result<Option<Vec<u8>>> {
-        self.subject_column("state", &subject.index_key())
+        let state: Option<Decompressed> = self.subject_column("state", &subject.index_key())?;
+        Ok(state.map(|state| state.0))
     }
 }
 

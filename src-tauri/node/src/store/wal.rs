@@ -42,7 +42,7 @@ pub fn is_large(database: &Path) -> bool {
     std::fs::metadata(log).is_ok_and(|file| file.len() > KEPT_BYTES)
 }
 
-/// Checkpoints and truncates a large log, unless a reader needs it.
+/// Checkpoints and truncates a large log, unless a reader needs it, and frees the pages that were cached for its writes.
 ///
 /// Only the database's writer may call this, since the checkpoint holds the write lock.
 pub fn shrink(writer: &Connection) -> Result<()> {
@@ -53,6 +53,7 @@ pub fn shrink(writer: &Connection) -> Result<()> {
     writer.busy_timeout(Duration::ZERO)?;
     let outcome = writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()));
     writer.busy_timeout(Duration::from_millis(timeout_ms.into()))?;
+    writer.execute_batch("PRAGMA shrink_memory")?;
     Ok(outcome?)
 }
 

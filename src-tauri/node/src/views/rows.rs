@@ -9,9 +9,9 @@ use super::{
     chips, deliveries, disclosed, links, names, offers, opened_texts, participants, recalls, shipments, stored_row,
 };
 use crate::error::{NodeError, Result};
-use crate::store::{Sql, Store};
+use crate::store::{Sql, Store, insert_sorted};
 use ledger::{Hash, Record, Subject};
-use rusqlite::{Connection, OptionalExtension, ToSql, params, params_from_iter};
+use rusqlite::{Connection, OptionalExtension, params};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
@@ -37,8 +37,6 @@ const RENAMING_KINDS: [&str; 4] = [
 
 /// Rows that share a read transaction of the ledger; a long one would delay its checkpoints.
 const ROWS_PER_READ: usize = 128;
-/// Running a statement costs more than inserting a short entry.
-const ENTRIES_PER_INSERT: usize = 32;
 
 /// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
@@ -707,20 +705,13 @@ impl<'a> RowWriter<'a> {
         // One pass, since an import or its undoing amends hundreds in a block.
         let amended: BTreeSet<&str> = amended.iter().map(Subject::as_str).collect();
         let mut found = BTreeSet::new();
-        let sql = "SELECT name, CAST(state AS TEXT) FROM subjects";
-        let archive = self.ledger.shown_archive().map(|archive| &archive.connection);
-        for file in archive.into_iter().chain([&self.ledger.connection]) {
-            file.query_all(sql, [], |row| {
-                let state = String::from_utf8_lossy(row.get_ref(1)?.as_bytes().unwrap_or_default());
-                if state
-                    .split('"')
-                    .any(|text| text.starts_with('p') && amended.contains(text))
-                {
-                    found.extend(row.get::<_, String>(0)?.parse::<Subject>().ok());
-                }
-                Ok(())
-            })?;
-        }
+        self.ledger.for_each_state(|name, state| {
+            let state = String::from_utf8_lossy(state);
+            let mut texts = state.split('"');
+            if texts.any(|text| text.starts_with('p') && amended.contains(text)) {
+                found.extend(name.parse::<Subject>().ok());
+            }
+        })?;
         Ok(found)
     }
 
@@ -787,22 +778,6 @@ impl<'a> RowWriter<'a> {
         group.add(self.views, id)?;
         Ok(id)
     }
-}
-
-/// Adds keys with their ids to a table in its own order, so that each page is visited once.
-fn insert_sorted<K: Ord + ToSql>(views: &Connection, table: &str, mut entries: Vec<(K, i64)>) -> Result<()> {
-    entries.sort_unstable();
-    let (groups, rest) = entries.split_at(entries.len() - entries.len() % ENTRIES_PER_INSERT);
-    for (entries, count) in [(groups, ENTRIES_PER_INSERT), (rest, 1)] {
-        let values = vec!["(?, ?)"; count].join(", ");
-        let mut insert = views.prepare_cached(&format!("INSERT OR IGNORE INTO {table} VALUES {values}"))?;
-        for group in entries.chunks(count) {
-            insert.execute(params_from_iter(
-                group.iter().flat_map(|(key, id)| [key as &dyn ToSql, id]),
-            ))?;
-        }
-    }
-    Ok(())
 }
 
 pub(super) fn parse_body(record: &Record) -> Option<Payload> {

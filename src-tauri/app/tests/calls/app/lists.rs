@@ -289,6 +289,29 @@ fn only_generated_partner_numbers_are_marked_even_after_rename() {
     assert_eq!(marked, [json!(true), Value::Null]);
 }
 
+#[test]
+fn a_new_name_reaches_the_rows_of_a_large_block() {
+    let folder = TestFolder::new();
+    let app = forwarder_app(&folder);
+    let plan =
+        |number| json!({ "kind": "logistics.shipment-planned.1", "body": shipment_plan(&app, &format!("S-{number}")) });
+    let review = call_ok(
+        &app,
+        json!({ "call": "review", "payloads": Vec::from_iter((0..300).map(plan)) }),
+    );
+    call_ok(
+        &app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    edit(&app, "partner", "B", |body| {
+        body["details"]["profile"]["name"]["en"] = json!("Weber AG")
+    });
+    let page = list_table(&app, "shipments", "all");
+    assert_eq!(page["total"], 300);
+    assert_eq!(page["rows"][0]["transport"]["consignee"]["en"], "Weber AG");
+    crate::testing::read_model::assert_equals_rebuilt(&app);
+}
+
 fn process(app: &App, input: &str, count: i64, product: &str, outputs: &[&str]) {
     let output = |number: &&str| json!({ "number": number, "product": own_subject(app, "product", product), "quantity": pieces(10) });
     let body = json!({ "inputs": [{ "lot": own_subject(app, "lot", input), "quantity": pieces(count) }],

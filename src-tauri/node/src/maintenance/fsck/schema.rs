@@ -1,18 +1,9 @@
 //! Checks that the ledger database has exactly the expected tables and indexes.
 
 use super::Checker;
+use crate::store::{CHANGES_SCHEMA, LEDGER_MIGRATIONS};
 use rusqlite::Connection;
 use std::collections::BTreeSet;
-
-/// The ledger's schema migrations, in order.
-const MIGRATIONS: [&str; 6] = [
-    include_str!("../../store/ledger.sql"),
-    include_str!("../../store/ledger-2.sql"),
-    include_str!("../../store/ledger-3.sql"),
-    include_str!("../../store/ledger-4.sql"),
-    include_str!("../../store/ledger-5.sql"),
-    include_str!("../../store/ledger-6.sql"),
-];
 
 /// The name of a table or index, and its `CREATE` statement.
 type SchemaObject = (String, Option<String>);
@@ -25,10 +16,13 @@ fn read_schema(file: &Connection) -> rusqlite::Result<BTreeSet<SchemaObject>> {
     rows.collect()
 }
 
-fn expected_schema() -> rusqlite::Result<BTreeSet<SchemaObject>> {
+fn expected_schema(has_changes_table: bool) -> rusqlite::Result<BTreeSet<SchemaObject>> {
     let fresh = Connection::open_in_memory()?;
-    for step in MIGRATIONS {
+    for step in LEDGER_MIGRATIONS {
         fresh.execute_batch(step)?;
+    }
+    if has_changes_table {
+        fresh.execute_batch(CHANGES_SCHEMA)?;
     }
     read_schema(&fresh)
 }
@@ -56,7 +50,10 @@ fn scan_indexes(file: &Connection) -> rusqlite::Result<()> {
 impl Checker {
     /// A missing index does not change results, but turns look-ups into table scans.
     pub(super) fn check_schema(&mut self) {
-        let compared = expected_schema().and_then(|expected| Ok((read_schema(&self.store.connection)?, expected)));
+        let compared = self
+            .store
+            .has_changes_table()
+            .and_then(|has_table| Ok((read_schema(&self.store.connection)?, expected_schema(has_table)?)));
         match compared {
             Ok((found, expected)) => {
                 let differing: Vec<SchemaObject> = found.symmetric_difference(&expected).cloned().collect();
@@ -80,10 +77,10 @@ mod tests {
     #[test]
     fn line_ends_are_no_difference() {
         let file = Connection::open_in_memory().unwrap();
-        for step in MIGRATIONS {
+        for step in LEDGER_MIGRATIONS {
             file.execute_batch(&step.replace('\n', "\r\n")).unwrap();
         }
-        assert_eq!(read_schema(&file).unwrap(), expected_schema().unwrap());
+        assert_eq!(read_schema(&file).unwrap(), expected_schema(false).unwrap());
     }
 
     #[test]
@@ -92,6 +89,6 @@ mod tests {
         std::fs::create_dir_all(&folder).unwrap();
         let fresh = read_schema(&Store::open(&folder).unwrap().connection).unwrap();
         std::fs::remove_dir_all(&folder).unwrap();
-        assert_eq!(fresh, expected_schema().unwrap());
+        assert_eq!(fresh, expected_schema(false).unwrap());
     }
 }

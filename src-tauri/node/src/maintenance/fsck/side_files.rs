@@ -7,6 +7,7 @@ use crate::keystore::Keystore;
 use crate::maintenance::losses::{DocumentUse, Loss};
 use crate::membership::Invitation;
 use crate::store::blob_store::BlobStore;
+use crate::store::compression::Decompressed;
 use crate::store::local_store::LOCAL_STORE_FILE;
 use crate::store::mailbox::MAILBOX_FILE;
 use crate::store::{LEDGER_FILE, Sql, VOTES_FILE, VoteStore, open_reader};
@@ -242,7 +243,7 @@ fn verify_local_store(folder: &Path, losses: &[Loss]) -> Result<()> {
     while let Some(row) = rows.next()? {
         let space: String = row.get(0)?;
         let key: String = row.get(1)?;
-        let value: Vec<u8> = row.get(2)?;
+        let Decompressed(value) = row.get(2)?;
         let is_json =
             str::from_utf8(&value).is_ok_and(|text| serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok());
         let is_this = |loss: &Loss| matches!(loss, Loss::Fields(lost) if lost.space == space && lost.key == key);
