@@ -25,6 +25,7 @@ pub struct ModelScope<'a> {
 }
 
 /// A subject that must be derived again.
+#[derive(Clone)]
 pub struct StaleSubject {
     pub(super) id: i64,
     /// Its name.
@@ -88,13 +89,16 @@ impl ReadModel<'_> {
         })
     }
 
-    /// Up to `limit` stale subjects of these types.
-    pub fn stale(self, types: &[SubjectType], limit: u32) -> Result<Vec<StaleSubject>> {
+    /// Up to `limit` stale subjects of these types, from the first or following an earlier one.
+    pub fn stale(self, types: &[SubjectType], after: Option<&StaleSubject>, limit: u32) -> Result<Vec<StaleSubject>> {
+        let (after_type, after_id) = after.map_or(("", 0), |after| (after.subject.type_name(), after.id));
         let sql = format!(
-            "SELECT id, {SUBJECT} FROM stale AS model WHERE type IN (SELECT value FROM json_each(?1)) LIMIT ?2"
+            "SELECT id, {SUBJECT} FROM stale AS model
+             WHERE type IN (SELECT value FROM json_each(?1) WHERE value >= ?2) AND (type > ?2 OR id > ?3)
+             ORDER BY type, id LIMIT ?4"
         );
         self.0.read(|views| {
-            views.query_all(&sql, params![json_list(types), limit], |row| {
+            views.query_all(&sql, params![json_list(types), after_type, after_id, limit], |row| {
                 Ok(StaleSubject {
                     id: row.get(0)?,
                     subject: parse_subject(&row.get::<_, String>(1)?)?,

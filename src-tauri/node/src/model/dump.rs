@@ -3,6 +3,7 @@
 use super::{ReadModel, SUBJECT, save};
 use crate::error::Result;
 use crate::store::Sql;
+use crate::store::compression::Decompressed;
 use rusqlite::Connection;
 
 /// The SQL for the content of a column.
@@ -13,7 +14,7 @@ fn content_of(column: &str) -> String {
         "party" | "product" | "supplier_product" | "lot" | "received_in" | "customer" | "ledger" => {
             format!("(SELECT text FROM identifiers WHERE number = {column})")
         }
-        "at" | "expires" => "''".to_owned(),
+        "at" | "expires" | "data" => "''".to_owned(),
         _ => format!("quote({column})"),
     }
 }
@@ -21,10 +22,12 @@ fn content_of(column: &str) -> String {
 fn lines_of(views: &Connection, table: &str) -> Result<Vec<String>> {
     let columns: Vec<String> = views.query_column("SELECT name FROM pragma_table_info(?1)", [table])?;
     let contents = Vec::from_iter(columns.iter().map(|column| content_of(column))).join(", ");
-    views.query_column(
-        &format!("SELECT concat_ws(' ', ?1, {contents}) FROM {table} AS model"),
-        [table],
-    )
+    let data = if table == "relations" { "data" } else { "NULL" };
+    let sql = format!("SELECT concat_ws(' ', ?1, {contents}), {data} FROM {table} AS model");
+    views.query_all(&sql, [table], |row| {
+        let (line, data): (String, Option<Decompressed>) = row.try_into()?;
+        Ok(line + &data.map(Decompressed::into_text).unwrap_or_default())
+    })
 }
 
 impl ReadModel<'_> {

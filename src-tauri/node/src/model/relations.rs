@@ -2,9 +2,11 @@
 
 use super::{ReadModel, SUBJECT, parse_subject};
 use crate::error::Result;
-use crate::store::Sql;
+use crate::store::compression::{Decompressed, compress_text};
+use crate::store::{Sql, to_sql_int};
 use ledger::Subject;
 use rusqlite::{Connection, params};
+use std::collections::BTreeMap;
 
 /// Lists a subject under a role and target.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,22 +41,38 @@ pub struct RelatedPage {
     pub total: u32,
 }
 
-pub(super) fn insert(views: &Connection, id: i64, relations: &[Relation]) -> Result<()> {
-    for (position, relation) in (0_u32..).zip(relations) {
-        let Relation {
-            role,
-            target,
-            rank,
-            data,
-        } = relation;
-        let sql =
-            "INSERT INTO targets VALUES(NULL, ?1, ?2, 1) ON CONFLICT(role, target) DO UPDATE SET total = total + 1";
-        views.execute_cached(sql, params![role, target])?;
-        let sql =
-            "INSERT INTO relations VALUES((SELECT key FROM targets WHERE role = ?1 AND target = ?2), ?3, ?4, ?5, ?6)";
-        views.execute_cached(sql, params![role, target, rank, id, position, data])?;
+/// Adds the relations of several subjects, by their ids. They go in the order of their targets, so that each target
+/// and each page of its index is written once.
+pub(super) fn insert(views: &Connection, subjects: &[(i64, &[Relation])]) -> Result<()> {
+    let mut by_target = BTreeMap::<_, Vec<_>>::new();
+    for (id, relations) in subjects {
+        for (position, relation) in (0_u32..).zip(*relations) {
+            let related = by_target.entry((relation.role, &relation.target)).or_default();
+            related.push((relation.rank, *id, position, relation.data.as_deref()));
+        }
+    }
+    let mut insert = views.prepare_cached("INSERT OR FAIL INTO relations VALUES(?1, ?2, ?3, ?4, ?5)")?;
+    for ((role, target), related) in by_target {
+        let key = add_to_target(views, role, target, to_sql_int(related.len() as u64))?;
+        for (rank, id, position, data) in related {
+            insert.execute(params![key, rank, id, position, data.map(compress_text)])?;
+        }
     }
     Ok(())
+}
+
+/// Counts further relations of a target, which is added if it is new. Returns its key.
+fn add_to_target(views: &Connection, role: &str, target: &str, count: i64) -> Result<i64> {
+    let sql = "INSERT OR IGNORE INTO targets VALUES(NULL, ?1, ?2, ?3)";
+    if views.execute_cached(sql, params![role, target, count])? > 0 {
+        return Ok(views.last_insert_rowid());
+    }
+    let key = views.query_value(
+        "SELECT key FROM targets WHERE role = ?1 AND target = ?2",
+        [role, target],
+    )?;
+    views.execute_cached("UPDATE targets SET total = total + ?2 WHERE key = ?1", [key, count])?;
+    Ok(key)
 }
 
 pub(super) fn remove(views: &Connection, id: i64) -> Result<()> {
@@ -79,7 +97,7 @@ impl ReadModel<'_> {
                 Ok(Related {
                     subject: parse_subject(&row.get::<_, String>(0)?)?,
                     rank: row.get(1)?,
-                    data: row.get(2)?,
+                    data: row.get::<_, Option<Decompressed>>(2)?.map(Decompressed::into_text),
                 })
             })?;
             let sql = "SELECT coalesce(sum(total), 0) FROM targets WHERE role = ?1 AND target = ?2";

@@ -4,7 +4,7 @@ use super::{DocumentRow, MoneyEntry, ReadModel, Relation, SalesEntry, StaleSubje
 use super::{changes, intern, money, moves, relations, sales};
 use crate::error::Result;
 use crate::inputs::Input;
-use crate::store::Sql;
+use crate::store::{Sql, insert_sorted};
 use crate::views::hidden;
 use ledger::{Hash, Time};
 use rusqlite::{Connection, params};
@@ -46,6 +46,8 @@ impl ReadModel<'_> {
                 }
             }
             let hidden = hidden::ids(views)?;
+            let mut related = Vec::new();
+            let mut inputs = Vec::new();
             for (stale, rows) in subjects {
                 let is_hidden = u32::try_from(stale.id).is_ok_and(|id| hidden.contains(id));
                 let Some(rows) = rows.as_ref().filter(|_| !is_hidden) else {
@@ -53,32 +55,34 @@ impl ReadModel<'_> {
                     continue;
                 };
                 replace_rows(views, stale, rows)?;
+                related.push((stale.id, rows.relations.as_slice()));
+                // A change of the subject itself is found by its id.
+                let own = Input::subject(&stale.subject);
+                let others = rows.inputs.iter().filter(|input| **input != own);
+                inputs.extend(others.map(|input| (input.0, stale.id)));
                 let row_type = stale.subject.type_name();
                 let expires = rows.expires.map(Time::millis);
                 let sql = "INSERT INTO derived VALUES(?1, ?2, ?3, ?4, ?5)";
                 views.execute_cached(sql, params![stale.id, ledger, row_type, at.millis(), expires])?;
             }
+            relations::insert(views, &related)?;
+            insert_sorted(views, "inputs", inputs)?;
             views.execute_cached("UPDATE model_progress SET latest = max(latest, ?1)", [at.millis()])?;
             Ok(())
         })
     }
 }
 
+/// Removes a subject's rows, and adds its new ones apart from the relations and inputs.
 fn replace_rows(views: &Connection, stale: &StaleSubject, rows: &DerivedRows) -> Result<()> {
     let id = stale.id;
     let row_type = stale.subject.type_name();
     remove_rows(views, id)?;
-    relations::insert(views, id, &rows.relations)?;
     money::insert(views, id, &rows.money)?;
     sales::insert(views, id, &rows.sales)?;
     moves::insert(views, id, &rows.stock)?;
     if let Some(document) = &rows.document {
         document.insert(views, id, row_type)?;
-    }
-    // A change of the subject itself is found by its id.
-    let own = Input::subject(&stale.subject);
-    for input in rows.inputs.iter().filter(|input| **input != own) {
-        views.execute_cached("INSERT OR IGNORE INTO inputs VALUES(?1, ?2)", params![input.0, id])?;
     }
     views.execute_cached("DELETE FROM stale WHERE type = ?1 AND id = ?2", params![row_type, id])?;
     Ok(())

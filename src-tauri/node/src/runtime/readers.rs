@@ -3,7 +3,10 @@
 use crate::error::Result;
 use crate::runtime::node::{Node, RunningNode};
 use crate::store::Store;
+use crate::views::OpenedName;
+use ledger::Subject;
 use parking_lot::Mutex;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A connection in a read transaction. It returns to the pool with the last handle that uses it.
@@ -11,6 +14,8 @@ pub(super) struct PinnedReader {
     node: Arc<RunningNode>,
     /// Empty during a read.
     store: Mutex<Option<Store>>,
+    /// The opened names that were read. Each document asks for those of its firms several times.
+    pub(super) names: Mutex<BTreeMap<Subject, Option<OpenedName>>>,
 }
 
 impl PinnedReader {
@@ -40,6 +45,7 @@ impl Node {
         let reader = PinnedReader {
             node: Arc::clone(&self.running),
             store: Mutex::new(Some(store)),
+            names: Mutex::default(),
         };
         Ok(Self {
             running: Arc::clone(&self.running),

@@ -15,6 +15,7 @@ CREATE TABLE derived(id INTEGER PRIMARY KEY, ledger INTEGER NOT NULL, type TEXT 
 CREATE INDEX derived_expires ON derived(expires) WHERE expires IS NOT NULL;
 
 CREATE TABLE targets(key INTEGER PRIMARY KEY, role TEXT NOT NULL, target TEXT NOT NULL, total INTEGER NOT NULL, UNIQUE(role, target));
+-- `data` may be compressed.
 CREATE TABLE relations(
   key INTEGER NOT NULL, rank INTEGER NOT NULL, id INTEGER NOT NULL, position INTEGER NOT NULL, data TEXT,
   PRIMARY KEY(key, rank, id, position)) WITHOUT ROWID;

@@ -119,16 +119,15 @@ fn uploaded_path(workspace: &Workspace, shipment: &Subject) -> Result<Option<Str
 /// Queues the page for deletion if its link has ended or changed, and for upload if it is out of date.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
-    let Some(website) = website::connected(workspace)? else {
-        return Ok(());
-    };
+    let website = derivation.batch.get("website", || website::connected(workspace))?;
+    let Some(website) = &*website else { return Ok(()) };
     let link = Link::read(workspace, subject)?;
     let uploaded = uploaded_path(workspace, subject)?;
     if uploaded.is_some() && uploaded != link.as_ref().map(Link::path) {
         return KIND.enqueue(derivation, Some(Queue::Deletions));
     }
     let Some(link) = link else { return Ok(()) };
-    let state = link.state(derivation.pending, &website, subject)?;
+    let state = link.state(derivation.pending, website, subject)?;
     KIND.enqueue(derivation, Queue::of(state, || Ok(false))?)
 }
 

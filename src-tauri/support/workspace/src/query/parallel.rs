@@ -49,10 +49,15 @@ pub fn read_each_with<I: Sync, State, T: Send>(
         }
         let mut results = read_shares()?;
         for reader in readers {
-            results.extend(reader.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?);
+            results.extend(join(reader)?);
         }
         Ok(results.into_values().flatten().collect())
     })
+}
+
+/// Waits for a thread's result, and passes its panic on.
+pub(crate) fn join<T>(thread: thread::ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 #[cfg(test)]

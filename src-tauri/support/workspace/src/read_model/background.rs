@@ -10,17 +10,15 @@ use parking_lot::Mutex;
 use std::sync::Weak;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::RecvTimeoutError;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use systems::SubjectType;
 
 /// Between two looks for a request.
 const IDLE_PAUSE: Duration = Duration::from_millis(250);
 /// After a query. A call makes many, and would wait for a batch before each.
 const QUERY_PAUSE: Duration = Duration::from_millis(50);
-/// Few, since a query waits for the batch that has begun.
-const BATCH_SUBJECTS: u32 = 64;
-/// Batches between two reports of progress.
-const BATCHES_PER_EVENT: u32 = 128;
+/// Between two reports of progress.
+const EVENT_INTERVAL: Duration = Duration::from_secs(2);
 
 #[derive(Default)]
 struct Requests {
@@ -49,7 +47,7 @@ pub(super) fn request_first(workspace: &Workspace, types: &[SubjectType]) -> Res
 struct Worker {
     is_deriving: bool,
     seen_uses: u64,
-    batches: u32,
+    reported_at: Option<Instant>,
 }
 
 impl Worker {
@@ -61,7 +59,7 @@ impl Worker {
             return Ok(IDLE_PAUSE);
         }
         requests.is_open.store(false, Ordering::SeqCst);
-        workspace.extension::<Refresher>().collected.lock().collect(workspace)?;
+        workspace.extension::<Refresher>().lock().collect(workspace)?;
         // A caller that was told of a backlog awaits its end, even if it has shrunk since.
         let is_awaited = !requests.first.lock().is_empty();
         self.is_deriving = is_awaited || workspace.node.read_model().backlog(&derived_types(workspace))? > MAX_AWAITED;
@@ -75,20 +73,20 @@ impl Worker {
         }
         let first = workspace.extension::<Requests>().first.lock().clone();
         let refresher = workspace.extension::<Refresher>();
-        let mut collected = refresher.collected.lock();
+        let mut collected = refresher.lock();
         let uses = refresher.uses.load(Ordering::SeqCst);
         if std::mem::replace(&mut self.seen_uses, uses) != uses {
             return Ok(QUERY_PAUSE);
         }
-        self.is_deriving = collected.derive_batch(workspace, &first, BATCH_SUBJECTS)?
-            || collected.derive_batch(workspace, STOCK_TYPES, BATCH_SUBJECTS)?
-            || collected.derive_batch(workspace, &derived_types(workspace), BATCH_SUBJECTS)?;
+        self.is_deriving = collected.derive_batch(workspace, &first)?
+            || collected.derive_batch(workspace, STOCK_TYPES)?
+            || collected.derive_batch(workspace, &derived_types(workspace))?;
         drop(collected);
         if !self.is_deriving {
             workspace.extension::<Requests>().first.lock().clear();
         }
-        self.batches = self.batches.wrapping_add(1);
-        if !self.is_deriving || self.batches.is_multiple_of(BATCHES_PER_EVENT) {
+        if !self.is_deriving || self.reported_at.get_or_insert_with(Instant::now).elapsed() > EVENT_INTERVAL {
+            self.reported_at = None;
             workspace.listeners.emit_session_changed();
         }
         Ok(Duration::ZERO)

@@ -17,6 +17,7 @@ use node::model::{DerivedRows, DocumentRow, MoneyEntry, Relation, SalesEntry, St
 use node::{DOCUMENT_TYPES, Participation};
 use std::any::Any;
 use std::cell::{Cell, OnceCell, RefCell};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use systems::HasSubjectType;
 use systems::view::Row;
@@ -236,7 +237,10 @@ impl<'a> Derivation<'a> {
 
     /// Adds an object of further values to sort by to the facts.
     pub fn set_sort_keys(&self, keys: &serde_json::Value) {
-        self.rows.borrow_mut().document.get_or_insert_default().sort_keys = Some(keys.to_string());
+        // An absent key sorts like one that is null, and most are.
+        let stated = keys.as_object().into_iter().flatten().filter(|(_, key)| !key.is_null());
+        let stated = serde_json::json!(BTreeMap::from_iter(stated)).to_string();
+        self.rows.borrow_mut().document.get_or_insert_default().sort_keys = Some(stated);
     }
 
     /// Marks an invoice as credited in full.

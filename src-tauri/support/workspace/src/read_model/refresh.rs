@@ -3,38 +3,53 @@
 use super::{SharedReads, derivation, derived_types, updating};
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
-use crate::query::parallel::read_each_with;
+use crate::query::parallel::{join, read_each_with};
 use crate::records::checked_openings;
-use base::error::{Result, UserError};
+use base::error::{ErrorCode, Result, UserError};
 use ledger::{Party, Record, Subject};
-use node::model::{ModelScope, ReadModel};
+use node::model::{DerivedRows, ModelScope, ReadModel, StaleSubject};
 use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
-use parking_lot::Mutex;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::thread;
+use std::time::{Duration, Instant};
 use systems::SubjectType;
 use systems::view::Row;
 
-/// Subjects that are saved together; other queries get their turn in between.
-const BATCH_SUBJECTS: u32 = 256;
+/// A batch is derived in steps. After each it ends if another caller waits, or if it has taken [`BATCH_TIME`].
+const STEP_SUBJECTS: u32 = 128;
+/// Closing the ledger waits for the batch that has begun.
+const BATCH_TIME: Duration = Duration::from_secs(5);
+/// The subjects that are saved together. Their keys are random, so a few would rewrite as many pages of an index.
+const SAVED_SUBJECTS: usize = 4_096;
 
 type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
 
 #[derive(Default)]
 pub(super) struct Refresher {
     /// Held from reading a batch until it is saved, so that no change of its inputs is collected in between.
-    pub collected: Mutex<Collected>,
-    /// Grows whenever a query asks for that lock or is done with it. The background thread then stands back.
+    collected: Mutex<Collected>,
+    /// The callers that wait for that lock.
+    waiting: AtomicU64,
+    /// Grows whenever a query asks for the lock or is done with it. The background thread then stands back.
     pub uses: AtomicU64,
 }
 
 impl Refresher {
+    pub fn lock(&self) -> MutexGuard<'_, Collected> {
+        self.waiting.fetch_add(1, Ordering::SeqCst);
+        let collected = self.collected.lock();
+        self.waiting.fetch_sub(1, Ordering::SeqCst);
+        collected
+    }
+
     fn with_priority<T>(&self, work: impl FnOnce(&mut Collected) -> T) -> T {
         self.uses.fetch_add(1, Ordering::SeqCst);
-        let mut collected = self.collected.lock();
+        let mut collected = self.lock();
         let result = work(&mut collected);
         self.uses.fetch_add(1, Ordering::SeqCst);
         result
@@ -103,30 +118,81 @@ impl Collected {
         self.collect(workspace)
     }
 
-    /// Derives up to `limit` stale subjects of these types on several cores, and saves them together; false if there are none.
-    pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[SubjectType], limit: u32) -> Result<bool> {
+    /// Derives and saves some stale subjects of these types; false if there are none.
+    pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[SubjectType]) -> Result<bool> {
         let workspace = &workspace.without_plan();
         let node = &workspace.node;
         let us = workspace.party();
-        let batch = node.read_model().stale(types, limit)?;
-        if batch.is_empty() {
+        let first = node.read_model().stale(types, None, STEP_SUBJECTS)?;
+        if first.is_empty() {
             return Ok(false);
         }
         if self.pending_rows.is_none() {
             let subjects: BTreeSet<_> = self.outbox.records(node)?.iter().flat_map(Record::subjects).collect();
             self.pending_rows = Some(node.with_current_outbox(|tables| read_rows(tables, &us, subjects))?);
         }
-        let confirmed =
-            node.with_confirmed(|tables| read_rows(tables, &us, batch.iter().map(|stale| &stale.subject)))?;
-        let row_of = |subject: &Subject| {
-            let mut rows = self.pending_rows.iter().chain([&confirmed]);
-            rows.find_map(|rows| rows.get(subject))
-        };
         if !self.outbox.records(node)?.is_empty() {
             // Before a thread pins the ledger, or a record that is confirmed in between would be in neither. A failure
             // comes again to the derivation that needs these states.
             let _read = self.outbox.entries(node);
         }
+        self.derive_steps(workspace, types, first)?;
+        if self.has_switched_firm(workspace) {
+            self.collect(workspace)?;
+        }
+        Ok(true)
+    }
+
+    /// Whether the sample acts as another firm than that for which the stale subjects were collected.
+    fn has_switched_firm(&self, workspace: &Workspace) -> bool {
+        self.party != Some(workspace.party())
+    }
+
+    /// Derives `step` and the stale subjects that follow it. A long batch saves its earlier parts meanwhile.
+    fn derive_steps(&self, workspace: &Workspace, types: &[SubjectType], mut step: Vec<StaleSubject>) -> Result<()> {
+        let node = &workspace.node;
+        let us = workspace.party();
+        let refresher = workspace.extension::<Refresher>();
+        let started = Instant::now();
+        let save = |derived: Vec<(StaleSubject, Option<DerivedRows>)>| -> Result<()> {
+            if self.party != Some(us) || self.has_switched_firm(workspace) {
+                return Ok(());
+            }
+            Ok(node
+                .read_model()
+                .save(&node.network(), workspace.clock.now(), &derived)?)
+        };
+        thread::scope(|scope| {
+            let mut unsaved = Vec::new();
+            let mut saver = None;
+            while let Some(last) = step.last().cloned() {
+                let is_full = step.len() == STEP_SUBJECTS as usize;
+                let rows = self.derive_each(workspace, &us, &step)?;
+                unsaved.extend(step.into_iter().zip(rows));
+                if !is_full || refresher.waiting.load(Ordering::SeqCst) > 0 || started.elapsed() > BATCH_TIME {
+                    break;
+                }
+                if unsaved.len() >= SAVED_SUBJECTS {
+                    saver.take().map_or(Ok(()), join)?;
+                    let part = std::mem::take(&mut unsaved);
+                    let spawned = thread::Builder::new().spawn_scoped(scope, move || save(part));
+                    saver = Some(spawned.map_err(|error| ErrorCode::NoThread.with("what", error))?);
+                }
+                step = node.read_model().stale(types, Some(&last), STEP_SUBJECTS)?;
+            }
+            saver.map_or(Ok(()), join)?;
+            save(unsaved)
+        })
+    }
+
+    /// Derives these subjects on several cores; `None` for one that is gone.
+    fn derive_each(
+        &self,
+        workspace: &Workspace,
+        us: &Party,
+        subjects: &[StaleSubject],
+    ) -> Result<Vec<Option<DerivedRows>>> {
+        let node = &workspace.node;
         let start = || {
             let mut deriving = workspace.for_background();
             deriving.carried.derivation_outbox = Some(Arc::clone(&self.outbox));
@@ -137,21 +203,14 @@ impl Collected {
             (deriving, Rc::new(SharedReads::default()))
         };
         let _kept = checked_openings::keep(workspace);
-        let rows = read_each_with(&batch, start, |(deriving, reads), stale| {
-            let Some((row, participation)) = row_of(&stale.subject) else {
+        read_each_with(subjects, start, |(deriving, reads), StaleSubject { subject, .. }| {
+            let confirmed = node.with_confirmed(|tables| read_rows(tables, us, [subject]))?;
+            let mut rows = self.pending_rows.iter().chain([&confirmed]);
+            let Some((row, participation)) = rows.find_map(|rows| rows.get(subject)) else {
                 return Ok(None);
             };
-            derivation::derive(&deriving.pending(), &stale.subject, row, *participation, reads).map(Some)
-        })?;
-        let derived = Vec::from_iter(batch.into_iter().zip(rows));
-        // The sample may have switched to another firm.
-        if self.party == Some(us) && us == workspace.party() {
-            node.read_model()
-                .save(&node.network(), workspace.clock.now(), &derived)?;
-        } else {
-            self.collect(workspace)?;
-        }
-        Ok(true)
+            derivation::derive(&deriving.pending(), subject, row, *participation, reads).map(Some)
+        })
     }
 }
 
@@ -166,7 +225,7 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[SubjectType]) -> Result<Re
     } else {
         refresher.with_priority(|collected| collected.collect_once(workspace))?;
     }
-    while refresher.with_priority(|collected| collected.derive_batch(workspace, types, BATCH_SUBJECTS))? {}
+    while refresher.with_priority(|collected| collected.derive_batch(workspace, types))? {}
     Ok(workspace.node.read_model())
 }
 
@@ -180,8 +239,8 @@ pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<Ro
     loop {
         current(workspace, &types)?;
         // Held while reading, since collecting drops the rows of a confirmed subject until it is derived again.
-        let mut collected = refresher.collected.lock();
-        while collected.derive_batch(workspace, &types, BATCH_SUBJECTS)? {}
+        let mut collected = refresher.lock();
+        while collected.derive_batch(workspace, &types)? {}
         let page = workspace.node.current_page(query)?;
         attempts += 1;
         if attempts == MAX_ATTEMPTS || !is_overtaken(workspace, &collected.outbox)? {
@@ -217,7 +276,7 @@ pub fn without_collecting(workspace: &Workspace) -> Workspace {
 /// Removes from the views all traces of names and private fields that have been erased.
 pub fn remove_erased(workspace: &Workspace) -> Result<()> {
     let refresher = workspace.extension::<Refresher>();
-    let mut collected = refresher.collected.lock();
+    let mut collected = refresher.lock();
     collected.collect(workspace)?;
     workspace.node.read_model().remove_stale()?;
     Ok(workspace.node.scrub_views()?)

@@ -65,7 +65,7 @@ pub fn long_backlog(workspace: &Workspace, types: &[SubjectType]) -> Result<Opti
     await_tables(workspace)?;
     let refresher = workspace.extension::<Refresher>();
     // Without priority, or frequent polls would keep the background thread from working.
-    let mut collected = refresher.collected.lock();
+    let mut collected = refresher.lock();
     collected.collect_once(workspace)?;
     let backlog = workspace.node.read_model().backlog(types)?;
     drop(collected);

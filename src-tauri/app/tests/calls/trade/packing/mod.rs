@@ -441,7 +441,7 @@ fn a_packing_outdates_none_of_the_earlier_ones_from_its_lot() {
         assert_eq!(factory.ship(&input)["made"], json!([]));
         let model = workspace::read_model::current(&workspace, &[]).unwrap();
         model
-            .stale(&[SubjectType::Lot, SubjectType::Shipment], u32::MAX)
+            .stale(&[SubjectType::Lot, SubjectType::Shipment], None, u32::MAX)
             .unwrap()
             .len()
     });
