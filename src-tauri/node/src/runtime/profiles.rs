@@ -1,6 +1,7 @@
 //! What the application needs of a [`Node`] to show sealed names and texts, and to find the records that concern them.
 
 use crate::error::Result;
+use crate::inputs::{self, Input};
 use crate::runtime::node::Node;
 use crate::views::OpenedName;
 use ledger::{Hash, Record, Subject};
@@ -23,7 +24,17 @@ pub struct RecordCursor {
 impl Node {
     /// The opened name of a party or partner whose name is sealed.
     pub fn opened_name(&self, subject: &Subject) -> Result<Option<OpenedName>> {
-        self.views.opened_name(subject)
+        let Some(pinned) = &self.pinned else {
+            return self.views.opened_name(subject);
+        };
+        let mut names = pinned.names.lock();
+        if let Some(name) = names.get(subject) {
+            inputs::note(|| Input::subject(subject));
+            return Ok(name.clone());
+        }
+        let name = self.views.opened_name(subject)?;
+        names.insert(subject.clone(), name.clone());
+        Ok(name)
     }
 
     /// Sets or removes the names that rows show in place of sealed ones, and returns the subjects whose rows changed.
@@ -35,6 +46,11 @@ impl Node {
     /// Like [`Node::set_opened_names`], for sealed places and texts with their tokens.
     pub fn add_opened_texts(&self, texts: &[(String, SealedText)]) -> Result<BTreeSet<Subject>> {
         self.read_with_archive(|ledger| self.views.add_texts(ledger, texts))
+    }
+
+    /// Like [`Node::add_opened_texts`], but the indexer adds them with the next block, so the caller does not wait for it.
+    pub fn queue_opened_texts(&self, texts: Vec<(String, SealedText)>) {
+        self.views.queue_texts(texts);
     }
 
     /// How many of them the views have.

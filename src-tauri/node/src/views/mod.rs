@@ -62,6 +62,7 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use systems::sealed_texts::SealedText;
 use systems::view::Row;
 use tracing::{error, info};
 
@@ -116,6 +117,8 @@ pub struct Views {
     readers: Mutex<Vec<Connection>>,
     /// Held while rows are written, so that the indexer never times out behind an outbox query.
     writer: Mutex<writer::Writer>,
+    /// Opened texts with their tokens, until the indexer has committed them.
+    queued_texts: Mutex<Vec<(String, SealedText)>>,
 }
 
 /// The hash of the source code that builds the views. Views built by other code are discarded.
@@ -191,6 +194,7 @@ impl Views {
             listeners: RwLock::new(Vec::new()),
             readers: Mutex::new(Vec::new()),
             writer: Mutex::default(),
+            queued_texts: Mutex::default(),
         })
     }
 
@@ -391,12 +395,15 @@ impl Views {
         // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
         let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let rows = RowWriter::new(&transaction, ledger).with_states(std::mem::take(firms), &changes.touched);
+        let texts = self.queued_texts.lock().clone();
+        rows.stale.borrow_mut().extend(opened_texts::add(&transaction, &texts)?);
         // Packing comes first: the location of lots depends on it.
         rows.index_packing(&changes.packing_records)?;
         rows.write(&changes.touched)?;
         *firms = rows.into_firms();
         transaction.execute("UPDATE progress SET height = ?1", [to_sql_int(changes.height)])?;
         transaction.commit()?;
+        self.queued_texts.lock().drain(..texts.len());
         Ok(CommitEvent {
             height: changes.height,
             time: changes.time,

@@ -39,16 +39,16 @@ impl Views {
     /// Stores texts with their tokens and rewrites the rows that show them. Returns the subjects of those rows.
     pub fn add_texts(&self, ledger: &Store, texts: &[(String, SealedText)]) -> Result<BTreeSet<Subject>> {
         self.write(|views| {
-            let mut stale = BTreeSet::new();
-            for (token, text) in texts {
-                if opened_texts::insert(views, token, text)? {
-                    stale.extend(names::rows_showing(views, opened_texts::shown_column(token))?);
-                }
-            }
+            let stale = opened_texts::add(views, texts)?;
             note_rewritten(views, UNCONFIRMED_ROWS)?;
             RowWriter::new(views, ledger).rewrite(stale.clone())?;
             Ok(stale)
         })
+    }
+
+    /// Leaves texts for the indexer's next transaction.
+    pub fn queue_texts(&self, texts: Vec<(String, SealedText)>) {
+        self.queued_texts.lock().extend(texts);
     }
 
     /// The number of opened texts.

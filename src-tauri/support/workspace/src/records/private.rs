@@ -95,7 +95,7 @@ pub fn store_openings(workspace: &Workspace, records: &[Record], salted: Vec<Sal
     let opened = records.iter().zip(salted);
     let openings = opened.flat_map(|(record, salted)| compose::record_openings(record.id(), salted));
     let openings: Vec<Opening> = openings.collect();
-    texts::store(workspace, &openings)?;
+    texts::store_own(workspace, &openings)?;
     workspace.private.save_own(author, openings)?;
     if let Some(network) = workspace.network() {
         network.send_private_fields(records)?;

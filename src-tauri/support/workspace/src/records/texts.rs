@@ -19,6 +19,8 @@ const TEXTS_NAMESPACE: &str = "sealed-texts";
 const TOKENS_NAMESPACE: &str = "sealed-text-tokens";
 /// Above the texts of the largest import. Those that are dropped are still in the fields of their drafts.
 const MAX_UNSTORED: usize = 500_000;
+/// More new texts than daily work signs at once.
+const MIN_QUEUED_TEXTS: usize = 100;
 /// Texts that are read from the local store at a time.
 const PAGE_SIZE: u32 = 5_000;
 
@@ -73,6 +75,25 @@ pub fn listed_in<'a>(openings: impl IntoIterator<Item = &'a Opening>) -> BTreeMa
 
 /// Stores the texts that these openings list, and shows them in the rows.
 pub fn store<'a>(workspace: &Workspace, openings: impl IntoIterator<Item = &'a Opening>) -> Result<()> {
+    show_in_rows(workspace, &store_new(workspace, openings)?)
+}
+
+/// Like [`store`], for records of ours that are submitted next. A firm on its own has no rows of them before their
+/// block is indexed, so a large import need not wait until the indexer is done with its earlier blocks.
+pub(super) fn store_own(workspace: &Workspace, openings: &[Opening]) -> Result<()> {
+    let texts = store_new(workspace, openings)?;
+    if texts.len() < MIN_QUEUED_TEXTS || workspace.is_alliance() {
+        return show_in_rows(workspace, &texts);
+    }
+    workspace.node.queue_opened_texts(texts);
+    Ok(())
+}
+
+/// Returns the texts that were not stored before, with their tokens.
+fn store_new<'a>(
+    workspace: &Workspace,
+    openings: impl IntoIterator<Item = &'a Opening>,
+) -> Result<Vec<(String, SealedText)>> {
     let store = &workspace.local_store;
     let mut texts = Vec::new();
     let mut tokens = BTreeMap::new();
@@ -85,9 +106,6 @@ pub fn store<'a>(workspace: &Workspace, openings: impl IntoIterator<Item = &'a O
             texts.push((token, sealed));
         }
     }
-    if texts.is_empty() {
-        return Ok(());
-    }
     let values = texts.iter().map(|(token, sealed)| (token.clone(), json!(sealed)));
     store.put_all(TEXTS_NAMESPACE, values)?;
     store.put_all(TOKENS_NAMESPACE, tokens.into_iter())?;
@@ -97,10 +115,13 @@ pub fn store<'a>(workspace: &Workspace, openings: impl IntoIterator<Item = &'a O
         unstored.by_token.remove(token);
         unstored.tokens.remove(&sealed.text);
     }
-    show_in_rows(workspace, &texts)
+    Ok(texts)
 }
 
 fn show_in_rows(workspace: &Workspace, texts: &[(String, SealedText)]) -> Result<()> {
+    if texts.is_empty() {
+        return Ok(());
+    }
     let changed = workspace.node.add_opened_texts(texts)?;
     if !changed.is_empty() {
         let event = json!({ "event": "touched", "height": workspace.height(), "subjects": changed });

@@ -35,12 +35,12 @@ use workspace::signing::types::SignResult;
 
 /// Rows signed and submitted at once; between two batches an import can be cancelled.
 const BATCH_SIZE: usize = 200;
-/// A long file has larger batches, since each costs the same waits for the disk.
-const LARGE_BATCH_SIZE: usize = 1_000;
+/// A long file has larger batches, since each waits for the disk and rewrites much of every index.
+const LARGE_BATCH_SIZE: usize = 2_500;
 /// The rows from which a file is long.
 const MANY_ROWS: usize = 5_000;
 /// Batches that may wait in memory to be indexed.
-const MAX_VIEWS_LAG: u64 = 6;
+const MAX_VIEWS_LAG: u64 = 3;
 
 /// Starts the import on its own thread, where it waits for those that were started before.
 pub(super) fn start(
