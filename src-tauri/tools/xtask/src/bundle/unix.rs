@@ -1,6 +1,9 @@
 //! The packages for Linux and macOS, which Tauri's bundler makes as `tauri.conf.json` describes.
 
-use std::{env::consts::ARCH, path::PathBuf};
+use std::{
+    env::consts::ARCH,
+    path::{Path, PathBuf},
+};
 
 use serde_json::{Value, json};
 
@@ -15,7 +18,22 @@ pub fn build_deb() -> Result<PathBuf> {
     setup::install_packages(&[(&["dpkg-dev"], Probe::Program(&["dpkg-shlibdeps"]))])?;
     build_programs()?;
     let config = json!({ "linux": { "deb": { "depends": shared_library_packages()? } } });
-    bundle("deb", &config, installer_path(&format!("linux-{ARCH}"), ".deb"))
+    let installer = bundle("deb", &config, installer_path(&format!("linux-{ARCH}"), ".deb"))?;
+    recompress(&installer).map(|()| installer)
+}
+
+/// Replaces the bundler's gzip. The two programs have most of their code and files in common, and a dictionary that
+/// spans a whole program stores those once. `dpkg-deb` reads any size of dictionary, but has no option to write one.
+fn recompress(package: &Path) -> Result {
+    let dir = paths::repo("target/tmp/deb");
+    paths::empty_dir(&dir)?;
+    let tool = |line: &str| Cmd::new(line, 30).current_dir(&dir);
+    tool("ar x").arg(package).read()?;
+    tool("gzip --decompress data.tar.gz").read()?;
+    tool("xz --threads=1 --lzma2=preset=6,dict=192MiB data.tar").read()?;
+    std::fs::remove_file(package).map_err(paths::io_error(package))?;
+    let members = ["debian-binary", "control.tar.gz", "data.tar.xz"];
+    tool("ar rcD").arg(package).args(members).read().map(drop)
 }
 
 pub fn build_dmg() -> Result<PathBuf> {
