@@ -1581,11 +1581,7 @@ export type BulkAction = { "depart": BulkMovement } | { "arrive": BulkMovement }
 /**
  * When.
  */
-at: EventTime, 
-/**
- * True to pass over what customs or the carrier hold, as the window does. Otherwise the delivery ends the hold.
- */
-skip_held?: boolean, } } | { "edit": BulkEdit } | { "delay": BulkDelay } | { "end-delay": { 
+at: EventTime, } } | { "edit": BulkEdit } | { "delay": BulkDelay } | { "end-delay": { 
 /**
  * How.
  */
@@ -19459,10 +19455,6 @@ base_url: string | null,
  * The folder that was written last; null for an archive.
  */
 folder: string | null, 
-/**
- * Whether pages were written, so that Home tells when they are out of date.
- */
-is_static: boolean, 
 /**
  * Whether `passport serve` is said to answer at that address.
  */
