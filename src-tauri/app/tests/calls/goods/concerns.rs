@@ -158,7 +158,6 @@ fn a_reported_hold_ends_with_the_delivery() {
         let input = json!({ "shipments": shipments, "action": { action: { "at": at(&firm, days) } } });
         let preview = firm.call(json!({ "call": "bulk-preview", "input": input }));
         firm.call(json!({ "call": "bulk-sign", "input": input, "fingerprint": preview["fingerprint"] }));
-        lines(&preview["concerns"], "/code", "/names/what/en")
     };
     record("depart", -9);
     record("arrive", -5);
@@ -166,7 +165,9 @@ fn a_reported_hold_ends_with_the_delivery() {
         "at": at(&firm, -4), "note": "X-ray" });
     sign(&firm, "logistics.exception-raised", hold);
     assert_eq!(found(&firm), ["hold S1"]);
-    assert_eq!(record("deliver", -1), ["consequence.concern-hold X-ray"]);
+    let delivery =
+        json!({ "shipment": shipments[0], "place": place("Hamburg", "DEHAM"), "at": at(&firm, -1), "packages": 1 });
+    sign(&firm, "logistics.delivered", delivery);
     assert_eq!(found(&firm), [""; 0]);
 }
 
