@@ -9,7 +9,7 @@ use crate::key_note::KeyNote;
 use crate::store::compression::{Decompressed, compress_text};
 use crate::store::journal::{self, JournalPosition};
 use crate::store::protection::{Protection, WINDOW_SETTINGS};
-use crate::store::{Sql, open_database};
+use crate::store::{BULK_CACHE_KIB, Sql, open_database};
 use ledger::Time;
 use parking_lot::{Mutex, MutexGuard};
 use rusqlite::{Connection, OpenFlags, params};
@@ -57,7 +57,7 @@ const SCHEMA: &str =
 
 pub(crate) fn connect(folder: &Path) -> Result<Connection> {
     let connection = open_database(&folder.join(LOCAL_STORE_FILE), LOCAL_STORE_FILE, 1, &[SCHEMA])?;
-    connection.pragma_update(None, "cache_size", -8192)?;
+    connection.pragma_update(None, "cache_size", -BULK_CACHE_KIB)?;
     Ok(connection)
 }
 

@@ -88,8 +88,9 @@ pub const REFETCHED_KEY: &str = "refetched";
 const PAGE_BYTES: i64 = 8192;
 /// The page cache of most connections. A node has dozens, each fills over time, and the system caches the files anyway.
 const SMALL_CACHE_KIB: i64 = 2_048;
-/// The page cache of a connection that writes whole blocks, so that one fits.
-const BLOCK_CACHE_KIB: i64 = 32_768;
+/// The page cache of a connection that writes in bulk. A block fits, and so do the indexes that an import visits in
+/// random order, where each miss would be decrypted.
+pub(crate) const BULK_CACHE_KIB: i64 = 32_768;
 /// WAL size, in pages, at which a writer checkpoints automatically.
 const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 
@@ -285,7 +286,7 @@ impl Store {
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
         store.archive = Archive::open(folder, &store)?.map(Box::new);
         if writes && !store.light {
-            store.connection.pragma_update(None, "cache_size", -BLOCK_CACHE_KIB)?;
+            store.connection.pragma_update(None, "cache_size", -BULK_CACHE_KIB)?;
         }
         Ok(store)
     }

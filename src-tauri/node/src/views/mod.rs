@@ -51,7 +51,7 @@ pub use writer::UNCONFIRMED_ROWS;
 use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::inputs::{self, Input};
-use crate::store::{Store, from_sql_int, open_database, open_reader, open_writer, to_sql_int};
+use crate::store::{BULK_CACHE_KIB, Store, from_sql_int, open_database, open_reader, open_writer, to_sql_int};
 use crate::time_zone::firm_zone;
 use crate::types::CommitEvent;
 use change_set::{ChangeSet, merge_changes, read_blocks, read_synced};
@@ -485,7 +485,7 @@ impl Connections {
     fn open(folder: &Path) -> Result<Self> {
         let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
         views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
-        views.pragma_update(None, "cache_size", -16384)?;
+        views.pragma_update(None, "cache_size", -BULK_CACHE_KIB)?;
         // The journal of a single statement would go to a file.
         views.pragma_update(None, "temp_store", "MEMORY")?;
         Ok(Self {

@@ -2,7 +2,7 @@
 
 use super::{VIEWS_FILE, Views};
 use crate::error::{NodeError, Result};
-use crate::store::{Sql, open_writer, wal};
+use crate::store::{BULK_CACHE_KIB, Sql, open_writer, wal};
 use ledger::Hash;
 use parking_lot::MutexGuard;
 use rusqlite::{Connection, TransactionBehavior};
@@ -56,7 +56,7 @@ impl Views {
             let views = open_writer(&self.folder.join(VIEWS_FILE))?;
             views.busy_timeout(BUSY_TIMEOUT)?;
             views.set_prepared_statement_cache_capacity(128);
-            views.pragma_update(None, "cache_size", -16384)?;
+            views.pragma_update(None, "cache_size", -BULK_CACHE_KIB)?;
             views.pragma_update(None, "temp_store", "MEMORY")?;
             Ok(views)
         };
