@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use import::feeds;
 use ledger::validators::{Clock as GenesisClock, Profile};
-use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
+use ledger::{Genesis, Party, SecretKey, Subject, Validator, ValidatorSet};
 use membership::alliance::connect::{self, NodeOptions};
 use membership::alliance::{local_state, upgrade};
 use membership::{direct_exchange, mailbox, sealed};
@@ -312,6 +312,9 @@ pub(crate) fn open_read_only(
         party: own_party.ok_or(ErrorCode::NoKey)?,
         key: root.to_owned(),
     };
+    // No page opens without our own firm. If it cannot be read, the ledger must not count as opened, or no repair is
+    // offered.
+    node.entry(&Subject::party(&identity.party))?;
     let opened = OpenedLedger {
         node: Arc::new(node),
         keys: None,
