@@ -13,6 +13,7 @@ use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::edits::Target;
@@ -33,9 +34,9 @@ const VERSION_KINDS: [KindId; 6] = [
 /// The confirmed versions, oldest first. An amendment's index is its revision.
 pub(super) fn confirmed(workspace: &Workspace, target: &Target) -> Result<Vec<Record>> {
     let stored = match target.details {
-        Some(_) if target.is_publication() => workspace.node.history_of_kinds(&target.subject, &[KindId::Published])?,
+        Some(_) if target.is_publication() => searches::of_kinds(workspace, &target.subject, &[KindId::Published])?,
         Some(_) => workspace.node.history(&target.subject, 0, u32::MAX)?,
-        None => workspace.node.history_of_kinds(&target.subject, &VERSION_KINDS)?,
+        None => searches::of_kinds(workspace, &target.subject, &VERSION_KINDS)?,
     };
     let is_version =
         |record: &Record| target.details.is_none() || Target::of(workspace, record).as_ref() == Some(target);

@@ -15,6 +15,7 @@ use systems::{KindId, Payload};
 use unicode_normalization::UnicodeNormalization as _;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::records::details::{Change, Declaration, Merge};
 
 /// A type of published values. Its JSON has no floats or line breaks, at most 6 levels and 16 KB. Stored values must
@@ -91,7 +92,7 @@ pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BT
             .rev()
             .collect());
     }
-    let confirmed = workspace.node.history_of_kinds(about, &[KindId::Published])?;
+    let confirmed = searches::of_kinds(workspace, about, &[KindId::Published])?;
     let pending = workspace.pending().unconfirmed(about)?;
     let pending = pending.into_iter().map(|decoded| decoded.stored.record);
     let mut current = BTreeMap::new();

@@ -21,6 +21,7 @@ use systems::shared::goods::Outcome;
 use systems::supply_chain::records::Inspected;
 use systems::{KindId, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
+use workspace::query::searches;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::{days, names, timeline};
 use workspace::records::details::{Merge, MergeRules};
@@ -130,7 +131,7 @@ fn history(workspace: &Workspace, about: &Subject) -> Result<Vec<DecodedRecord>>
     // The outbox is read first, or a record that is confirmed between the two reads would be in neither.
     let mut pending = workspace.pending().unconfirmed(about)?;
     let mut records = Vec::new();
-    for stored in workspace.node.history_of_kinds(about, &KINDS)? {
+    for stored in searches::of_kinds(workspace, about, &KINDS)? {
         pending.retain(|one| one.stored.record.id() != stored.record.id());
         records.push(timeline::decode(workspace, stored)?);
     }

@@ -3,13 +3,13 @@
 //! Derived rows depend on the revision instead of the whole lot. Otherwise each packing of a lot would make the Home
 //! entries of all its other shipments stale.
 
-use crate::history;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::query::origins::nearest_origins;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::read_model::Derivation;
 
 /// Every kind that can change a lot's concerns, its place or its carton number.
@@ -42,7 +42,7 @@ pub(super) fn of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<us
     if !is_our_lot(pending, goods) || count_unconfirmed(pending, goods)? > 0 || workspace.node.entry(goods)?.is_none() {
         return Ok(None);
     }
-    Ok(Some(history::of_kinds(workspace, goods, &KINDS)?.len()))
+    Ok(Some(searches::of_kinds(workspace, goods, &KINDS)?.len()))
 }
 
 /// Runs `read` so that it depends only on the lot's revision. Use it for details that no packing changes, such as the
@@ -93,7 +93,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let lot = derivation.subject;
     if is_our_lot(derivation.pending, lot) {
         // The outbox counts here, so that the rows become stale as soon as such a record is signed.
-        let confirmed = history::of_kinds(derivation.workspace, lot, &KINDS)?.len();
+        let confirmed = searches::of_kinds(derivation.workspace, lot, &KINDS)?.len();
         derivation.set_revision(confirmed + count_unconfirmed(derivation.pending, lot)?);
     }
     Ok(())

@@ -25,6 +25,7 @@ use systems::shared::annotation::Annotation;
 use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::searches;
 use workspace::query::timeline;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::shape::Shape;
@@ -322,7 +323,7 @@ fn former_claimants(workspace: &Workspace, gtin: &str) -> Result<Vec<Subject>> {
     let Ok(code) = format!("gs1:01/{gtin}").parse::<Subject>() else {
         return Ok(Vec::new());
     };
-    let amendments = workspace.node.history_of_kinds(&code, &[KindId::ProductAmended])?;
+    let amendments = searches::of_kinds(workspace, &code, &[KindId::ProductAmended])?;
     let products = amendments
         .iter()
         .rev()

@@ -8,7 +8,7 @@ use super::types::PassportShipment;
 use crate::publications::{self, Publication};
 use crate::supply_chain::goods::our_goods;
 use crate::supply_chain::links;
-use crate::{history, trace};
+use crate::trace;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, ids};
 use serde::{Deserialize, Serialize};
@@ -19,6 +19,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::places::localised_name;
 use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
+use workspace::query::searches;
 use workspace::reads::if_on_this_device;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::shape::Shape;
@@ -70,7 +71,7 @@ fn chosen(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<Subject>> {
 /// Whether a record of a chosen shipment was voided or corrected after a block.
 pub(super) fn is_corrected_since(workspace: &Workspace, goods: &Subject, height: u64) -> Result<bool> {
     for shipment in if_on_this_device(chosen(workspace, goods))?.unwrap_or_default() {
-        let records = history::of_kinds(
+        let records = searches::of_kinds(
             workspace,
             &shipment,
             &[KindId::LogisticsVoided, KindId::ShipmentCorrected],

@@ -6,7 +6,6 @@
 //! parameter `page` is the product or lot whose page it is.
 
 use super::types::LostRecall;
-use crate::history;
 use crate::site_files::embedded_data;
 use crate::supply_chain::lot_identity::{self, carton_number};
 use crate::supply_chain::recalls::recall_types::RecallTerms;
@@ -23,6 +22,7 @@ use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
 use workspace::query::recalls;
+use workspace::query::searches;
 use workspace::records::subjects::parse_payload;
 
 /// The shared namespace of the recalls that a page shows and the ledger lacks, by the page's goods.
@@ -110,7 +110,7 @@ fn candidates(workspace: &Workspace, goods: &Subject, notice: &AttestedNotice) -
     let mut found = Vec::new();
     for subject in nearest_origins(workspace, goods, usize::MAX)?.iter().chain([goods]) {
         let open = recalls::direct_recalls(workspace, subject)?;
-        for stored in history::of_kinds(workspace, subject, &[KindId::Recalled])? {
+        for stored in searches::of_kinds(workspace, subject, &[KindId::Recalled])? {
             let id = stored.record.id();
             let is_open = open.iter().any(|recall| recall.record == id.to_string());
             if is_open || stored.time >= notice.since || Some(id) == notice.record {

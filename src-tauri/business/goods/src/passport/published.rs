@@ -7,7 +7,6 @@ use super::types::{PassportChange, PublishedPassport};
 use super::website;
 use super::{journey, left_behind, lost_recalls, moved, notices, own_product};
 use crate::data_sheets::supplied_serials;
-use crate::history;
 use crate::labels::address::Address;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
 use base::error::Result;
@@ -23,6 +22,7 @@ use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::query::{names, recalls};
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_on_this_device;
@@ -142,7 +142,7 @@ impl Entry {
         let mut shown = nearest_origins(workspace, goods, usize::MAX)?;
         shown.extend(items(workspace, goods)?);
         for subject in shown.iter().chain([goods]) {
-            let records = history::of_kinds(workspace, subject, &[KindId::Recalled, KindId::RecallEnded])?;
+            let records = searches::of_kinds(workspace, subject, &[KindId::Recalled, KindId::RecallEnded])?;
             for stored in records.iter().filter(|stored| stored.height > entry.height) {
                 // The page is older than this record. A marker that matches no recall makes `change` report that.
                 entry.recalls.insert(format!("before {}", stored.record.id()));
@@ -179,7 +179,7 @@ impl Entry {
 
     /// Whether the subject has a record of these kinds that is newer than the page.
     fn predates_any(&self, workspace: &Workspace, subject: &Subject, kinds: &[KindId]) -> Result<bool> {
-        let records = history::of_kinds(workspace, subject, kinds)?;
+        let records = searches::of_kinds(workspace, subject, kinds)?;
         Ok(records.iter().any(|stored| stored.height > self.height))
     }
 

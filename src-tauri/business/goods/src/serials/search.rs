@@ -11,6 +11,7 @@ use systems::supply_chain::records::SerialSeries;
 use systems::supply_chain::state::LotState;
 use systems::{KindId, SubjectType};
 use workspace::open_ledger::Workspace;
+use workspace::query::searches;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::documents;
 
@@ -33,11 +34,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, lot: Option<&LotState>) -> Res
     // that of a lot migrated into an alliance, which keeps its old series as publications.
     let may_have = lot.is_some_and(|lot| lot.series.is_some())
         || workspace.node.disclosed_goods(subject)?.is_some()
-        || (workspace.is_alliance()
-            && !workspace
-                .node
-                .history_of_kinds(subject, &[KindId::Published])?
-                .is_empty());
+        || (workspace.is_alliance() && !searches::of_kinds(workspace, subject, &[KindId::Published])?.is_empty());
     if !may_have {
         return Ok(());
     }

@@ -16,6 +16,7 @@ use systems::supply_chain::state::LotState;
 use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::query::{names, rows, twins};
 use workspace::records::parts;
 
@@ -146,11 +147,8 @@ impl<'a> Snapshot<'a> {
     /// A subject's unvoided records of one kind with their authors, oldest first. A record that closes a reservation
     /// comes without its parts; see `parts::join`.
     pub(super) fn records(&self, subject: &Subject, kind: KindId) -> Result<Vec<(Party, Payload)>> {
-        let confirmed = self
-            .workspace
-            .node
-            .history_of_kinds(subject, &workspace::query::voided::with_voids(&[kind]))?
-            .into_iter();
+        let confirmed =
+            searches::of_kinds(self.workspace, subject, &workspace::query::voided::with_voids(&[kind]))?.into_iter();
         let waiting = self.pending.outbox_of(subject)?.iter().cloned();
         let records: Vec<Record> = confirmed.map(|stored| stored.record).chain(waiting).collect();
         // Starting with the voided ids skips those records, as well as one that is both confirmed and in the outbox.

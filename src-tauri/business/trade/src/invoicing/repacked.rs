@@ -23,6 +23,7 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::query::{names, timeline};
 use workspace::read_model::Derivation;
 use workspace::signing::plan::{Plan, Step};
@@ -248,11 +249,7 @@ pub(super) fn replace_invoices(correction: &mut Plan) -> Result<()> {
 
 fn was_unpacked_since(pending: &PendingView<'_>, shipment: &Subject, time: Time) -> Result<bool> {
     let mut records = pending.unconfirmed(shipment)?;
-    for stored in pending
-        .workspace
-        .node
-        .history_of_kinds(shipment, &[KindId::LogisticsVoided])?
-    {
+    for stored in searches::of_kinds(pending.workspace, shipment, &[KindId::LogisticsVoided])? {
         records.push(timeline::decode(pending.workspace, stored)?);
     }
     Ok(records

@@ -16,6 +16,7 @@ use systems::marketplace::state::ListingState;
 use systems::{KindId, Payload, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
+use workspace::query::searches;
 use workspace::query::{timeline, vouching};
 use workspace::read_model::{Derivation, Role};
 
@@ -69,9 +70,8 @@ pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Res
     if listing.stars.iter().all(|reviews| *reviews == 0) {
         return Ok(());
     }
-    let node = &derivation.workspace.node;
     let mut latest = BTreeMap::new();
-    for stored in node.history_of_kinds(derivation.subject, &[KindId::Reviewed])? {
+    for stored in searches::of_kinds(derivation.workspace, derivation.subject, &[KindId::Reviewed])? {
         let decoded = timeline::decode(derivation.workspace, stored)?;
         if let Payload::Reviewed(review) = &decoded.payload {
             latest.insert(*decoded.stored.record.party(), review.stars);

@@ -7,6 +7,7 @@ use crate::attachments::{self, attach};
 use crate::open_ledger::Workspace;
 use crate::query::names;
 use crate::query::pending::PendingView;
+use crate::query::searches;
 use crate::query::view_types::View;
 use crate::records::compose::PrivateValues;
 use crate::records::details::{self, Change};
@@ -151,9 +152,7 @@ fn inspectors(workspace: &Workspace, about: &Subject) -> Result<Vec<Party>> {
     {
         return Ok(Vec::new());
     }
-    let records = workspace
-        .node
-        .history_of_kinds(about, &[KindId::Certified, KindId::Inspected])?;
+    let records = searches::of_kinds(workspace, about, &[KindId::Certified, KindId::Inspected])?;
     Ok(records.iter().map(|stored| *stored.record.party()).collect())
 }
 

@@ -25,6 +25,7 @@ pub mod pending;
 pub mod plan_fields;
 pub mod recalls;
 pub mod rows;
+pub mod searches;
 pub mod shipments;
 pub mod timeline;
 pub mod twins;

@@ -2,6 +2,7 @@
 
 use super::timeline::DecodedRecord;
 use crate::open_ledger::Workspace;
+use crate::query::searches;
 use base::error::Result;
 use ledger::{Hash, Record, Subject};
 use node::StoredRecord;
@@ -17,7 +18,7 @@ pub fn remove(subject: &Subject, records: &mut Vec<DecodedRecord>) {
 
 /// A subject's confirmed records of these kinds that no confirmed void has taken back, oldest first.
 pub fn standing_of_kinds(workspace: &Workspace, subject: &Subject, kinds: &[KindId]) -> Result<Vec<StoredRecord>> {
-    let mut found = workspace.node.history_of_kinds(subject, &with_voids(kinds))?;
+    let mut found = searches::of_kinds(workspace, subject, &with_voids(kinds))?;
     let pairs = void_pairs(subject, found.iter().map(|stored| &stored.record));
     found.retain(|stored| !is_void(&stored.record) && !pairs.contains(&stored.record.id()));
     Ok(found)

@@ -3,6 +3,7 @@
 use super::details::{DetailsReader, MergeRules};
 use super::shape::AMENDMENT;
 use crate::open_ledger::Workspace;
+use crate::query::searches;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use ledger::{Hash, Record, Subject, Time};
@@ -113,7 +114,7 @@ pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
         let base = match (newest.insert(target.clone(), record), &target.details) {
             (Some(pending), _) => Some(pending),
             (None, _) if target.is_publication() => {
-                let published = workspace.node.history_of_kinds(&target.subject, &[KindId::Published])?;
+                let published = searches::of_kinds(workspace, &target.subject, &[KindId::Published])?;
                 let mut versions = published.iter().rev().filter_map(|stored| with_target(&stored.record));
                 versions.find(|(other, _)| *other == target).map(|(_, version)| version)
             }

@@ -6,7 +6,6 @@
 //! For example, correcting the mistyped lot `A1` to `A7` voids the making of `A1` and then makes `A7`. A *making* is
 //! the record that creates a lot: a `LotMade`, or a processing with its outputs.
 
-use crate::history;
 use base::error::Result;
 use ledger::{Record, Subject};
 use std::collections::BTreeSet;
@@ -15,6 +14,7 @@ use systems::supply_chain::records::made_goods;
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::records::private::find_record;
 
 pub(crate) fn is_void(pending: &PendingView<'_>, lot: &Subject) -> Result<bool> {
@@ -61,7 +61,7 @@ fn makings(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Record>> {
     let mut found = Vec::from_iter(find_record(workspace, &state.founded)?);
     // A void lot can be made again under its number, and the state names only the latest making.
     if state.remade {
-        for stored in history::of_kinds(workspace, lot, &[KindId::LotMade, KindId::Processed])? {
+        for stored in searches::of_kinds(workspace, lot, &[KindId::LotMade, KindId::Processed])? {
             let record = stored.record;
             if record.id() != state.founded && made_goods(&payload_of(&record)?, record.party()).contains(lot) {
                 found.push(record);

@@ -10,6 +10,7 @@ use systems::supply_chain::state::LotState;
 use systems::{HasSubjectType, SubjectType};
 use systems::{KindId, Payload, State};
 use workspace::query::pending::PendingView;
+use workspace::query::searches;
 use workspace::query::timeline::{self, DecodedRecord};
 
 /// When the processing that made `output` first entered the books. A corrected processing keeps its original's position
@@ -18,7 +19,7 @@ use workspace::query::timeline::{self, DecodedRecord};
 pub(crate) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: Time, at: Time) -> Result<Time> {
     let waiting = pending.unconfirmed(output)?.into_iter();
     let waiting = waiting.filter(|decoded| matches!(decoded.payload, Payload::Processed(_)));
-    let confirmed = history::of_kinds(pending.workspace, output, &[KindId::Processed])?;
+    let confirmed = searches::of_kinds(pending.workspace, output, &[KindId::Processed])?;
     let first = confirmed
         .into_iter()
         .chain(waiting.map(|decoded| decoded.stored))

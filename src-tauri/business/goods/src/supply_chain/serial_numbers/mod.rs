@@ -21,6 +21,7 @@ use systems::shared::annotation::Annotation;
 use systems::supply_chain::records::{MAX_SERIALS, SerialRange, SerialSeries};
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
+use workspace::query::searches;
 use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::documents;
 use workspace::records::private::read_private_field;
@@ -49,7 +50,7 @@ pub fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries
         return Ok(found);
     }
     let kinds = [KindId::SeriesMade, KindId::GoodsCorrected, KindId::SupplyChainVoided];
-    let confirmed = workspace.node.history_of_kinds(lot, &kinds)?;
+    let confirmed = searches::of_kinds(workspace, lot, &kinds)?;
     let mut pending = workspace.node.outbox()?;
     pending.retain(|record| record.subjects().contains(lot));
     for record in confirmed.into_iter().map(|stored| stored.record).chain(pending) {

@@ -22,6 +22,7 @@ use systems::{HasSubjectType, KindId, RowStatus, SubjectType};
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::query::searches;
 
 /// The warning on a row that gets a firm although something speaks against it.
 pub(in crate::files) const FIRM_ASSUMED: &str = "import.firm-assumed";
@@ -114,11 +115,7 @@ impl PartnerDirectory {
 
     fn add_former_names(&mut self, workspace: &Workspace, who: &PartyRef) -> Result<()> {
         let subject = names::subject_of(who);
-        if workspace
-            .node
-            .history_of_kinds(&subject, &[KindId::PartnerAmended])?
-            .is_empty()
-        {
+        if searches::of_kinds(workspace, &subject, &[KindId::PartnerAmended])?.is_empty() {
             return Ok(());
         }
         let found = workspace.pending().find(&subject)?;
