@@ -252,17 +252,15 @@ fn euros_on_account_are_allocated_or_refunded_once() {
     assert_eq!(account.side("supplier")["balances"][0]["on_account"], 26_000);
 }
 
-#[test]
-fn a_payment_to_a_member_is_reported_and_counts_once() {
-    let trade = TradeFixture::new();
+/// The buyer's account with a member, and that member's invoice over USD 1,000.00.
+fn invoiced_by_member(trade: &TradeFixture) -> (Account<'_>, String) {
     let app = &trade.app;
-    let act_as = |party: &Value| call_ok(app, json!({ "call": "step-into", "party": party }));
     let account = Account {
         app,
         supplier: TradeFixture::subject("party", &trade.seller, "self"),
     };
-    let (product, _) = create_goods(&trade);
-    act_as(&trade.buyer);
+    let (product, _) = create_goods(trade);
+    call_ok(app, json!({ "call": "step-into", "party": trade.buyer }));
     let order = account.order("purchase", json!({ "party": trade.seller }), &product);
     let page = trade.open(&trade.seller, &order);
     let prices = TradeFixture::readable_commitment(&page, &page["view"]["prices"], "prices");
@@ -273,7 +271,37 @@ fn a_payment_to_a_member_is_reported_and_counts_once() {
         json!({}),
     );
     account.sign(json!({ "call": "billing-review", "input": { "about": order, "number": "RE-1" } }));
-    let invoice = own(app, "invoice", "RE-1");
+    (account, own(app, "invoice", "RE-1"))
+}
+
+#[test]
+fn a_reported_transfer_is_confirmed_whole_although_less_is_open() {
+    let trade = TradeFixture::new();
+    let app = &trade.app;
+    let (account, invoice) = invoiced_by_member(&trade);
+    call_ok(app, json!({ "call": "step-into", "party": trade.buyer }));
+    account.sign(payment(json!({ "about": invoice, "amount": 100_000 })));
+
+    call_ok(app, json!({ "call": "step-into", "party": trade.seller }));
+    let receipt = |input: Value| json!({ "call": "receipt-review", "input": input });
+    let unreported = json!([{ "subject": invoice, "confirms": "" }]);
+    account.sign(receipt(
+        json!({ "about": invoice, "amount": 20_000, "allocations": unreported }),
+    ));
+    account.sign(receipt(json!({ "about": invoice })));
+    let buyer = TradeFixture::subject("party", &trade.buyer, "self");
+    let booked = call_ok(app, json!({ "call": "customer-account", "subject": buyer, "limit": 1 }));
+    let mut balances = booked["balances"].as_array().unwrap().iter();
+    let dollars = balances.find(|balance| balance["currency"] == "USD").unwrap();
+    assert_eq!(dollars["on_account"], 20_000);
+}
+
+#[test]
+fn a_payment_to_a_member_is_reported_and_counts_once() {
+    let trade = TradeFixture::new();
+    let app = &trade.app;
+    let act_as = |party: &Value| call_ok(app, json!({ "call": "step-into", "party": party }));
+    let (account, invoice) = invoiced_by_member(&trade);
     let booked = || call_ok(app, json!({ "call": "billing", "subject": invoice }))["invoices"][0]["balance"].take();
 
     act_as(&trade.buyer);

@@ -114,14 +114,13 @@ impl MoneyHolder {
         let (item, balance) = PayableItem::of_invoice(&sheet)
             .zip(sheet.balance.as_ref())
             .ok_or_else(no_amount)?;
-        // The transfer that the buyer has reported first, or else all that is open and not reported.
-        let awaited = item
-            .reported_transfers()
-            .next()
-            .map_or(item.open - balance.reported, |report| report.amount);
+        // The transfer that the buyer has reported first, or else all that is open and not reported. A transfer arrives
+        // whole although less is open by now, and its excess goes on account.
+        let reported = item.reported_transfers().next().filter(|_| item.open > 0);
+        let awaited = reported.map_or((item.open - balance.reported).min(item.open), |report| report.amount);
         Ok(Self {
             customer: sheet.buyer.clone(),
-            awaited: awaited.clamp(0, item.open),
+            awaited: awaited.max(0),
             free: [(item.currency.clone(), (-balance.open).max(0))].into(),
             lines: confirmed_in(&item.currency, &sheet.payments),
             item: Some(item),
