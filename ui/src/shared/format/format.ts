@@ -106,6 +106,8 @@ export interface Formats {
   quantity(amount: Quantity | null | undefined): string;
   /** A decimal number without rounding. */
   digits(amount: { value: number; scale: number }): string;
+  /** A number that is stored as text with a decimal point. Any other text stays as it is. */
+  decimal(text: string | undefined): string | undefined;
   /** An amount with its currency code, placed as the language requires. */
   money(money: Money): string;
   /** Basis points as percent. */
@@ -254,6 +256,10 @@ export function useFormats(): Formats {
           ? `${formatDecimal(amount, tag)} ${t(`units.${amount.unit}`, { count: amount.value / 10 ** amount.scale })}`
           : "",
       digits: (amount) => formatDecimal(amount, tag),
+      decimal(text) {
+        const [, whole, fraction = ""] = /^(-?\d+)(?:\.(\d+))?$/.exec(text ?? "") ?? [];
+        return whole ? formatDecimal({ value: Number(whole + fraction), scale: fraction.length }, tag) : text;
+      },
       money({ amount, currency }) {
         const text = formatDecimal({ value: amount, scale: minorDigits(currency) }, tag);
         return language === "de" ? `${text}\u00a0${currency}` : `${currency}\u00a0${text}`;

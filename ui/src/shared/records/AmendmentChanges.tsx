@@ -30,10 +30,11 @@ export function AmendmentChanges({
   amendment: Payload;
   names: SubjectNames;
 }) {
-  const { t } = useLocale();
+  const { t, f } = useLocale();
   const kind = kindOf(amendment);
   const renderValue = (name: string, value: JsonValue | undefined): ReactNode => {
     if (value === undefined) return t("common.none");
+    if (name === "volume") return f.decimal(String(value));
     if (name === "legs") return <RouteText legs={value as unknown as Leg[]} />;
     return <MemberValue name={name} value={value} names={names} kind={kind} field={undefined} />;
   };

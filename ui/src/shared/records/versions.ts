@@ -20,17 +20,21 @@ export const detailsOf = (payload: Payload): Body =>
   isAmendment(payload) ? (bodyOf(payload).details as Body) : bodyOf(payload);
 const statusOf = (payload: Payload): string => String(bodyOf(payload).lifecycle ?? "active");
 
+/** Names the subject of which a record is a version. A forwarder's amendment names the shipment's planner. */
+export function versionedKey({ party, payload }: TimelineEntry): string {
+  const owner = isAmendment(payload) ? bodyOf(payload).owner : undefined;
+  return JSON.stringify([amendingKind(payload), owner ?? party, detailsOf(payload).number]);
+}
+
 /** Maps each amendment to the version it replaces. `entries` must be oldest first. */
 export function previousVersions(entries: TimelineEntry[]): Map<string, Payload> {
   const newest = new Map<string, Payload>();
   const previous = new Map<string, Payload>();
-  for (const { id, party, payload } of entries) {
-    const kind = amendingKind(payload);
-    if (!kind) continue;
-    const key = JSON.stringify([kind, party, detailsOf(payload).number]);
+  for (const entry of entries.filter(({ payload }) => amendingKind(payload))) {
+    const key = versionedKey(entry);
     const before = newest.get(key);
-    if (before) previous.set(id, before);
-    newest.set(key, payload);
+    if (before) previous.set(entry.id, before);
+    newest.set(key, entry.payload);
   }
   return previous;
 }

@@ -229,7 +229,7 @@ pub(super) fn move_cargo(
     let mut step = Step::default();
     if is_for_ledger {
         let skips_stage = movement.is_reported() || !movement.continues_ledger(&place);
-        step = movements::record(workspace, shipment, &report, &place, skips_stage)?;
+        step = movements::record(shipment, &report, &place, skips_stage)?;
     }
     // A signed movement counts for all containers that travel together, so those need no entries in the log, unless the
     // log already attributes the movement to single containers.

@@ -21,12 +21,7 @@ use systems::logistics::view::Stage;
 use systems::shared::goods::{EventTime, Place};
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::amendment::private_fields;
 use workspace::query::pending::PendingView;
-
-/// The ledger's limits on the seals of one departure.
-const MAX_SEALS: usize = 10;
-const MAX_SEAL_CHARS: usize = 40;
 
 fn one_place(place: &Place) -> Option<BulkValue> {
     Some(BulkValue::Places(vec![place.clone()]))
@@ -44,31 +39,8 @@ pub(super) fn place_or(shipment: &Shipment, given: Option<&Place>, usual: &Place
     given.map_or_else(|| usual.clone(), |given| shipment.own_spelling(&resolve(given)))
 }
 
-/// The seals that an import stored with the plan. Later departures do not repeat them, as nobody has checked them.
-fn seals(workspace: &Workspace, shipment: &Shipment) -> Result<Vec<String>> {
-    if shipment.last_departure().is_some() {
-        return Ok(Vec::new());
-    }
-    let fields = private_fields(workspace, &shipment.records)?;
-    let text = fields.get("seal").and_then(|seal| seal.as_str()).unwrap_or_default();
-    let seals = text.split([',', ';', '，', '、']).map(str::trim);
-    let seals: Vec<String> = seals
-        .filter(|seal| !seal.is_empty() && *seal != workspace::query::plan_fields::NO_VALUE)
-        .map(str::to_owned)
-        .collect();
-    // Seals that do not fit into a departure stay only in the plan.
-    let fits = seals.len() <= MAX_SEALS && seals.iter().all(|seal| seal.chars().count() <= MAX_SEAL_CHARS);
-    Ok(if fits { seals } else { Vec::new() })
-}
-
 /// The ledger's record of a departure or an arrival. `reported` lets it skip a stage.
-pub(super) fn record(
-    workspace: &Workspace,
-    shipment: &Shipment,
-    report: &Report,
-    place: &Place,
-    reported: bool,
-) -> Result<Step> {
+pub(super) fn record(shipment: &Shipment, report: &Report, place: &Place, reported: bool) -> Result<Step> {
     let at = report.status.at.clone();
     let reported = reported.then_some(true);
     let departs = report.kind() == StatusKind::Departed;
@@ -96,15 +68,14 @@ pub(super) fn record(
     }
     let own = shipment.conveyance();
     let conveyance = report.conveyance.as_ref().or(own).cloned();
-    let seals = seals(workspace, shipment)?;
-    let shown = (!seals.is_empty()).then(|| BulkValue::Text(seals.join(", ")));
     let departed = Departed {
         shipment: shipment.subject.clone(),
         place: place.clone(),
         at,
         mode: report.mode.unwrap_or(planned_mode),
         conveyance: conveyance.clone(),
-        seals,
+        // Validators read a departure, so the seals stay in the sealed details.
+        seals: Vec::new(),
         reported,
     };
     let mut step = movement_step("departed", place, report.time(), Payload::Departed(departed));
@@ -114,7 +85,6 @@ pub(super) fn record(
         own.cloned().map(BulkValue::Text),
         conveyance.map(BulkValue::Text),
     );
-    step.show("seals", None, shown);
     Ok(step)
 }
 

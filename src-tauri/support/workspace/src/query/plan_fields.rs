@@ -97,7 +97,7 @@ impl PlanFields {
                         }
                         fields.texts.insert(name, text);
                     }
-                    // A departure repeats the plan's seals, so correcting them corrects it too.
+                    // A departure may repeat the plan's seals, so correcting them corrects it too.
                     fields.departure_seals.retain(|seal| !old.contains(seal));
                 }
                 _ => {}

@@ -46,10 +46,8 @@ export function PrivateFieldValue({ name, fields, payload, names }: PrivateField
   if (isPrices(value))
     return <PriceTable prices={value} terms={readTerms(fields.terms)} lines={findPricedLines(body)} names={names} />;
   if (isCreditReport(value)) return <CreditReportView report={value} />;
-  const decimal = isShipmentPlan(kind) && DECIMAL_FIELDS.includes(name) && /^(-?\d+)(?:\.(\d+))?$/.exec(String(value));
-  if (decimal) {
-    const [, whole = "", fraction = ""] = decimal;
-    const digits = f.digits({ value: Number(whole + fraction), scale: fraction.length });
+  if (isShipmentPlan(kind) && DECIMAL_FIELDS.includes(name)) {
+    const digits = f.decimal(String(value));
     return <Digits>{name === "weight" ? `${digits} kg` : digits}</Digits>;
   }
   const field = form?.private?.find((one) => one.path === name);

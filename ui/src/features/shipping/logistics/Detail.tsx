@@ -228,7 +228,7 @@ function ShipmentFacts({ view, detail }: Pick<DetailProps, "detail"> & { view: S
         [t("fields.cargo.description"), cargo?.description],
         [t("fields.packages"), cargo && f.number(cargo.packages)],
         [t("fields.gross_grams"), cargo?.gross_grams !== undefined && f.mass(cargo.gross_grams)],
-        [t("fields.volume"), imported("volume")],
+        [t("fields.volume"), f.decimal(imported("volume"))],
         [t("fields.marks"), imported("marks")],
       ]}
     />

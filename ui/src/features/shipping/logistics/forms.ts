@@ -257,10 +257,6 @@ const departureForm: Form = {
     conveyance: nextConveyance(shipmentOf(from)),
     // No field shows it; it gives the ETA its zone.
     legs: [{ to: shipmentOf(from)?.legs.at(-1)?.to }],
-    seals: shipmentField(from.detail?.timeline ?? [], "seal")
-      ?.split(", ")
-      .filter((seal) => seal !== "-")
-      .join(", "),
   }),
   // No arrival precedes a departure from where the carrier has only reported a status.
   fixed: (from) => ({ ...shipmentRef(from), eta: undefined, ...(from.detail?.reported_place && { reported: true }) }),

@@ -1,11 +1,11 @@
 // Tests how the imported private fields of a shipment appear on its page and in its forms.
 
-import { screen, within } from "@testing-library/react";
+import { act, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import i18next from "i18next";
 import { describe, expect, it } from "vitest";
 import { errorMessage } from "../../../api/errors";
 import type { Detail, Payload, TimelineEntry } from "../../../api/generated";
+import { i18next, loadLanguage } from "../../../app/i18n";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext } from "../../../shared/form/spec";
 import { latenessOf } from "../../../shared/subject/State";
@@ -79,9 +79,34 @@ describe("an imported shipment", () => {
     expect(await screen.findByRole("menuitem", { name: "Record departure" })).toBeVisible();
   });
 
-  it("prefills the departure with its seal number", () => {
+  it("shows its volume with the reader's decimal sign", async () => {
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    const top = (await screen.findByTestId(`detail-${SUBJECT}`)).querySelector(".sr-detail-top");
+    await loadLanguage("de");
+    await act(() => i18next.changeLanguage("de"));
+    expect(top).toHaveTextContent(/\(m³\)\s*12,345/);
+    await act(() => i18next.changeLanguage("en"));
+  });
+
+  it("credits each edit to the firm that made it", async () => {
+    const detail = shipmentDetail();
+    const [, ofForwarder, ours] = detail.timeline as [TimelineEntry, TimelineEntry, TimelineEntry];
+    const amend = (entry: TimelineEntry, members: object, details: object) => {
+      const body = entry.payload.body as { details: object };
+      Object.assign(body, members, { details: { ...body.details, ...details } });
+    };
+    ofForwarder.party = "did:key:forwarder";
+    amend(ofForwarder, { owner: ours.party }, { bill_of_lading: "COSU1" });
+    amend(ours, {}, { bill_of_lading: "COSU1", reference: "TN-5" });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => detail });
+    const [ourChanges, theirs] = await screen.findAllByTestId("changes");
+    expect(ourChanges).toHaveTextContent(/^Customer's referenceTN-5$/);
+    expect(theirs).toHaveTextContent(/COSU1.*SL123SL456/);
+  });
+
+  it("does not copy its sealed seal number into the departure, which validators read", () => {
     const form = forms.find((one) => one.kind === "logistics.departed");
-    expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBe("SL456");
+    expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBeUndefined();
   });
 
   it("departs from where it was last reported", () => {

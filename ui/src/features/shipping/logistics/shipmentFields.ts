@@ -3,7 +3,7 @@
 import type { TimelineEntry } from "../../../api/generated";
 import type { Field } from "../../../shared/form/spec";
 import { isShipmentPlan, kindOf } from "../../../shared/records/payload";
-import { detailsOf, type FieldChange } from "../../../shared/records/versions";
+import { type FieldChange, versionedKey } from "../../../shared/records/versions";
 
 const optional = (type: Field["type"], paths: string[]) => paths.map((path): Field => ({ path, type, optional: true }));
 
@@ -41,8 +41,7 @@ export function shipmentField(timeline: TimelineEntry[], name: string): string |
 export function changedShipmentFields(timeline: TimelineEntry[], version: TimelineEntry): FieldChange[] {
   if (kindOf(version.payload) !== "logistics.shipment-amended") return [];
   // An order's timeline has the versions of several shipments.
-  const isSame = (one: TimelineEntry) =>
-    one.party === version.party && detailsOf(one.payload).number === detailsOf(version.payload).number;
+  const isSame = (one: TimelineEntry) => versionedKey(one) === versionedKey(version);
   const earlier = timeline.slice(0, timeline.indexOf(version)).filter(isSame);
   return EDITABLE_FIELDS.map(({ path: name }) => ({
     path: [name],

@@ -110,10 +110,8 @@ fn a_train_runs_from_departure_to_delivery() {
     assert_eq!(apply(&app, train, depart), json!({ "changed": 40, "bulk.recorded": 1 }));
     let page = call_ok(&app, json!({ "call": "open", "subject": train[1] }));
     let departed = &page["timeline"][1]["payload"]["body"];
-    assert_eq!(
-        (&departed["seals"], &departed["conveyance"]),
-        (&json!(["S880001"]), &json!("X8153"))
-    );
+    assert_eq!(departed["conveyance"], "X8153");
+    assert!(departed["seals"].is_null(), "validators would read the sealed number");
     assert_eq!(step(), "arrive");
 
     let last_year = json!({ "edit": { "eta": hours_ago(8_000)["time"] } });
