@@ -335,3 +335,74 @@ fn a_consignee_receives_offline_and_the_shipper_reads_the_receipt() {
     assert_eq!(each(&page["view"]["exceptions"], "code"), json!(["shortage", "seal"]));
     assert_eq!(each(&page["view"]["custody"], "packages"), json!([0, 2]));
 }
+
+#[test]
+fn goods_that_a_member_sends_back_are_ours_again_once_we_have_counted_them() {
+    let network = TestNetwork::new(1);
+    let seller = network.join("Seller", "CN", "exporter");
+    let buyer = network.join("Buyer", "DE", "buyer");
+    let [of_seller, of_buyer] = [&seller, &buyer].map(|firm| json!({ "party": firm.party }));
+    let defined = json!({ "number": "P", "name": { "en": "Lamp" }, "unit": "H87" });
+    seller.sign("supply-chain.product-defined.1", defined, json!({}));
+    let made =
+        json!({ "number": "L", "product": seller.subject("product", "P"), "quantity": pieces(5), "origin": "CN" });
+    event(&seller, "supply-chain.lot-made", 1, made);
+    let mut content = json!({ "subject": seller.subject("lot", "L"), "quantity": pieces(5) });
+    let send = |firm: &Machine, shipment: &str, day: u32, content: &Value| {
+        let packages = json!([{ "mark": "A", "kind": "CT", "contents": [content] }]);
+        event(
+            firm,
+            "logistics.packed",
+            day,
+            json!({ "shipment": shipment, "packages": packages }),
+        );
+        event(
+            firm,
+            "logistics.departed",
+            day,
+            json!({ "shipment": shipment, "mode": "rail" }),
+        );
+    };
+    let await_stage = |firm: &Machine, shipment: &str, stage: &str| {
+        let open = json!({ "call": "open", "subject": shipment });
+        firm.wait_until(&open, stage, |page| page["view"]["stage"] == stage);
+    };
+    let signed_with_count = |firm: &Machine, shipment: &str, packages: u32| {
+        let input = json!({ "unscanned": packages });
+        firm.call(json!({ "call": "count-preview", "of": { "shipment": shipment }, "input": input }))["records"].take()
+    };
+
+    let sold = plan(&seller, "OUT", [&of_seller, &of_buyer], None);
+    send(&seller, &sold, 2, &content);
+    await_stage(&buyer, &sold, "under-way");
+    assert_eq!(
+        signed_with_count(&buyer, &sold, 1),
+        json!([]),
+        "a purchase has its goods receipt"
+    );
+    event(
+        &seller,
+        "logistics.arrived",
+        20,
+        json!({ "shipment": sold, "mode": "rail" }),
+    );
+    event(
+        &seller,
+        "logistics.delivered",
+        21,
+        json!({ "shipment": sold, "packages": 1 }),
+    );
+    await_stage(&buyer, &sold, "delivered");
+
+    let back = plan(&buyer, "BACK", [&of_buyer, &of_seller], None);
+    content["received_in"] = json!(sold);
+    send(&buyer, &back, 22, &content);
+    await_stage(&seller, &back, "under-way");
+    assert_eq!(signed_with_count(&seller, &back, 0), json!([]), "nothing has come");
+    assert_eq!(signed_with_count(&seller, &back, 1), json!(["logistics.received.1"]));
+    seller.call(json!({ "call": "count-sign", "of": { "shipment": back }, "input": { "unscanned": 1 } }));
+    content["received_in"] = json!(back);
+    let again = plan(&seller, "AGAIN", [&of_seller, &of_buyer], None);
+    send(&seller, &again, 23, &content);
+    await_stage(&buyer, &again, "under-way");
+}

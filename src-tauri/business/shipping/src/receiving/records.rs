@@ -9,16 +9,17 @@ use super::types::{GoodsReceipt, SealFinding};
 use crate::freight::is_forwarder;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
-use ledger::{DAY_MILLIS, Time};
-use systems::Payload;
+use ledger::{DAY_MILLIS, Subject, Time};
 use systems::logistics::records::{
     Arrived, Confirmed, Content, CustodyStated, Delivered, ExceptionCode, ExceptionRaised, ExceptionResolved,
-    HandoverAccepted, Leg, Package, Packed,
+    HandoverAccepted, Leg, Package, Packed, ShipmentReceived,
 };
 use systems::shared::goods::{Mode, PartyRef, Place, Quantity, Unit};
 use systems::view::{ShipmentView, Stage};
+use systems::{KindId, Payload, State};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
+use workspace::signing::sign::may_sign;
 
 /// Contents of one package on the ledger.
 pub(super) const ITEMS_PER_PACKAGE: usize = 30;
@@ -135,6 +136,22 @@ impl ReceiptSteps {
     }
 }
 
+/// Whether a member has sent us back goods that we had shipped, and our count can put them into stock. No purchase
+/// books them, and only their holder can report the delivery.
+fn may_take_back(workspace: &Workspace, view: &ShipmentView) -> Result<bool> {
+    let us = workspace.party();
+    let mut contents = view.packages.iter().flat_map(|package| &package.contents);
+    let is_return = !view.packages.is_empty()
+        && contents.all(|content| content.received_in.as_ref().and_then(Subject::owner) == Some(us));
+    let state = workspace.pending().state(&view.subject)?;
+    let Some(State::Shipment(state)) = state.as_deref() else {
+        return Ok(false);
+    };
+    let is_on_its_way = state.has_left_sender(&view.subject) && !state.is_with_consignee();
+    let is_for_us = state.consignee == PartyRef::Party(us);
+    Ok(is_return && is_on_its_way && is_for_us && may_sign(workspace, KindId::ShipmentReceived)?)
+}
+
 /// The records by which we take the goods over.
 fn taking_over(
     workspace: &Workspace,
@@ -185,7 +202,9 @@ fn taking_over(
     }
     let acts_for_holder = matches!(view.holder, PartyRef::Partner(_)) && shipment.owner() == Some(workspace.party());
     if view.holder != us && !acts_for_holder && !is_forwarder(view, workspace.party()) {
-        return Ok(ReceiptSteps::without_delivery(Vec::new()));
+        let takes_back = is_at_end && receipt.short == 0 && may_take_back(workspace, view)?;
+        let received = takes_back.then_some(Payload::ShipmentReceived(ShipmentReceived { shipment }));
+        return Ok(ReceiptSteps::without_delivery(Vec::from_iter(received)));
     }
     let mut steps: Vec<Payload> = arrival(expected, receipt).into_iter().collect();
     let has_arrived = !steps.is_empty() || view.stage == Stage::AtPlace;
