@@ -1,6 +1,6 @@
 // Sums up the records of a packing for their review: the transport, the cartons, the lots and who reads what.
 
-import type { ConformityQuery, PackingDraft, PackingInput, PackingReview } from "../../../api/generated";
+import type { ConformityQuery, PackingDraft, PackingInput, PackingReview, PartyRef } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { Banner, Facts, Hint, Warning } from "../../../components/Blocks";
 import { shortId, useLocale } from "../../../shared/format/format";
@@ -51,6 +51,11 @@ function conformityQuery({ rows, legs, eta }: PackingInput): ConformityQuery {
   };
 }
 
+function useFirmName(firm: PartyRef | undefined) {
+  const subject = firm && ("party" in firm ? `party:${firm.party}:self` : firm.partner);
+  return useSubject(subject).data?.row.name;
+}
+
 /** A correction may plan a shipment to another customer than that of the draft. */
 function useConsignee(draft: PackingDraft, { review }: PackingReview) {
   const [planned] = review.records.flatMap(({ payload }) =>
@@ -67,8 +72,11 @@ export function PackingSummary({ draft, input, reviewed }: SummaryProps) {
   const sealed = review.records.find((record) => record.private?.fields.packing)?.private;
   const remembered = review.records.filter((record) => record.private?.fields.usual_packing).length;
   const stops = [...input.legs.slice(0, 1).map((leg) => leg.from), ...input.legs.map((leg) => leg.to)];
-  const readers = sealed && f.list([...sealed.readers.map(f.local), t("forms.we")]);
   const consignee = useConsignee(draft, reviewed);
+  const forwarder = useFirmName(input.forwarder);
+  // The forwarder gets them with its booking, and a connected consignee with its letter.
+  const others = [...(sealed?.readers ?? []), consignee, forwarder].flatMap((name) => (name ? [f.local(name)] : []));
+  const readers = sealed && f.list([...new Set(others), t("forms.we")]);
   return (
     <article className="sr-card sr-packing-summary" data-testid="packing-summary">
       <h2>{`${t("types.shipment")} ${shortId(reviewed.shipment)}`}</h2>
@@ -76,6 +84,7 @@ export function PackingSummary({ draft, input, reviewed }: SummaryProps) {
         items={[
           [t("types.order"), draft.orders.join(", ")],
           [t("fields.consignee"), f.local(consignee)],
+          [t("fields.forwarder"), forwarder && f.local(forwarder)],
           [t("shipments.route"), stops.map(f.town).join(" → ")],
           [t("fields.conveyance"), input.conveyance],
           [t("fields.bill_of_lading"), input.bill_of_lading],

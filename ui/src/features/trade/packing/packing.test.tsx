@@ -4,7 +4,7 @@ import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { PackingDraft, PackingList } from "../../../api/generated";
 import { resumeDraft } from "../../../shared/form/draft";
-import { ME, READY_SESSION } from "../../../test/mock-core";
+import { lotDetail, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { rowsForOrders } from "./orders";
 import { readSheet } from "./sheet";
@@ -237,5 +237,31 @@ describe("several orders and missing stock", () => {
     fireEvent.click(screen.getByTestId("make-missing"));
     await screen.findByTestId("sign");
     expect(screen.getByTestId("net-differs")).toBeVisible();
+  });
+
+  it("names the forwarder among those who read the weights", async () => {
+    const totals = { packages: 2, net_grams: null, gross_grams: null, volume_mm3: null };
+    const parts = { ranges: [], lines: [], pallets: [], containers: [], marks: null, cargo: null };
+    const list = { ...parts, totals, with_pallets: totals };
+    const shipment = `shipment:${ME}:SH-1`;
+    const forwarder = `partner:${ME}:SILK`;
+    const annotation = {
+      payload: { kind: "logistics.annotated.1", body: { about: shipment } },
+      private: { fields: { packing: {} }, readers: [{ en: "Hansa" }], unknown: [] },
+      subjects: [],
+      consequences: [],
+      documents: [],
+      text: "",
+    };
+    const review = { review: "1", records: [annotation], problems: [], fingerprint: "" };
+    const detail = lotDetail(forwarder);
+    renderPage(READY_SESSION, `#/form/logistics.shipment-planned?about=${encodeURIComponent(ORDER)}`, {
+      "packing-draft": () => ({ ...DRAFT, input: { ...DRAFT.input, forwarder: { partner: forwarder } } }),
+      "packing-preview": () => ({ list, problems: [] }),
+      "packing-review": () => ({ review, shipment, list, made: [] }) as never,
+      open: () => ({ ...detail, row: { ...detail.row, name: { en: "Silk Cargo" } } }),
+    });
+    fireEvent.click(await screen.findByTestId("review"));
+    expect(await screen.findByText(/Only Hansa, Silk Cargo,? and we can read them/)).toBeVisible();
   });
 });
