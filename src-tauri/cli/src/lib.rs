@@ -10,6 +10,7 @@ mod goods;
 mod help;
 mod output;
 mod overview;
+mod pairs;
 mod parcels;
 mod passphrase;
 mod records;

@@ -179,6 +179,9 @@ pub struct Order {
     pub thread: Option<Hash>,
     pub sender_sells: bool,
     pub cancelled: bool,
+    /// The sender neither ships nor awaits the rest.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub closed: bool,
     /// Without prices, its currency is empty.
     pub pricing: Pricing,
     pub delivery: Delivery,

@@ -247,6 +247,7 @@ impl Reader<'_> {
             sender_sells,
             cancelled: stage != Some(OrderStage::Agreed.status_name().as_str()),
             pricing: stated.unwrap_or_else(|| Pricing::plain(currency, lines.collect(), freight)),
+            closed: false,
             delivery: order.delivery,
             invoices: None,
             invoice_ids: Default::default(),

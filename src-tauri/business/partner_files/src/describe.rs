@@ -257,6 +257,7 @@ impl<'a> Outgoing<'a> {
             thread: Some(thread),
             sender_sells,
             cancelled: view.stage == OrderStage::Cancelled,
+            closed: view.closed,
             pricing,
             delivery: delivery.ok_or(ErrorCode::PartnerFileNoOrder)?,
             invoices: None,

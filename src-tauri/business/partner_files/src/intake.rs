@@ -153,7 +153,8 @@ impl<'a> Intake<'a> {
         // An invoice's entry has the id of its order, and a file has one order, so the first entry serves for all.
         let mut entries = self.report.entries.iter();
         if let Some(invoice) = entries.find(|entry| entry.kind == EntryKind::Invoice) {
-            self.report.invoice_differences = invoice_match::warnings(self.plan.after(), &parse_subject(&invoice.id)?)?;
+            let differences = invoice_match::warnings(self.plan.after(), &parse_subject(&invoice.id)?)?;
+            self.report.invoice_differences.extend(differences);
         }
         Ok(())
     }

@@ -15,9 +15,11 @@ use trade::billing::types::MAX_BILLED;
 use trade::payables::bookings::{self, Booking, BookingKind};
 use trade::payables::types::StatedInvoice;
 use trade::payables::{is_currency, statement_key};
+use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
 use workspace::records::details;
+use workspace::signing::types::SigningEffect;
 
 /// With more, a sum of their amounts could overflow.
 const MAX_BOOKINGS: usize = 10_000;
@@ -107,6 +109,23 @@ pub(super) fn newest_statement(
         .map(|link| (order, link)))
 }
 
+/// A sentence for each invoice that is credited with less than before. Its total does not show that we owe more.
+fn withdrawn_credits(known: &[StatedInvoice], stated: &[StatedInvoice]) -> Vec<SigningEffect> {
+    let withdrawn = stated.iter().filter_map(|invoice| {
+        let before = known.iter().find(|known| known.number == invoice.number)?;
+        let less = Money {
+            amount: before.credited - invoice.credited,
+            currency: invoice.currency.clone(),
+        };
+        let effect = effect_message(
+            "consequence.credit-withdrawn",
+            [("amount", print::values::money(&less))],
+        );
+        (less.amount > 0).then(|| effect.with_value("number", &invoice.number))
+    });
+    withdrawn.collect()
+}
+
 /// Replaces the invoices of our purchase, and reports those that differ.
 pub(super) fn import_invoices(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link: &mut Link) -> Result<()> {
     let Some(invoices) = order.invoices.as_ref().filter(|_| order.sender_sells) else {
@@ -137,6 +156,10 @@ pub(super) fn import_invoices(intake: &mut Intake<'_>, ours: &Subject, order: &O
             None => report(invoice, Outcome::New),
         }
     }
+    intake
+        .report
+        .invoice_differences
+        .extend(withdrawn_credits(&link.invoices, invoices));
     for number in BTreeSet::from_iter(link.invoices.iter().chain(invoices).map(|invoice| &invoice.number)) {
         let newest = newest_statement(intake.plan.after(), &intake.partner, number)?;
         // The invoice points to this purchase, unless the file of another purchase is at least as new.

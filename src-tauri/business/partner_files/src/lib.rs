@@ -57,7 +57,7 @@ use intake::Intake;
 use parking_lot::Mutex;
 use shipping::tracking;
 use systems::shared::goods::LocalText;
-use types::{PartnerFileChoices, PartnerFileReport};
+use types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
@@ -112,6 +112,18 @@ fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFile
     let mut plan = Plan::new(workspace);
     let intake = Intake::plan(&mut plan, file, choices)?;
     Ok(intake.report)
+}
+
+/// An answer on Home has no preview, so a mistyped article number would add a product unnoticed.
+fn require_chosen_products(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFileChoices) -> Result<()> {
+    let Some(chosen) = &choices.products else { return Ok(()) };
+    let mut products = preview_file(workspace, file, choices)?.products.into_iter();
+    match products.find(|product| product.known_as.is_none() && chosen.contains_key(&product.theirs)) {
+        Some(unknown) => Err(ErrorCode::ConnectionsNoProduct
+            .at("products")
+            .with("value", unknown.ours)),
+        None => Ok(()),
+    }
 }
 
 /// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
@@ -219,9 +231,12 @@ fn follow_up(workspace: &Workspace) {
     );
 }
 
-/// Whether a file that nobody has chosen must wait for a person.
+/// Whether a file that nobody has chosen must wait for a person. A customer's new order always does, since entering it
+/// binds us to its prices and dates.
 fn needs_person(planned: &PartnerFileReport) -> bool {
-    !planned.pinned || planned.conflict.is_some() || !planned.warnings.iter().all(is_repeated_later)
+    let mut entries = planned.entries.iter();
+    let is_new_sale = entries.any(|entry| entry.kind == EntryKind::Sale && entry.outcome == PartnerFileOutcome::New);
+    is_new_sale || !planned.pinned || planned.conflict.is_some() || !planned.warnings.iter().all(is_repeated_later)
 }
 
 /// Whether an error is temporary and no fault of the file, so that the import is simply tried again.

@@ -65,6 +65,9 @@ pub(super) struct Link {
     pub as_of: Option<Time>,
     /// Our subject was created from the partner's file.
     pub is_source: bool,
+    /// The partner has closed its order.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_closed: bool,
     /// The hash of each value as the partner last stated it, or else as we first sent it.
     pub stated: BTreeMap<String, Hash>,
     /// The hashes of the names of a shipment's consignor and consignee, where these are third firms.

@@ -17,6 +17,7 @@ use systems::marketplace::records::Delivery;
 use systems::marketplace::state::OrderStage;
 use systems::{State, SubjectType};
 use trade::orders::query::order_sheet;
+use trade::orders::rest::Outstanding;
 use trade::orders::steps::add_step;
 use trade::orders::types::{OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
 use trade::pricing::Pricing;
@@ -210,6 +211,28 @@ fn update(
     add_changes(intake.plan, &sheet, next)
 }
 
+/// Closes or reopens our order if the sender has newly done so with its own. Returns whether ours has changed. An order
+/// of which no goods are outstanding needs no closing.
+fn follow_closing(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link: &mut Link) -> Result<bool> {
+    // Plain evidence does not say whether an order is closed.
+    if intake.file.is_plain || order.cancelled || link.is_closed == order.closed {
+        return Ok(false);
+    }
+    link.is_closed = order.closed;
+    let view = order_sheet(intake.plan.after(), ours)?.view;
+    let outstanding = Outstanding::read(&intake.plan.after().pending(), ours)?.lines;
+    let (step, warning) = if order.closed && !view.closed && outstanding.iter().any(|rest| rest.value > 0) {
+        (OrderStep::Close, ErrorCode::PartnerFileClosed)
+    } else if !order.closed && view.closed {
+        (OrderStep::Reopen, ErrorCode::PartnerFileChangesOurs)
+    } else {
+        return Ok(false);
+    };
+    add_step(intake.plan, &view, step)?;
+    intake.report.warnings.push(warning.with("number", &view.number));
+    Ok(true)
+}
+
 fn stated_pricing(intake: &Intake<'_>, order: &Order) -> Pricing {
     let terms = intake.file.advice.head.terms.as_ref();
     let details = terms.and_then(|terms| terms.line_details.as_deref());
@@ -281,6 +304,9 @@ pub(super) fn import_order(intake: &mut Intake<'_>, order: &Order) -> Result<()>
         // The partner's first file about an order of ours agrees in every part.
         outcome = Outcome::Accepted;
     }
+    if follow_closing(intake, &ours, order, &mut link)? && outcome != Outcome::New {
+        outcome = Outcome::Changed;
+    }
     let after = version_of(order_sheet(intake.plan.after(), &ours)?);
     let kind = if order.sender_sells {
         EntryKind::Purchase
@@ -290,7 +316,7 @@ pub(super) fn import_order(intake: &mut Intake<'_>, order: &Order) -> Result<()>
     intake.report.entries.push(PartnerFileEntry {
         goods: after.goods.clone(),
         total: after.total.clone(),
-        versions: (outcome == Outcome::Changed).then(|| [version_of(before), after]),
+        versions: (outcome == Outcome::Changed && !changed.is_empty()).then(|| [version_of(before), after]),
         ..entry(kind, &ours, outcome)
     });
     invoices::import_invoices(intake, &ours, order, &mut link)?;

@@ -2,14 +2,16 @@
 //! value that we merely repeat is marked as such in our next file, so that the partner does not take it for our change.
 
 use base::convert::any_language;
-use base::error::Result;
+use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::foreign_keys::foreign_key;
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
+use systems::logistics::records::Cargo;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use trade::packing::dangerous_goods;
@@ -50,6 +52,59 @@ pub(super) fn of_packing(pending: &PendingView<'_>, list: &PackingList) -> Resul
         .into_iter()
         .filter_map(|(name, text)| Some((name.to_owned(), text?)));
     Ok(stated.collect())
+}
+
+/// The fields that only our packing changes, once we have packed a shipment.
+pub(super) const PACKED_FIELDS: [&str; 3] = ["volume", "marks", "dangerous_goods"];
+
+/// A warning for each value that a partner has `changed` against our packing list. A forwarder may have weighed or
+/// counted the cargo, and our papers would otherwise keep the wrong figure unnoticed.
+pub(super) fn contradictions(
+    workspace: &Workspace,
+    shipment: &Subject,
+    changed: &Map<String, Value>,
+) -> Result<Vec<UserError>> {
+    let Some(list) = if_on_this_device(packing_list(workspace, shipment))? else {
+        return Ok(Vec::new());
+    };
+    let warning = |code: ErrorCode, stated: &dyn Display, ours: &dyn Display| {
+        code.with("number", names::number_of(shipment))
+            .with("value", stated)
+            .with("ours", ours)
+    };
+    let mut found = Vec::new();
+    if let Some(cargo) = changed.get("cargo").and_then(|cargo| Cargo::deserialize(cargo).ok()) {
+        if cargo.packages != list.totals.packages {
+            found.push(warning(
+                ErrorCode::PartnerFilePackingCount,
+                &cargo.packages,
+                &list.totals.packages,
+            ));
+        }
+        // Papers are often rounded to kilograms.
+        let kilograms = |grams: i64| grams.saturating_add(500) / 1_000;
+        if let (Some(stated), Some(ours)) = (cargo.gross_grams, list.totals.gross_grams)
+            && kilograms(stated) != kilograms(ours)
+        {
+            found.push(warning(
+                ErrorCode::PartnerFilePackingWeight,
+                &kilograms(stated),
+                &kilograms(ours),
+            ));
+        }
+    }
+    let packed = of_packing(&workspace.pending(), &list)?;
+    for name in PACKED_FIELDS {
+        if let Some(stated) = changed
+            .get(name)
+            .and_then(Value::as_str)
+            .filter(|text| !text.is_empty())
+        {
+            let ours = packed.get(name).map_or(NO_VALUE, String::as_str);
+            found.push(warning(ErrorCode::PartnerFilePackingText, &stated, &ours));
+        }
+    }
+    Ok(found)
 }
 
 /// The forwarder's name. It is empty if the forwarder was removed, and `None` if it is us or there never was one.

@@ -10,7 +10,7 @@ use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
 use goods::supply_chain::products::articles::{Articles, units_fit};
 use goods::supply_chain::products::barcodes;
 use goods::supply_chain::products::catalog::{Catalog, CatalogProduct};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::amendment::Lifecycle;
 use systems::supply_chain::records::ProductDefined;
 use systems::{Payload, SubjectType};
@@ -83,6 +83,12 @@ pub(super) fn map_to_ours(
     // Only a supplier's customs data are worth comparing with ours.
     let is_supplier =
         !file.advice.lots.is_empty() || file.advice.order.as_ref().is_some_and(|order| order.sender_sells);
+    // Each firm has its own article numbers, so any product that is not yet matched for this partner may be meant.
+    let matched = BTreeSet::from_iter(before.values());
+    let may_be_ours = |theirs: &Product| {
+        let mut unmatched = ours.iter().filter(|product| !matched.contains(&product.number));
+        unmatched.any(|product| units_fit(product.unit, theirs.unit))
+    };
     for product in &file.advice.products {
         let theirs = names::number_of(&product.id);
         let decided = chosen
@@ -102,6 +108,10 @@ pub(super) fn map_to_ours(
         let known = catalog.by_code(&number);
         let number = known.map_or(number, |known| known.number.clone());
         if known.is_none() {
+            if decided.is_none() && file.advice.order.is_some() && may_be_ours(product) {
+                let warning = ErrorCode::PartnerFileNewProduct.with("number", &theirs);
+                intake.report.warnings.push(warning);
+            }
             defined.insert(
                 number.clone(),
                 (definition(intake.plan.after(), product, &number)?, PrivateValues::new()),

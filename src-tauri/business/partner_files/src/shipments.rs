@@ -170,15 +170,14 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         changed.retain(|name, _| current(name).is_null() || (name == "eta" && !shipment.events.is_empty()));
         changed.retain(|_, value| !value.is_null());
     }
-    // If we have packed the shipment, our packing decides these values, and the partner only repeats them.
+    // If we have packed the shipment, our packing decides these values.
     if !shipments::shipment_view(&workspace.pending(), ours)?
         .packages
         .is_empty()
     {
-        changed.remove("cargo");
-        changed.remove("volume");
-        changed.remove("marks");
-        changed.remove("dangerous_goods");
+        let contradictions = plans::contradictions(workspace, ours, &changed)?;
+        intake.report.warnings.extend(contradictions);
+        changed.retain(|name, _| name != "cargo" && !plans::PACKED_FIELDS.contains(&name.as_str()));
     }
     let mut plan = patched(our_plan, changed.clone())?;
     if shipment.is_booking && link.is_source {

@@ -58,7 +58,7 @@ pub struct PartnerFileReport {
     pub products: Vec<PartnerFileProduct>,
     /// What a person should look at.
     pub warnings: Vec<UserError>,
-    /// Where its invoices ask for more than was ordered or received. This holds no file back.
+    /// Where its invoices ask for more than was ordered or received, or lose a credit. This holds no file back.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<SigningEffect>>", optional)]
     pub invoice_differences: Vec<SigningEffect>,

@@ -1,6 +1,7 @@
 //! `sealroad update` and `sealroad rollback`. `update` does not open the data folder, so it works beside a validator.
 
 use crate::output::outln;
+use crate::pairs::parse_pair;
 use crate::passphrase;
 use crate::{CliContext, print_output, read_file};
 use app::updates::types::UpdateOffer;
@@ -31,20 +32,15 @@ pub(crate) enum UpdateCommand {
         /// The release's version, such as 0.2.0.
         release: String,
         /// An installer and its platform, such as windows-x86_64=setup.exe.
-        #[arg(long, required = true, value_name = "PLATFORM=FILE", value_parser = parse_pair)]
+        #[arg(long, required = true, value_name = "PLATFORM=FILE", value_parser = parse_pair::<PathBuf>)]
         file: Vec<(String, PathBuf)>,
         /// A text file that says what has changed, and its language, such as en=notes.txt.
-        #[arg(long, value_name = "LANGUAGE=FILE", value_parser = parse_pair)]
+        #[arg(long, value_name = "LANGUAGE=FILE", value_parser = parse_pair::<PathBuf>)]
         notes: Vec<(String, PathBuf)>,
         /// The file to write.
         #[arg(long, value_name = "FILE")]
         out: PathBuf,
     },
-}
-
-fn parse_pair(text: &str) -> Result<(String, PathBuf), &'static str> {
-    let (name, path) = text.split_once('=').ok_or("expected NAME=FILE")?;
-    Ok((name.to_owned(), path.into()))
 }
 
 pub(crate) fn run(context: &CliContext, command: &UpdateCommand) -> Result<u8> {

@@ -5,6 +5,7 @@ use super::batch::{make_folder, report, save};
 use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
 use crate::output::outln;
+use crate::pairs::parse_pair;
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result};
 use base::convert::encode_base64;
@@ -61,23 +62,18 @@ struct TemplateChanges {
     #[arg(long, value_name = "COLUMN=FIELD", value_parser = parse_column, requires = "name")]
     column: Vec<BookingColumn>,
     /// The text of a column that has no value.
-    #[arg(long, value_name = "COLUMN=TEXT", value_parser = parse_pair, requires = "name")]
+    #[arg(long, value_name = "COLUMN=TEXT", value_parser = parse_pair::<String>, requires = "name")]
     text: Vec<(String, String)>,
     /// The carrier's code for shipping methods that contain a text. An empty one removes it.
-    #[arg(long, value_name = "METHOD=CODE", value_parser = parse_pair, requires = "name")]
+    #[arg(long, value_name = "METHOD=CODE", value_parser = parse_pair::<String>, requires = "name")]
     service: Vec<(String, String)>,
     /// Whether a parcel has a row for each item.
     #[arg(long, requires = "name")]
     item_rows: Option<bool>,
 }
 
-fn parse_pair(text: &str) -> Result<(String, String), String> {
-    let (name, value) = text.split_once('=').ok_or("write it like NAME=VALUE")?;
-    Ok((name.to_owned(), value.to_owned()))
-}
-
 fn parse_column(text: &str) -> Result<BookingColumn, String> {
-    let (header, value) = parse_pair(text)?;
+    let (header, value) = parse_pair::<String>(text)?;
     let mut parts = value.split(':');
     let name = parts.next().filter(|name| !name.is_empty());
     let field: Option<BookingField> = base::json::from_value(json!(name)).map_err(|error| error.to_string())?;

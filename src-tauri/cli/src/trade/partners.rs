@@ -4,6 +4,7 @@ use crate::alliance::governance::list_field;
 use crate::client::Client;
 use crate::files::partner_files::{partner, print_report};
 use crate::output::{errln, outln};
+use crate::pairs::parse_pair;
 use crate::storage_args::StorageArgs;
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result, UserError};
@@ -12,6 +13,7 @@ use base::i18n::translate;
 use clap::{Args, Subcommand};
 use partner_files::connections::types::{ConnectionStage, PartnerConnection, PartnerConnections};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 
 #[derive(Debug, Args)]
@@ -94,6 +96,9 @@ struct AnswerArgs {
     /// Whether lots with our own numbers are our goods that come back.
     #[arg(long, value_name = "BOOL")]
     returned: Option<bool>,
+    /// Our article number for one of the partner's. Repeat it for each.
+    #[arg(long, value_name = "THEIRS=OURS", value_parser = parse_pair::<String>)]
+    product: Vec<(String, String)>,
 }
 
 pub(crate) fn run(context: &CliContext, args: &PartnersArgs) -> Result<u8> {
@@ -155,8 +160,10 @@ pub(crate) fn run(context: &CliContext, args: &PartnersArgs) -> Result<u8> {
             print_all(context, &client, &all, args.json).map(|()| 0)
         }
         PartnersCommand::Answer(answer) => {
+            let products = BTreeMap::from_iter(answer.product.iter().cloned());
             let request = json!({ "call": "partner-mail-answer", "id": answer.id, "accept": !answer.ignore,
-                "order": answer.order, "shipment": answer.shipment, "returned": answer.returned });
+                "order": answer.order, "shipment": answer.shipment, "returned": answer.returned,
+                "products": Some(products).filter(|products| !products.is_empty()) });
             done(client.call(request)?, "terminal.partners.answered")
         }
         PartnersCommand::Disconnect { partner: text } => {

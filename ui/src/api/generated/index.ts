@@ -5829,6 +5829,10 @@ shipment?: string,
  */
 returned?: boolean, 
 /**
+ * Likewise, but each product must exist.
+ */
+products?: { [key in string]: string }, 
+/**
  * If the entry has `orders`: the number of the one that the partner's order is, or `new`.
  */
 order?: string, }
@@ -19739,7 +19743,7 @@ products: Array<PartnerFileProduct>,
  */
 warnings: Array<UserError>, 
 /**
- * Where its invoices ask for more than was ordered or received. This holds no file back.
+ * Where its invoices ask for more than was ordered or received, or lose a credit. This holds no file back.
  */
 invoice_differences?: Array<SigningEffect>, 
 /**

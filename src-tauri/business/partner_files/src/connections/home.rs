@@ -8,12 +8,14 @@ use super::{HOUR_MILLIS, documents, mailbag, notes, status};
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
 use serde_json::json;
-use systems::HasSubjectType;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
+use trade::billing::query::book::OrderBook;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::reads::if_on_this_device;
 
 /// A storage that does not answer, or a recall that has not arrived, is a task after this long.
 const PATIENCE_MILLIS: i64 = HOUR_MILLIS;
@@ -95,8 +97,19 @@ fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> R
     Ok(())
 }
 
+/// Whether goods are still to come, or an invoice of ours is unsettled.
 fn is_open(workspace: &Workspace, document: &Subject) -> Result<bool> {
-    Ok(!documents::is_finished(&names::row(workspace, document)?))
+    if !documents::is_finished(&names::row(workspace, document)?) {
+        return Ok(true);
+    }
+    if !document.is_a(SubjectType::Order) {
+        return Ok(false);
+    }
+    let book = if_on_this_device(OrderBook::find(&workspace.pending(), document))?.flatten();
+    let standing = book.iter().flat_map(|book| &book.invoices).filter(|sheet| !sheet.void);
+    Ok(standing
+        .filter_map(|sheet| sheet.balance.as_ref())
+        .any(|balance| balance.open != 0))
 }
 
 /// While a partner ignores our version of open business, we may be working to terms that it does not share.

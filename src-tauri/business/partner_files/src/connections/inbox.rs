@@ -219,6 +219,15 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
     }
     let choices = choices_for(&question.partner, PartnerFileChoices::default());
     let mut report = preview_file(workspace, &file, &choices)?;
+    // A conflict ends the preview, but a person must see what accepting the letter would do. If that cannot be planned,
+    // accepting gives the reason.
+    if report.conflict.is_some() {
+        let accepting = PartnerFileChoices {
+            replace: Some(true),
+            ..choices.clone()
+        };
+        report = preview_file(workspace, &file, &accepting).unwrap_or(report);
+    }
     // Our own changes are on their way to the sender, where a person decides on them.
     report
         .warnings
@@ -365,7 +374,9 @@ fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, deci
         replace: Some(!question.report["conflict"].is_null()),
         ..choices_for(&question.partner, decision.choices)
     };
-    match import_file(workspace, &title(&file, &question.topic), &file, &choices, true) {
+    let taken = crate::require_chosen_products(workspace, &file, &choices)
+        .and_then(|()| import_file(workspace, &title(&file, &question.topic), &file, &choices, true));
+    match taken {
         Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(()),
         taken => taken.map(drop),
     }

@@ -13,6 +13,8 @@ use ledger::{Subject, Time};
 use membership::parties::mandates::require_root;
 use serde_json::json;
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::{HasSubjectType, SubjectType};
+use trade::billing::query::read_invoice;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
@@ -159,43 +161,63 @@ pub(super) fn list(workspace: &Workspace) -> Result<PartnerConnections> {
     })
 }
 
+/// The topics whose letters state a document or recall. An invoice is in the letter of each of its orders.
+fn topics(workspace: &Workspace, partner: &Subject, about: &str) -> Result<Vec<String>> {
+    Ok(match about.parse::<Subject>() {
+        Ok(invoice) if invoice.is_a(SubjectType::Invoice) => {
+            let sheet = read_invoice(&workspace.pending(), &invoice)?;
+            sheet.orders().map(Subject::to_string).collect()
+        }
+        Ok(subject) => vec![documents::topic_of(workspace, partner, &subject)?.to_string()],
+        Err(_) => vec![format!("{RECALL_PREFIX}{about}")],
+    })
+}
+
+fn delivery(workspace: &Workspace, partner: &Subject, firm: &PartyRef, topic: &str) -> Result<Option<LetterDelivery>> {
+    let Some(sent) = outbox::sent(workspace, partner, topic)? else {
+        return Ok(None);
+    };
+    let is_outdated = match Channel::load(workspace, partner)? {
+        Some(channel) => documents::may_have_changed(workspace, &channel, topic)?,
+        None => false,
+    };
+    Ok(Some(LetterDelivery {
+        partner: names::subject_of(firm),
+        name: names::display_name(workspace, firm)?,
+        state: if is_outdated {
+            DeliveryState::UnderWay
+        } else {
+            sent.state
+        },
+        differs: inbox::has_other_version(workspace, partner, topic)?,
+        written: sent.written.to_string(),
+    }))
+}
+
 /// How far the letter about a document or recall has got with each connected partner. `about` is a subject or a recall
-/// id.
+/// id. Of several letters, the one that most needs attention counts.
 pub(super) fn deliveries(workspace: &Workspace, about: &str) -> Result<Vec<LetterDelivery>> {
+    let urgency = |delivery: &LetterDelivery| match delivery.state {
+        DeliveryState::Entered => 0,
+        DeliveryState::UnderWay => 1,
+        DeliveryState::Waiting => 2,
+        DeliveryState::Ignored => 3,
+    };
     let mut deliveries = Vec::new();
     for (survivor, partner) in workspace
         .local_store
         .page_as::<Subject>(CONNECTED_NAMESPACE, "", u32::MAX)?
     {
-        let topic = match about.parse::<Subject>() {
-            Ok(subject) => match documents::topic_of(workspace, &partner, &subject) {
-                Err(error) if error.code == ErrorCode::PartnerFileNoOrder => break,
-                topic => topic?.to_string(),
-            },
-            Err(_) => format!("{RECALL_PREFIX}{about}"),
-        };
-        let Some(sent) = outbox::sent(workspace, &partner, &topic)? else {
-            continue;
-        };
         let firm = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
         // After a merge a channel may be listed under its former partner too, and must show only once.
-        if names::id_of(&firm) == survivor {
-            let is_outdated = match Channel::load(workspace, &partner)? {
-                Some(channel) => documents::may_have_changed(workspace, &channel, &topic)?,
-                None => false,
-            };
-            deliveries.push(LetterDelivery {
-                partner: names::subject_of(&firm),
-                name: names::display_name(workspace, &firm)?,
-                state: if is_outdated {
-                    DeliveryState::UnderWay
-                } else {
-                    sent.state
-                },
-                differs: inbox::has_other_version(workspace, &partner, &topic)?,
-                written: sent.written.to_string(),
-            });
+        if names::id_of(&firm) != survivor {
+            continue;
         }
+        let mut letters = Vec::new();
+        for topic in topics(workspace, &partner, about)? {
+            letters.extend(delivery(workspace, &partner, &firm, &topic)?);
+        }
+        deliveries.extend(letters.into_iter().max_by_key(urgency));
     }
     Ok(deliveries)
 }

@@ -5,6 +5,7 @@ use crate::connections::inbox::{self as letters, Decision};
 use crate::types::PartnerFileChoices;
 use base::error::{ErrorCode, Result};
 use parking_lot::Mutex;
+use std::collections::BTreeMap;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -22,6 +23,9 @@ calls!(
         /// Likewise.
         #[ts(optional)]
         returned: Option<bool>,
+        /// Likewise, but each product must exist.
+        #[ts(optional)]
+        products: Option<BTreeMap<String, String>>,
         /// If the entry has `orders`: the number of the one that the partner's order is, or `new`.
         #[ts(optional)]
         order: Option<String>,
@@ -30,13 +34,14 @@ calls!(
             return Err(ErrorCode::Locked.into());
         }
         let choices = PartnerFileChoices {
-            shipment: shipment.clone(),
+            shipment,
             returned,
+            products,
             ..PartnerFileChoices::default()
         };
         let decision = Decision {
             is_accepted: accept,
-            choices,
+            choices: choices.clone(),
             order,
         };
         if letters::answer(workspace, &id, decision)? {
@@ -44,7 +49,7 @@ calls!(
         }
         let progress = workspace.extension::<Mutex<Progress>>();
         let _between_rounds = progress.lock();
-        if meeting::answer(workspace, &id, accept)? || inbox::answer(workspace, &id, accept, shipment)? {
+        if meeting::answer(workspace, &id, accept)? || inbox::answer(workspace, &id, accept, &choices)? {
             Ok(())
         } else {
             Err(ErrorCode::PartnerMailGone.at("id"))

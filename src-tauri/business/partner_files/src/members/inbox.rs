@@ -73,18 +73,15 @@ fn take(
     workspace: &Workspace,
     about: &Subject,
     file: &PartnerFile,
-    shipment: Option<String>,
+    choices: &PartnerFileChoices,
 ) -> Result<PartnerFileReport> {
     let name = format!(
         "{} {}",
         any_language(&file.advice.head.sender.name),
         names::number_of(about)
     );
-    let choices = PartnerFileChoices {
-        shipment,
-        ..PartnerFileChoices::default()
-    };
-    import_file(workspace, &name, file, &choices, false)
+    crate::require_chosen_products(workspace, file, choices)?;
+    import_file(workspace, &name, file, choices, false)
 }
 
 /// Imports an advice and returns `None`, or returns its preview if a person must decide.
@@ -106,7 +103,7 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
         .iter()
         .any(|entry| entry.kind != EntryKind::Lot && entry.outcome == PartnerFileOutcome::New);
     if report.warnings.iter().all(crate::is_repeated_later) && (is_ordered || !adds) {
-        take(workspace, about, &file, None).map(|_| None)
+        take(workspace, about, &file, &PartnerFileChoices::default()).map(|_| None)
     } else {
         Ok(Some(report))
     }
@@ -178,7 +175,7 @@ pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
 }
 
 /// Returns whether `id` is that of a mail that waits.
-pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool, shipment: Option<String>) -> Result<bool> {
+pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool, choices: &PartnerFileChoices) -> Result<bool> {
     let mut all = workspace
         .local_store
         .list_as::<Question>(QUESTIONS_NAMESPACE)?
@@ -191,7 +188,7 @@ pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool, shipment: Op
             workspace,
             &question.about,
             &file_of(workspace, &question.mail)?,
-            shipment,
+            choices,
         )?;
     }
     workspace.local_store.delete(QUESTIONS_NAMESPACE, &key)?;

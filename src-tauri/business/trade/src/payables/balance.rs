@@ -15,7 +15,7 @@ use super::numbers::{is_same, revision_of};
 use super::reader::Reader;
 use super::reconcile;
 use super::tally::{self, Tally, is_near};
-use super::types::{Payable, PayableShare, PayableSource, StatedInvoice, SupplierLine};
+use super::types::{Payable, PayableShare, PayableSource, StatedCredit, StatedInvoice, SupplierLine};
 use crate::pricing::arithmetic::pro_rata;
 use base::error::Result;
 use chrono::DateTime;
@@ -125,6 +125,16 @@ impl Invoice {
 
     pub fn bookings(&self) -> &[Booking] {
         self.document().map_or(&[], |document| document.bookings.as_slice())
+    }
+
+    /// What the supplier's newest document about a purchase says that the credit notes take off its share.
+    fn credit_on(&self, purchase: &Subject) -> Option<StatedCredit> {
+        let mut documents = self.documents.iter();
+        let newest = documents.find(|document| document.purchase.as_ref() == Some(purchase))?;
+        Some(StatedCredit {
+            on_purchase: BookingKind::CreditShare.among(&newest.bookings).next()?.amount,
+            on_invoice: newest.invoice.credited,
+        })
     }
 
     /// The amount billed for each purchase, if known. Our entries fill in what the supplier's documents leave out.
@@ -367,6 +377,7 @@ impl Reader<'_> {
                 order: purchase.clone(),
                 number: names::number_of(&purchase),
                 amount: amount.map(|amount| if invoice.is_cancelled { 0 } else { amount }),
+                credit: invoice.credit_on(&purchase),
             });
         }
         let elsewhere = reconcile::recorded_elsewhere(workspace, &id)?;

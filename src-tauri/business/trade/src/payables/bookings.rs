@@ -19,6 +19,8 @@ use workspace::query::pending::PendingView;
 pub enum BookingKind {
     /// What the invoice bills of the order.
     Share,
+    /// What the credit notes of an invoice for several orders take off this order.
+    CreditShare,
     /// What it sets off of the order's deposit.
     DepositUse,
     /// With bank charges; negative if the money was moved away.
@@ -151,6 +153,14 @@ pub(super) fn of_invoice(
         .map(|(sign, part)| sign * part.deposit)
         .sum();
     let mut bookings = vec![BookingKind::Share.on(number, &sheet.day, part.map_or(whole, |part| part.total()))];
+    if !sheet.more_orders.is_empty() && !sheet.credit_notes.is_empty() {
+        let parts = sheet
+            .credit_notes
+            .iter()
+            .filter_map(|note| note.credited.part_named(order));
+        let credited = parts.map(|part| part.total()).sum();
+        bookings.push(BookingKind::CreditShare.on(number, &sheet.day, credited));
+    }
     if deposit != 0 {
         bookings.push(BookingKind::DepositUse.on(number, &sheet.day, deposit));
     }

@@ -87,6 +87,16 @@ pub struct PayableShare {
     pub number: String,
     /// Its part of the total; none if the supplier's file does not say.
     pub amount: Option<i64>,
+    #[serde(skip)]
+    pub credit: Option<StatedCredit>,
+}
+
+/// How the supplier divides the credit notes of an invoice for several purchases.
+#[derive(Clone, Copy, Debug)]
+pub struct StatedCredit {
+    pub on_purchase: i64,
+    /// All credit notes at the time of that statement.
+    pub on_invoice: i64,
 }
 
 /// A supplier's invoice, whichever way it came: `open = total − credited − deposit − paid`.

@@ -58,7 +58,7 @@ fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTree
 }
 
 /// What an invoice bills of these purchases, less its credit notes. A member's documents state the amount of each
-/// purchase; whatever is left undivided is shared out.
+/// purchase, and a file that of each purchase's credit notes; whatever is left undivided is shared out.
 fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject>) -> Result<i64> {
     let mut undivided = invoice.total.saturating_sub(invoice.credited);
     let mut own = 0_i64;
@@ -73,6 +73,11 @@ fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject
                 own += net;
             }
         }
+    } else {
+        let shares = invoice.shares.iter().filter(|share| orders.contains(&share.order));
+        let credits = Vec::from_iter(shares.filter_map(|share| share.credit));
+        undivided += credits.iter().map(|credit| credit.on_invoice).max().unwrap_or(0);
+        own -= credits.iter().map(|credit| credit.on_purchase).sum::<i64>();
     }
     Ok(own + share_of(invoice, orders, undivided))
 }

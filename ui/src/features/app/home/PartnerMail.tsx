@@ -3,13 +3,15 @@
 import { Button, Group, Radio } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
-import type { HomeEntry, OrderVersion, PartnerFileReport } from "../../../api/generated";
+import type { HomeEntry, OrderVersion, PartnerFileChoices, PartnerFileReport } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { ProductMatches } from "../../import/files/ProductMatches";
 import { ReturnQuestion } from "../../import/files/ReturnQuestion";
 import { ShipmentMatchSelect } from "../../shipping/logistics/ShipmentMatchSelect";
+import { InvoiceDifferences } from "../../trade/payables/InvoiceMatch";
 
 function Version({ label, version: { goods, total, delivery } }: { label: string; version: OrderVersion }) {
   const { f } = useLocale();
@@ -27,7 +29,7 @@ function Contents({ report }: { report: PartnerFileReport }) {
   return (
     <>
       {report.entries.map(({ id, kind, number, outcome, goods, total }) => (
-        <Hint key={`${id} ${outcome}`}>
+        <Hint key={`${id} ${kind} ${number} ${outcome}`}>
           {joinParts(
             // A new order's number is one that we would give it, and neither firm knows.
             outcome === "new" && (kind === "sale" || kind === "purchase")
@@ -48,6 +50,7 @@ function Contents({ report }: { report: PartnerFileReport }) {
             version={version}
           />
         ))}
+      <InvoiceDifferences effects={report.invoice_differences ?? []} />
       {report.warnings.map((warning, at) => (
         <Warning key={at}>{errorMessage(t, warning)}</Warning>
       ))}
@@ -69,13 +72,15 @@ function OrderQuestion(props: { numbers: string[]; value: string | undefined; on
   );
 }
 
+type Answers = Pick<PartnerFileChoices, "shipment" | "returned" | "products"> & { order?: string };
+
 export function PartnerMail({ code, values }: Pick<HomeEntry, "code" | "values">) {
   const { t } = useLocale();
   const report: PartnerFileReport | null = JSON.parse(values.report ?? "null");
   const orders: string[] | null = JSON.parse(values.orders ?? "null");
   const answered = useRefreshingMutation<"partner-mail-answer">();
-  const [choices, setChoices] = useState<{ shipment?: string; returned?: boolean; order?: string }>({});
-  const choose = (more: typeof choices) => setChoices({ ...choices, ...more });
+  const [choices, setChoices] = useState<Answers>({});
+  const choose = (more: Answers) => setChoices({ ...choices, ...more });
   const answer = (accept: boolean) =>
     answered.mutate({ call: "partner-mail-answer", id: values.id ?? "", accept, ...choices });
   const isNotice = code === "partner-mail-withdrawn" || (report?.entries.length === 0 && !report.conflict);
@@ -94,6 +99,9 @@ export function PartnerMail({ code, values }: Pick<HomeEntry, "code" | "values">
             />
           )}
           <ReturnQuestion report={report} value={choices.returned} onChange={(returned) => choose({ returned })} />
+          {!orders && (
+            <ProductMatches report={report} value={choices.products} onChange={(products) => choose({ products })} />
+          )}
           {orders && <OrderQuestion numbers={orders} value={choices.order} onChange={(order) => choose({ order })} />}
         </>
       )}

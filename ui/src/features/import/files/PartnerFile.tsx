@@ -1,6 +1,6 @@
 // The preview and import of a file from a partner on another ledger.
 
-import { Button, Checkbox, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Stack } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "../../../api/generated";
@@ -15,6 +15,7 @@ import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { PartnerSelect } from "../../membership/parties/connections/SendToPartner";
 import { ShipmentMatchSelect } from "../../shipping/logistics/ShipmentMatchSelect";
 import { InvoiceDifferences } from "../../trade/payables/InvoiceMatch";
+import { ProductMatches } from "./ProductMatches";
 import { ReturnQuestion } from "./ReturnQuestion";
 
 /** The conflicts that concern a document, and not its sender. */
@@ -69,9 +70,8 @@ interface ChoicesProps {
 }
 
 function Choices({ report, choices, onChange }: ChoicesProps) {
-  const { t, f } = useLocale();
+  const { t } = useLocale();
   const choose = (more: PartnerFileChoices) => onChange({ ...choices, ...more });
-  const match = (theirs: string, ours: string) => choose({ products: { ...choices.products, [theirs]: ours } });
   return (
     <>
       {report.conflict && (
@@ -113,25 +113,7 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
           onChange={({ currentTarget }) => choose({ own_lot_numbers: currentTarget.checked })}
         />
       )}
-      {report.products.length > 0 && (
-        <details
-          open={report.warnings.length > 0 || !!choices.products || report.products.some((one) => !one.known_as)}
-        >
-          <summary>{t("partner-file.products")}</summary>
-          {report.products.map(({ theirs, name, ours, known_as }) => (
-            <TextInput
-              key={`${theirs} ${ours}`}
-              mt="xs"
-              label={joinParts(theirs, f.local(name))}
-              description={known_as ? f.local(known_as) : t("partner-file.new-product")}
-              defaultValue={ours}
-              onBlur={({ currentTarget: { value } }) =>
-                value !== (choices.products?.[theirs] ?? ours) && match(theirs, value)
-              }
-            />
-          ))}
-        </details>
-      )}
+      <ProductMatches report={report} value={choices.products} onChange={(products) => choose({ products })} />
     </>
   );
 }

@@ -95,6 +95,8 @@ fn the_invited_firm_writes_for_weeks_while_the_inviter_is_away() {
     sync(&pair.seller);
     pair.seller.call(json!({ "call": "confirm-clock" }));
     pair.settle();
+    answer(&pair.seller, &tasks(&pair.seller)[0], None).unwrap();
+    pair.settle();
     assert_eq!(tasks(&pair.seller), Vec::<Value>::new());
     assert_eq!(
         (delivery(&pair.buyer, &purchase), task_codes(&pair.buyer)),

@@ -4,6 +4,7 @@ mod growth;
 mod links;
 mod mishaps;
 mod model;
+mod orders;
 mod three_firms;
 mod what_goes;
 

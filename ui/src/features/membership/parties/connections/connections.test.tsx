@@ -111,7 +111,11 @@ it("carries a link that is pasted on the first screen through the set-up", async
 
 it("asks on Home which order a letter is, without a default", async () => {
   const entries = [{ id: "1", kind: "sale", number: "PO-7", outcome: "new", goods: [] }];
-  const values = { id: "m1", orders: '["SO-3"]', report: JSON.stringify({ entries, warnings: [], conflict: null }) };
+  const values = {
+    id: "m1",
+    orders: '["SO-3"]',
+    report: JSON.stringify({ entries, products: [], warnings: [], conflict: null }),
+  };
   const entry = {
     code: "partner-mail-letter",
     subject: PARTNER,
@@ -132,6 +136,28 @@ it("asks on Home which order a letter is, without a default", async () => {
   await waitFor(() => expect(requestsOf(core, "partner-mail-answer")).toMatchObject([answer]));
 });
 
+it("asks for our article number with a customer's new order", async () => {
+  const entries = [{ id: "1", kind: "sale", number: "SO-7", outcome: "new", goods: [] }];
+  const products = [{ theirs: "4711", name: { en: "Lamp" }, ours: "4711", known_as: null }];
+  const values = { id: "m1", report: JSON.stringify({ entries, products, warnings: [], conflict: null }) };
+  const entry = {
+    code: "partner-mail-letter",
+    subject: PARTNER,
+    row: null,
+    draft: null,
+    time: null,
+    values,
+    names: {},
+  };
+  const core = renderPage(OWN, "#/", {
+    home: () => ({ now: [entry], waiting: [], watch: [], thread: null }),
+    "partner-mail-answer": () => null,
+  });
+  fireEvent.blur(await screen.findByLabelText(/4711/), { target: { value: "LAMP" } });
+  await click("partner-mail-accept");
+  await waitFor(() => expect(requestsOf(core, "partner-mail-answer")).toMatchObject([{ products: { 4711: "LAMP" } }]));
+});
+
 it("shows both versions of an order that was ignored, and still lets it be accepted", async () => {
   const version = (currency: string, incoterm: string) => ({
     goods: [],
@@ -140,7 +166,7 @@ it("shows both versions of an order that was ignored, and still lets it be accep
   });
   const versions = [version("EUR", "DAP"), version("USD", "FOB")];
   const entries = [{ id: "1", kind: "sale", number: "SO-3", outcome: "changed", goods: [], versions }];
-  const values = { id: "m1", report: JSON.stringify({ entries, warnings: [], conflict: null }) };
+  const values = { id: "m1", report: JSON.stringify({ entries, products: [], warnings: [], conflict: null }) };
   const waiting = [{ code: "partner-mail-ignored", subject: PARTNER, values, names: { party: NAME } }];
   renderPage(OWN, "#/", { home: () => ({ now: [], waiting, watch: [], thread: null }) });
   expect(await screen.findByText(/Ours now.*EUR.*DAP Ningbo/)).toBeVisible();

@@ -225,3 +225,24 @@ fn a_packing_leaves_the_other_bookings_of_its_lot_current() {
         &seller.subject("lot", "SECRET-LOT")
     ));
 }
+
+#[test]
+fn the_exporter_is_told_of_a_weight_that_contradicts_its_packing_list() {
+    let trade = Trade::new(Tie::Connected);
+    trade.ship();
+    let forwarder = &trade.forwarders[0];
+    let mut body = page(forwarder)["amendment"]["body"].take();
+    body["details"]["cargo"]["gross_grams"] = json!(331_000);
+    body["details"]["bill_of_lading"] = json!("HBL-7");
+    forwarder.sign("logistics.shipment-amended.1", body, json!({}));
+    settle(&trade.firms());
+    let asked = json!(tasks(&trade.seller)).to_string();
+    assert!(
+        asked.contains("partner-file.packing-weight") && asked.contains("331"),
+        "{asked}"
+    );
+    accept_changes(&trade.seller);
+    settle(&trade.firms());
+    assert_eq!(page(&trade.seller)["view"]["plan"]["bill_of_lading"], "HBL-7");
+    assert_eq!(task_codes(&trade.seller), json!([]));
+}
