@@ -1,6 +1,7 @@
 //! What a firm's computer holds, which a restore turns back, and what the world has got from it, which stays.
 
 use crate::dice::{Choice, Dice};
+use std::collections::BTreeMap;
 
 pub const LOTS: usize = 3;
 /// An order is billed in this many invoices.
@@ -89,6 +90,9 @@ pub struct Firm {
     pub is_labelled: [bool; LOTS],
     pub sales: Vec<Sale>,
     pub recalls: Vec<Recall>,
+    /// The recalls that it has found on a page and not on its ledger. It still asks for them after another restore,
+    /// since it cannot know that they were entered and ended meanwhile.
+    pub found_lost: Vec<Recall>,
     pub awaits_numbers: bool,
 }
 
@@ -143,18 +147,25 @@ impl Book {
         recalls.filter(|recall| recall.lot == lot && recall.is_open).collect()
     }
 
-    /// Those on the lot's page that the firm has neither open, nor has ended since.
+    /// Those that are or were on the lot's page, and that the firm has neither open, nor has ended since.
     pub fn lost_recalls(&self, lot: usize) -> Vec<Recall> {
         let is_known = |shown: &Recall| {
             let mut same = self.firm.recalls.iter().filter(|known| known.fault == shown.fault);
             same.any(|known| known.is_open || known.entry >= shown.entry)
         };
-        let shown = self.pages[lot].iter().flatten().copied();
-        shown.filter(|shown| !is_known(shown)).collect()
+        let found = self.firm.found_lost.iter().filter(|found| found.lot == lot);
+        let shown = found.chain(self.pages[lot].iter().flatten());
+        let lost = BTreeMap::from_iter(
+            shown
+                .filter(|shown| !is_known(shown))
+                .map(|shown| (shown.entry, *shown)),
+        );
+        lost.into_values().collect()
     }
 
     /// Each page follows the firm, unless it would lose a recall.
     pub fn publish(&mut self) {
+        self.firm.found_lost = (0..LOTS).flat_map(|lot| self.lost_recalls(lot)).collect();
         for lot in 0..LOTS {
             let has_page = self.pages[lot].is_some() || self.firm.is_labelled[lot];
             if has_page && self.lost_recalls(lot).is_empty() {
