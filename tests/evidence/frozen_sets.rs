@@ -37,7 +37,7 @@ fn assert_verdict(folder: &TempFolder, files: &[&str], verdict: &str) {
 #[test]
 fn evidence_of_each_set_is_accepted() {
     let files = ["full.json", "public.json", "customer.json", "story/evidence.json"];
-    for set in 2..=5 {
+    for set in 2..=6 {
         assert_verdict(&extract(set), &files, "accepted");
     }
 }

@@ -27,7 +27,7 @@ pub enum RuleSet {
     Four,
     /// Set 4 with another model of credit scores, and with no delay under a contract after its order is closed. Frozen too.
     Five,
-    /// Set 5 with the additions that `rule_set_6.json` and the protocol list. It only grows until its release.
+    /// Set 5 with the additions that `rule_set_6.json` and the protocol list. Frozen too.
     Six,
 }
 
@@ -265,6 +265,7 @@ mod tests {
             include_str!("rule_set_3.json"),
             include_str!("rule_set_4.json"),
             include_str!("rule_set_5.json"),
+            include_str!("rule_set_6.json"),
         ];
         assert_eq!(
             lists.map(|list| hash_of(&serde_json::from_str(list).unwrap()).to_string()),
@@ -272,7 +273,8 @@ mod tests {
                 "af1c40586b12c1336cf808940542b395c453d72e17ef8939f0ad8beded0523bf",
                 "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1",
                 "9ae4b810e07c663eaf0e0c699c2b368dbe7bb07338a291411094bb2716f503ec",
-                "d85bcea63c82845069d802748651e6ff978534fd5d369ea10219dd8f3a074ef2"
+                "d85bcea63c82845069d802748651e6ff978534fd5d369ea10219dd8f3a074ef2",
+                "4f9572ebb4f30376bf0963cbafa1abd49ff84995ac80daf0224e307cc3964de4"
             ]
         );
         assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140, 140, 140]);

@@ -6,11 +6,12 @@ use super::upgrade::{force_rebuild, replay_story, rule_set_history};
 use super::{confirm_clock, extract, read_json, run, run_json};
 use systems::RuleSet;
 
-const ARCHIVES: [(&str, RuleSet); 4] = [
+const ARCHIVES: [(&str, RuleSet); 5] = [
     ("set-2.zip", RuleSet::Two),
     ("set-3.zip", RuleSet::Three),
     ("set-4.zip", RuleSet::Four),
     ("set-5.zip", RuleSet::Five),
+    ("set-6.zip", RuleSet::Six),
 ];
 
 #[test]

@@ -9,6 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+/// The sets that have vectors.
+const FROZEN_SETS: [RuleSet; 5] = [RuleSet::Two, RuleSet::Three, RuleSet::Four, RuleSet::Five, RuleSet::Six];
+
 #[derive(Serialize, Deserialize)]
 struct Vector {
     record: String,
@@ -193,7 +196,7 @@ fn vectors_of(set: RuleSet) -> Vec<Vector> {
 
 #[test]
 fn frozen_sets_give_the_frozen_outcomes() {
-    for set in [RuleSet::Two, RuleSet::Three, RuleSet::Four, RuleSet::Five] {
+    for set in FROZEN_SETS {
         for (line, vector) in (1..).zip(vectors_of(set)) {
             assert_eq!(
                 vector.replay(set),
@@ -220,6 +223,18 @@ fn set_5_differs_from_set_4_only_in_the_states_after_closing_an_order() {
     }
 }
 
+/// An alliance that is still on set 5 must never accept a record with another result than set 6 would give.
+#[test]
+fn set_5_refuses_every_record_that_set_6_judges_otherwise() {
+    let mut differing = vectors_of(RuleSet::Six);
+    differing.retain(|vector| vector.replay(RuleSet::Five) != vector.outcome);
+    assert!(!differing.is_empty());
+    for vector in differing {
+        let refused = Outcome::Refused("shared.rule-set".to_owned());
+        assert_eq!(vector.replay(RuleSet::Five), refused, "{}", vector.record);
+    }
+}
+
 /// The kinds and rules of a set that none of its vectors has.
 fn without_vector(set: RuleSet) -> Vec<String> {
     let mut kinds = set.kinds().clone();
@@ -242,10 +257,9 @@ fn every_kind_and_rule_has_a_vector() {
         "shared.rule-set",
         "shared.text-characters",
     ];
-    assert_eq!(without_vector(RuleSet::Two), left_out);
-    assert_eq!(without_vector(RuleSet::Three), left_out);
-    assert_eq!(without_vector(RuleSet::Four), left_out);
-    assert_eq!(without_vector(RuleSet::Five), left_out);
+    for set in FROZEN_SETS {
+        assert_eq!(without_vector(set), left_out, "{set:?}");
+    }
 }
 
 /// Set 1 stands in for a version with other rules: it judges some records differently, and gives some other states.
