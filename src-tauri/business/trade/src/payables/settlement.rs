@@ -94,15 +94,27 @@ pub(crate) fn settlement(
     }
     found.is_paid = is_covered && invoices.iter().any(stands);
     let today = days::today(workspace).to_string();
-    let orders = BTreeSet::from([order.clone()]);
     for invoice in invoices {
         let share = Money {
-            amount: share_of(invoice, &orders, invoice.open),
+            amount: open_share(invoice, order),
             currency: invoice.currency.clone(),
         };
         found.add_invoice(&invoice.number, share, invoice.due < today);
     }
     Ok(Some(found))
+}
+
+/// The part of what is open that falls on a purchase, by what the invoice asks for it after the credit notes.
+fn open_share(invoice: &Payable, order: &Subject) -> i64 {
+    let share = invoice.shares.iter().find(|share| share.order == *order);
+    match share.and_then(|share| share.amount.zip(share.credit)) {
+        Some((billed, credit)) if invoice.total > credit.on_invoice => {
+            let own = (billed - credit.on_purchase).max(0);
+            let others = (invoice.total - credit.on_invoice - own).max(0);
+            apportion(invoice.open, &[own, others])[0]
+        }
+        _ => share_of(invoice, &BTreeSet::from([order.clone()]), invoice.open),
+    }
 }
 
 /// The part of an invoice's `amount` that falls on these purchases.
