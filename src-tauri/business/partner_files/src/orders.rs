@@ -6,7 +6,7 @@ use super::advice::{Order, shared_terms};
 use super::describe::pricing_of;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links};
-use super::types::{EntryKind, OrderVersion, PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{EntryKind, OfferedOrder, OrderVersion, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use super::{invoices, numbers, order_threads};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::foreign_keys::own_subject;
@@ -150,6 +150,10 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
         ..input(purpose, pricing, terms)
     };
     intake.plan.add(order_changes(intake.plan.after(), entered)?)?;
+    intake.report.new_order = Some(OfferedOrder {
+        number: names::number_of(&order.ids.id),
+        delivery: order.delivery.clone(),
+    });
     own_subject(intake.plan.after(), SubjectType::Order, &number)
 }
 

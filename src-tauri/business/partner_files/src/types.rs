@@ -54,6 +54,10 @@ pub struct PartnerFileReport {
     pub as_of: String,
     /// Our orders, shipments, lots and recall notices.
     pub entries: Vec<PartnerFileEntry>,
+    /// Present if it has an order that is new to us.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub new_order: Option<OfferedOrder>,
     /// The sender's products.
     pub products: Vec<PartnerFileProduct>,
     /// What a person should look at.
@@ -148,6 +152,15 @@ pub enum EntryKind {
     Answer,
     /// A customer's own recall of our goods.
     Report,
+}
+
+/// What a person needs, beside goods and total, to decide on a new order.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct OfferedOrder {
+    /// The sender's number.
+    pub number: String,
+    /// Its terms of delivery.
+    pub delivery: systems::marketplace::records::Delivery,
 }
 
 /// The main terms of an order, to compare.

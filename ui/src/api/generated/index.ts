@@ -16835,6 +16835,16 @@ at: EventTime,
  */
 packages: number, };
 
+export type OfferedOrder = { 
+/**
+ * The sender's number.
+ */
+number: string, 
+/**
+ * Its terms of delivery.
+ */
+delivery: Delivery, };
+
 export type OfficerCase = { 
 /**
  * The filing, or the key of a declaration from a table.
@@ -19734,6 +19744,10 @@ as_of: string,
  * Our orders, shipments, lots and recall notices.
  */
 entries: Array<PartnerFileEntry>, 
+/**
+ * Present if it has an order that is new to us.
+ */
+new_order?: OfferedOrder, 
 /**
  * The sender's products.
  */

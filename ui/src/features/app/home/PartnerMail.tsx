@@ -41,6 +41,9 @@ function Contents({ report }: { report: PartnerFileReport }) {
           )}
         </Hint>
       ))}
+      {report.new_order && (
+        <Version label={report.new_order.number} version={{ ...report.new_order, goods: [], total: null }} />
+      )}
       {report.entries
         .flatMap(({ versions }) => versions ?? [])
         .map((version, at) => (

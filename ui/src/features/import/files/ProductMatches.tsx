@@ -16,8 +16,9 @@ export function ProductMatches({ report, value: chosen, onChange }: Props) {
   const { t, f } = useLocale();
   const { products, warnings } = report;
   if (products.length === 0) return null;
+  const hasDoubt = products.some((one) => !one.known_as) || warnings.some(({ code }) => code.includes("product"));
   return (
-    <details open={warnings.length > 0 || !!chosen || products.some((one) => !one.known_as)}>
+    <details open={hasDoubt || !!chosen}>
       <summary>{t("partner-file.products")}</summary>
       {products.map(({ theirs, name, ours, known_as }) => {
         const number = chosen?.[theirs] ?? ours;
@@ -27,7 +28,8 @@ export function ProductMatches({ report, value: chosen, onChange }: Props) {
             key={`${theirs} ${ours}`}
             mt="xs"
             label={joinParts(theirs, f.local(name))}
-            description={number === ours ? proposed : undefined}
+            // A line that vanished on blur would move the button away from under the click.
+            description={number === ours ? proposed : "\u00a0"}
             defaultValue={ours}
             onBlur={({ currentTarget: { value } }) => value !== number && onChange({ ...chosen, [theirs]: value })}
           />

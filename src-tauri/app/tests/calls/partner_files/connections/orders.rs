@@ -59,7 +59,10 @@ fn a_customers_order_binds_us_only_once_a_person_has_accepted_it() {
     pair.settle();
     assert_eq!(rows(&pair.seller, "orders").len(), 0);
     assert_eq!(delivery(&pair.buyer, &purchase), json!(["waiting"]));
-    answer(&pair.seller, &only_task(&pair.seller).0, None).unwrap();
+    let (task, report) = only_task(&pair.seller);
+    let offered = &report["new_order"];
+    assert_eq!([&offered["number"], &offered["delivery"]["incoterm"]], ["O-1", "CIF"]);
+    answer(&pair.seller, &task, None).unwrap();
     pair.settle();
     assert_eq!(rows(&pair.seller, "orders").len(), 1);
     assert_eq!(delivery(&pair.buyer, &purchase), json!(["entered"]));
@@ -135,6 +138,12 @@ fn a_credit_note_counts_for_the_purchase_whose_goods_it_credits() {
     let after = invoiced();
     assert!(after[0] < before[0], "{before:?} {after:?}");
     assert_eq!(after[1], before[1]);
+    for (row, invoiced) in rows(&pair.buyer, "orders").iter().zip(after) {
+        let book = pair
+            .buyer
+            .call(json!({ "call": "payable-book", "subject": row["subject"] }));
+        assert_eq!(book["settlement"]["open"][0]["amount"], invoiced, "{book}");
+    }
 }
 
 #[test]
