@@ -5,14 +5,16 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::time::Instant;
 
 use fantoccini::elements::Element;
+use fantoccini::error::CmdError;
 use fantoccini::{Client, ClientBuilder, Locator};
 use serde_json::{Value, json};
 use test_support::ports::reserve_range;
 use test_support::{ProcessGroup, TIMEOUT};
 
-type Result<T> = std::result::Result<T, Box<dyn Error>>;
+type Result<T, E = Box<dyn Error>> = std::result::Result<T, E>;
 
 /// No sandbox, which is unavailable to root in a container, and no background network access.
 const CHROMIUM_FLAGS: [&str; 10] = [
@@ -93,20 +95,34 @@ impl Chromium {
         Ok(self.page.find_all(Locator::Css(selector)).await?.len())
     }
 
+    /// Uses the element that matches the selector. A page that is drawn again meanwhile has replaced it by a new one.
+    async fn with_element<T>(&self, selector: &str, act: impl AsyncFn(Element) -> Result<T, CmdError>) -> Result<T> {
+        let started = Instant::now();
+        loop {
+            match act(self.find(selector).await?).await {
+                Err(error) if error.is_stale_element_reference() && started.elapsed() < TIMEOUT => {}
+                outcome => return Ok(outcome?),
+            }
+        }
+    }
+
     pub async fn text(&self, selector: &str) -> Result<String> {
-        let text = self.find(selector).await?.prop("textContent").await?;
+        let read = async |element: Element| element.prop("textContent").await;
+        let text = self.with_element(selector, read).await?;
         Ok(text.unwrap_or_default())
     }
 
     /// Selects a file in the file input next to a button.
     pub async fn upload(&self, button: &str, file: &Path) -> Result<()> {
-        let picker = self.find(&format!("span:has(> #{button}) > input[type=file]")).await?;
+        let picker = format!("span:has(> #{button}) > input[type=file]");
         let path = file.to_str().ok_or("the path is no text")?;
-        Ok(picker.send_keys(path).await?)
+        self.with_element(&picker, async |element| element.send_keys(path).await)
+            .await
     }
 
     pub async fn choose_language(&self, language: &str) -> Result<()> {
-        Ok(self.find(&format!("#language-{language}")).await?.click().await?)
+        self.with_element(&format!("#language-{language}"), async |element| element.click().await)
+            .await
     }
 
     /// Waits until the verdict lists a fact with this text.
