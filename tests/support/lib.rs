@@ -9,12 +9,14 @@ pub mod ports;
 mod processes;
 mod reviews;
 mod wait;
+mod words;
 
 pub use folder::TempFolder;
 pub use midnight::avoid_midnight;
 pub use processes::ProcessGroup;
 pub use reviews::sign_all_but_last;
 pub use wait::{TIMEOUT, poll, wait_until};
+pub use words::has_word;
 
 #[cfg(test)]
 mod tests {

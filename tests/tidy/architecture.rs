@@ -277,7 +277,8 @@ pub mod tauri_stays_in_the_shell {
 
 /// Only `node` uses the database.
 pub mod database_stays_in_node {
-    use super::super::tree::{Example, Offence, Tree, has_word};
+    use super::super::tree::{Example, Offence, Tree};
+    use test_support::has_word;
 
     pub const BAD: Example = &[("src-tauri/app/src/a.rs", "use rusqlite::Connection;\n")];
     pub const GOOD: Example = &[("src-tauri/node/src/store/a.rs", "use rusqlite::Connection;\n")];
@@ -299,7 +300,8 @@ pub mod database_stays_in_node {
 
 /// `app` lists every implementation of a hook under its trait. One that is missing there would never be called.
 pub mod hooks_are_listed {
-    use super::super::tree::{Example, Offence, Tree, has_word};
+    use super::super::tree::{Example, Offence, Tree};
+    use test_support::has_word;
 
     const LISTS_FILE: &str = "src-tauri/app/src/business_systems.rs";
     const LISTS_EXAMPLE: (&str, &str) = (LISTS_FILE, "pages: &[&trade::Sales],\nreview: &[&trade::Billing],\n");

@@ -1,6 +1,7 @@
 //! The lint rule for unfinished code.
 
-use super::tree::{Source, has_word};
+use super::tree::Source;
+use test_support::has_word;
 
 /// No to-do markers, disabled tests or debugging leftovers.
 pub mod unfinished {

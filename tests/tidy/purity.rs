@@ -2,7 +2,8 @@
 
 /// Product code does not panic: errors are values, so user data never depends on an assumption.
 pub mod no_panics {
-    use super::super::tree::{Example, Offence, Tree, has_word};
+    use super::super::tree::{Example, Offence, Tree};
+    use test_support::has_word;
 
     const BANNED: &[&str] = &[".unwrap()", ".expect(", "panic!", "todo!", "unimplemented!"];
     pub const BAD: Example = &[("src/a.rs", "fn a() { read().unwrap(); }\n")];
@@ -35,7 +36,8 @@ pub mod no_panics {
 
 /// `ledger`, `consensus` and `systems` are deterministic on every machine and at any time.
 pub mod pure_crates {
-    use super::super::tree::{Example, Offence, Tree, has_word};
+    use super::super::tree::{Example, Offence, Tree};
+    use test_support::has_word;
 
     #[rustfmt::skip]
     const BANNED: &[&str] = &[

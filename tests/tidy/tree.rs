@@ -158,14 +158,3 @@ impl Tree {
         self.sources.iter().filter(|source| source.is_script())
     }
 }
-
-/// Returns whether `word` occurs in `line` with no letter, digit or underscore next to it.
-pub fn has_word(line: &str, word: &str) -> bool {
-    let inside = |character: Option<char>| character.is_some_and(|c| c.is_alphanumeric() || c == '_');
-    line.match_indices(word).any(|(at, _)| {
-        let starts_open = word.starts_with(|c: char| !(c.is_alphanumeric() || c == '_'));
-        let ends_open = word.ends_with(|c: char| !(c.is_alphanumeric() || c == '_'));
-        (starts_open || !inside(line[..at].chars().next_back()))
-            && (ends_open || !inside(line[at + word.len()..].chars().next()))
-    })
-}

@@ -5,6 +5,7 @@ use crate::testing::network::{Machine, TestNetwork};
 use base::convert::encode_base64;
 use ledger::Hash;
 use serde_json::{Value, json};
+use test_support::has_word;
 use test_support::wait_until;
 use trade::papers::letterhead::stationery;
 use workspace::firm_data::batch::{self, Batch, Version};
@@ -151,7 +152,7 @@ fn only_current_values_of_our_own_firm_are_kept() {
     wait_until("the old value has left the mail", || {
         let batches = inbox().filter_map(|mail| batch::from_parts(vec![serde_json::from_value(mail.body).unwrap()]));
         let text = json!(Vec::from_iter(batches)).to_string();
-        text.contains("kept") && text.contains("new") && !text.contains("old")
+        text.contains("kept") && text.contains("new") && !has_word(&text, "old")
     });
 
     let version = Version {

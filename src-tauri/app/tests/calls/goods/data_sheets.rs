@@ -7,6 +7,7 @@ use crate::testing::trade::{pieces, place};
 use base::convert::{decode_base64, encode_base64};
 use serde_json::{Map, Value, json};
 use std::io::Read as _;
+use test_support::has_word;
 
 /// What every restricted text and number of [`battery`] contains.
 const RESTRICTED: [&str; 2] = ["secret", "7.654321"];
@@ -113,7 +114,7 @@ fn a_units_value_comes_before_its_lots_and_its_products() {
     assert_eq!(masses(), ["2.9", "2.8", "2.75"]);
     save(&firm, "L", None, &json!({ "values": { "mass": "" } }));
     assert_eq!(masses(), ["2.9", "2.9", "2.75"]);
-    assert!(!file_data(&firm, "L").contains("2.8"));
+    assert!(!has_word(&file_data(&firm, "L"), "2.8"));
 
     let mut german = request("B", None, &json!({ "values": { "mass": "3,125", "cycles": "1.500" } }));
     german["language"] = json!("de");

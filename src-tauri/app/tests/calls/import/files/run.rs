@@ -7,6 +7,7 @@ use app::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
+use test_support::has_word;
 
 pub fn preview(app: &App, name: &str, text: &[u8], kind: Option<&str>) -> Value {
     call_ok(
@@ -138,9 +139,7 @@ fn private_columns_become_commitments_with_stored_openings() {
         .unwrap();
     let record = call_ok(&app, json!({ "call": "record", "id": planned["id"] }));
     assert!(record["text"].as_str().unwrap().contains("\"name\":\"weight\""));
-    // After a colon, these digits are the seconds of a time.
-    let text = record["text"].as_str().unwrap().replace(":12.5", "");
-    assert!(!text.contains("12.5"));
+    assert!(!has_word(record["text"].as_str().unwrap(), "12.5"));
     let exported = call_ok(
         &app,
         json!({ "call": "export", "subject": null, "record": planned["id"], "as": "evidence", "for": "full" }),

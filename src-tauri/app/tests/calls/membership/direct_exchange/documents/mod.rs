@@ -11,6 +11,7 @@ use app::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
+use test_support::has_word;
 
 /// Test content in which no two chunks are equal.
 pub(super) fn test_content(size: usize) -> Vec<u8> {
@@ -117,7 +118,7 @@ fn document_reaches_its_reader_unchanged() {
         text.contains(r#""name":"document.1""#) && text.contains(r#""name":"document.2""#),
         "{text}"
     );
-    assert!(!text.contains("packing") && !text.contains("jpg"), "{text}");
+    assert!(!text.contains("packing") && !has_word(text, "jpg"), "{text}");
     let offer = sign_with_attachments(
         &lane.seller,
         &offer_payload(&lane, &shipment),

@@ -11,7 +11,7 @@ fn a_forwarders_job_has_the_packing_data_and_neither_lot_nor_price() {
         let trade = Trade::new(tie);
         let review = trade.ship().to_string();
         assert!(review.contains("consequence.dangerous-goods"), "{review}");
-        assert!(!review.contains("CCC"), "{review}");
+        assert!(!has_word(&review, "CCC"), "{review}");
         let forwarder = &trade.forwarders[0];
         let job = page(forwarder);
         let cargo = json!({ "description": "Battery", "packages": 10, "gross_grams": 310_000 });

@@ -12,6 +12,7 @@ use crate::shipping::waybills::{cells, make as make_paper};
 use crate::testing::network::TestNetwork;
 use ledger::DAY_MILLIS;
 use std::time::{Duration, Instant};
+use test_support::has_word;
 
 const FIRST: &str = "CSNU6101003";
 const SECOND: &str = "CSQU3054383";
@@ -148,7 +149,7 @@ impl Trade {
         } = self;
         if self.tie == Tie::Connected {
             let review = seller.call(json!({ "call": "order-review", "input": input }));
-            assert!(!review.to_string().contains("CCC"), "{review}");
+            assert!(!has_word(&review.to_string(), "CCC"), "{review}");
             return sign(seller, &review);
         }
         let lines = json!([{ "product": seller.subject("product", "BAT"), "quantity": pieces(100) }]);
