@@ -241,6 +241,7 @@ error_codes! {
     CreditNoConsent = "credit-no-consent",
     CreditUnavailable = "credit-unavailable",
     CustomsGoodsKnown = "customs.goods-known",
+    CustomsLeavesEu = "customs.leaves-eu",
     CustomsNotOrdered = "customs.not-ordered",
     DataSheetAmbiguous = "data-sheet.ambiguous",
     DataSheetCas = "data-sheet.cas",

@@ -14,6 +14,11 @@ pub fn is_eu_member(country: &str) -> bool {
     MEMBERS.split(' ').any(|member| member == country)
 }
 
+/// Whether a country is in the EU's customs territory, as Monaco is (Regulation (EU) No 952/2013, Article 4(2)).
+pub fn is_in_eu(country: &str) -> bool {
+    is_eu_member(vat_state(country))
+}
+
 /// The state whose VAT applies in a country, or which has issued a prefix. Monaco counts as France (Directive
 /// 2006/112/EC, Article 7).
 pub fn vat_state(country: &str) -> &str {

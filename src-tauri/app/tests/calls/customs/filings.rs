@@ -106,6 +106,33 @@ fn problems(elements: &Value) -> Vec<String> {
 }
 
 #[test]
+fn goods_that_leave_the_eu_get_no_import_declaration() {
+    let border = Border::as_role("manufacturer");
+    let us = &border.us;
+    let buyer = party_with_role(&border.app, "buyer");
+    let at = json!({ "time": border.app.workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let draft_for = |from: &str, to: &str| {
+        let number = format!("{from}-{to}");
+        let [from, to] = [from, to].map(|country| json!({ "name": "Warehouse", "country": country }));
+        let plan = json!({ "number": number, "consignor": { "party": us }, "consignee": { "party": buyer },
+            "legs": [{ "from": from, "to": to, "mode": "truck" }] });
+        border.sign("logistics.shipment-planned.1", &plan, &json!({}));
+        let shipment = format!("shipment:{us}:{number}");
+        let goods = json!({ "subject": format!("lot:{us}:DC-1101"), "quantity": trade::pieces(1) });
+        let packed = json!({ "shipment": shipment, "place": from, "at": at,
+            "packages": [{ "mark": number, "kind": "CT", "contents": [goods], "gross_grams": 1900 }] });
+        border.sign("logistics.packed.1", &packed, &json!({}));
+        json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" })
+    };
+    for (from, to) in [("DE", "CH"), ("NL", "CN")] {
+        assert_eq!(call_error_code(&border.app, draft_for(from, to)), "customs.leaves-eu");
+    }
+    for (from, to) in [("CH", "DE"), ("NL", "DE"), ("FR", "MC"), ("CN", "CH")] {
+        assert_eq!(border.call(draft_for(from, to))["regime"], "eu-h1");
+    }
+}
+
+#[test]
 fn a_namesake_inherits_nothing_from_an_earlier_filing() {
     let border = Border::as_role("manufacturer");
     let us = &border.us;

@@ -16,9 +16,11 @@ use crate::trade_documents::{Certificate, NamedParty, Persons};
 use crate::valuation::Basis;
 use ::goods::supply_chain::products::articles::Articles;
 use base::convert::in_language;
-use base::error::{Result, UserError};
+use base::error::{ErrorCode, Result, UserError};
 use formats::day::Day;
 use formats::decimal::Decimal;
+use formats::gazetteer::known_country;
+use formats::tax_numbers::is_in_eu;
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
@@ -71,8 +73,26 @@ pub(crate) fn draft_declaration(
         Some(regime) => BorderSide::from_regime(regime),
         None => home_side(workspace, &workspace.party())?,
     };
-    let (draft, _cargo) = prefill(workspace, shipment, side, regime, goods)?;
+    let (draft, cargo) = prefill(workspace, shipment, side, regime, goods)?;
+    if side == BorderSide::Europe {
+        refuse_export_from_eu(&cargo)?;
+    }
     Ok(draft)
+}
+
+/// Goods that start in the EU and end outside it need an export declaration, and the EU's regimes here are all imports.
+/// A route within the EU passes, since goods may be moved on before they are cleared.
+fn refuse_export_from_eu(cargo: &Cargo) -> Result<()> {
+    let legs = &cargo.shipment.legs;
+    let from = legs.first().and_then(|leg| known_country(&leg.from));
+    let to = legs.last().and_then(|leg| known_country(&leg.to));
+    match from.zip(to) {
+        Some((from, to)) if is_in_eu(&from) && !is_in_eu(&to) => {
+            let error = ErrorCode::CustomsLeavesEu.at("shipment");
+            Err(error.with("from", from).with("to", to))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Like [`draft_declaration`], at a given border. The draft has a line for each of the cargo's goods.

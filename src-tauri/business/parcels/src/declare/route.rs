@@ -7,7 +7,7 @@ use super::types::{ParcelBorder, ParcelDeclared};
 use crate::packed;
 use base::error::Result;
 use formats::gazetteer::{country_of, known_country};
-use formats::tax_numbers::{is_eu_member, vat_state};
+use formats::tax_numbers::is_in_eu;
 use goods::concerns::read_lot_details;
 use ledger::Subject;
 use systems::logistics::records::{Content, Packed};
@@ -112,11 +112,6 @@ impl Route {
         let is_inland = self.from == self.to || (self.starts_in_eu() && is_in_eu(&self.to));
         !is_inland || self.is_special_territory
     }
-}
-
-/// Monaco is part of the customs territory (Regulation (EU) No 952/2013, Article 4(2)).
-pub(super) fn is_in_eu(country: &str) -> bool {
-    is_eu_member(vat_state(country))
 }
 
 pub(super) fn home_country(pending: &PendingView<'_>) -> Result<String> {

@@ -11,7 +11,7 @@ use super::entries::{Form, Owner, Rule};
 use super::import::{self, Header, Joined};
 use super::parcel::{Parcel, ParcelReader};
 use super::postal::PostalReader;
-use super::route::{Route, home_country, is_in_eu, usual_dispatch_country};
+use super::route::{Route, home_country, usual_dispatch_country};
 use super::types::{
     ParcelBorder as Border, ParcelCause as Cause, ParcelDeclarations, ParcelDeclareMode as Mode, ParcelDeclared,
     ParcelEntryGroup, ParcelException, ParcelStated, ParcelWritten,
@@ -30,6 +30,7 @@ use customs::packs::Packs;
 use customs::trade_documents::NamedParty;
 use formats::decimal::Decimal;
 use formats::list_file::Cell;
+use formats::tax_numbers::is_in_eu;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
