@@ -329,7 +329,7 @@ fn a_short_load_names_and_flags_documents_and_filings() {
     );
     assert_has(
         &export.reprint("invoice", &shipment, None),
-        &["Replaces INV-2026-0031", "|18|"],
+        &["Replaces INV-2026-0031", "paid for INV-2026-0031 counts", "|18|"],
     );
     assert_has(&export.set(None), &["MH-0002: invoiced 18 pcs, packed 27 pcs"]);
 

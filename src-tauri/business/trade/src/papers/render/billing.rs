@@ -111,6 +111,11 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
         ],
     );
     form.add_prices(true, "to-pay");
+    // Payments move to a replacement, while its amount due is that before any payment.
+    if let Some(replaced) = trade.replaces.as_deref().filter(|_| !is_cancelled && !trade.is_void) {
+        let values = [("number", replaced)];
+        form.add_notice(form.words.join("\n", |f| f.translate("replaces-payments", &values)));
+    }
     add_supply(form);
     // The shipment's packages and weights would be wrong on an invoice for only a part of it.
     if form.trade.is_whole_shipment() {
