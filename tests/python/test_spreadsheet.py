@@ -37,7 +37,11 @@ def imported():
         raise AssertionError(f"{program} is missing: cargo build -p sealroad")
     sheet = Path(os.environ["SEALROAD_CORPUS"]) / SHEET
     with tempfile.TemporaryDirectory() as data:
-        words = [program, "--lang", "en", "--data", data, "import", sheet, "--as", "shipments", "--dry-run", "--json"]
+        passphrase = Path(data) / "passphrase.txt"
+        passphrase.write_text("only to try it out", encoding="utf-8")
+        sealroad = [program, "--lang", "en", "--data", Path(data) / "firm", "--passphrase-file", passphrase]
+        subprocess.run([*sealroad, "set-up", "--name", "Agency", "--country", "US"], capture_output=True, check=True)
+        words = [*sealroad, "import", sheet, "--as", "shipments", "--dry-run", "--json"]
         asked = json.loads(subprocess.run(words, capture_output=True, text=True, check=False).stdout)
         unread = next(one["id"] for one in asked["questions"] if one["topic"] == "other-columns")
         answers = ["--answer", f"{unread}=ignore", "--mode", "air"]

@@ -3,6 +3,7 @@
 
 use super::{CliContext, passphrase};
 use crate::output::errln;
+use app::lifecycle::storage;
 use app::{App, ErrorCode, Options, Result, UserError};
 use base::i18n;
 use membership::alliance::connect;
@@ -10,9 +11,9 @@ use node::{DataFolder, Invitation, KeyLock};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::io::IsTerminal as _;
+use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use systems::parties::records::placeholder_name;
 
 /// Timeout for the liveness probe of a running instance.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -80,6 +81,19 @@ impl Client {
         }
     }
 
+    /// Like [`Self::open`], but leaves a folder alone that was never a data folder: its name is likely mistyped.
+    pub(super) fn open_founded(context: &CliContext) -> Result<Self> {
+        let folder = context.folder()?;
+        if storage::find_ledger_folder(&folder).is_none() && !DataFolder::was_ever_opened(&folder) {
+            return Err(no_firm_error(&folder));
+        }
+        let client = Self::open(context)?;
+        if client.request("session")?["stage"] == "first-run" {
+            return Err(no_firm_error(&folder));
+        }
+        Ok(client)
+    }
+
     /// Counts days in the firm's zone, also if another process has the folder open.
     pub(super) fn adopt_firm_zone(&self) -> Result<()> {
         let session = self.request("session")?;
@@ -109,12 +123,8 @@ impl Client {
     /// Unlocks the ledger.
     pub(super) fn ensure_ready(&self, context: &CliContext) -> Result<()> {
         let mut session = self.request("session")?;
-        match session["stage"].as_str() {
-            Some("first-run") => return Err(UserError::new(ErrorCode::FirstRun)),
-            Some("locked") => {
-                session = self.call(json!({ "call": "unlock", "passphrase": passphrase::obtain(context)? }))?;
-            }
-            _ => {}
+        if session["stage"] == "locked" {
+            session = self.call(json!({ "call": "unlock", "passphrase": passphrase::obtain(context)? }))?;
         }
         super::admin::clock::warn_of_jump(context, &session);
         super::admin::last_numbers::warn_if_unconfirmed(context, &session);
@@ -132,12 +142,11 @@ impl Client {
 
     /// Opens a client for commands that only read. There must be a ledger, whose keys stay locked.
     pub(super) fn open_readable(context: &CliContext) -> Result<Self> {
-        let client = Self::open(context)?;
+        let client = Self::open_founded(context)?;
         let session = client.request("session")?;
         // A folder of an earlier release can be read without, until a passphrase has encrypted it.
         let unlocks = || Ok::<_, UserError>(is_concealed(&session) || passphrase::supplied(context)?.is_some());
         match (&client, session["stage"].as_str()) {
-            (_, Some("first-run")) => return Err(UserError::new(ErrorCode::FirstRun)),
             (Self::Local(app), Some("locked")) if unlocks()? => {
                 app.unlock_for_reading(&passphrase::obtain(context)?)?
             }
@@ -149,14 +158,14 @@ impl Client {
 
     /// Opens a client for commands that sign: there must be a ledger, and its keys are unlocked.
     pub(super) fn open_unlocked(context: &CliContext) -> Result<Self> {
-        let client = Self::open(context)?;
+        let client = Self::open_founded(context)?;
         client.ensure_ready(context)?;
         Ok(client)
     }
 
     /// Like [`Self::open_unlocked`], for commands about keys, which a running instance carries out only with the passphrase.
     pub(super) fn open_with_passphrase(context: &CliContext) -> Result<Self> {
-        let mut client = Self::open(context)?;
+        let mut client = Self::open_founded(context)?;
         if let Self::Remote { passphrase, .. } = &mut client {
             *passphrase = passphrase::obtain(context).ok();
         }
@@ -173,17 +182,10 @@ impl Client {
     pub(super) fn call_as<T: DeserializeOwned>(&self, request: Value) -> Result<T> {
         base::json::from_value(self.call(request)?).map_err(UserError::bad_reply)
     }
+}
 
-    /// Founds a firm with a placeholder for its profile, unless the folder has one. Returns whether it did.
-    pub(super) fn found_if_empty(&self, passphrase: impl FnOnce() -> Result<String>) -> Result<bool> {
-        if self.request("session")?["stage"] != "first-run" {
-            return Ok(false);
-        }
-        // The rules demand a country. Nothing reads that of a placeholder.
-        let profile = json!({ "name": placeholder_name(), "country": "CN", "identifiers": [], "roles": ["exporter"] });
-        self.call(json!({ "call": "set-up", "profile": profile, "passphrase": passphrase()? }))
-            .map(|_| true)
-    }
+pub(super) fn no_firm_error(folder: &Path) -> UserError {
+    ErrorCode::NoFirmInFolder.with("folder", folder.display())
 }
 
 /// Whether the session is that of a folder that answers nothing until it is unlocked.

@@ -67,6 +67,12 @@ impl DataFolder {
         Ok(folder)
     }
 
+    /// Whether a program has used this path as a data folder, which may hold an unfinished restore.
+    #[must_use]
+    pub fn was_ever_opened(path: &Path) -> bool {
+        path.join(LOCK_FILE).exists()
+    }
+
     /// Like [`Self::open`], but for `fsck`, which migrates nothing and so needs no backup.
     ///
     /// # Errors

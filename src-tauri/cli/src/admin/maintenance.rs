@@ -39,7 +39,7 @@ pub(crate) fn fsck(context: &CliContext, json: bool) -> Result<u8> {
     };
     let report = report.map_err(|error| {
         if error.code == ErrorCode::FirstRun {
-            no_ledger_error(&folder)
+            crate::client::no_firm_error(&folder)
         } else {
             error
         }
@@ -54,12 +54,8 @@ pub(crate) fn fsck(context: &CliContext, json: bool) -> Result<u8> {
     Ok(u8::from(!clean))
 }
 
-fn no_ledger_error(folder: &Path) -> UserError {
-    ErrorCode::NodeNoLedger.with("folder", folder.display())
-}
-
 fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
-    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| crate::client::no_firm_error(folder))?;
     let passphrase = if place == folder {
         let passphrase = passphrase::of_closed(context)?;
         // The report names a key file that does not open.
@@ -111,7 +107,7 @@ fn open_for_backup(context: &CliContext, target: &BackupTarget<'_>) -> Result<(C
 }
 
 fn ensure_ledger_exists(folder: &Path) -> Result<()> {
-    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| crate::client::no_firm_error(folder))?;
     if place.join("ledger.db").exists() {
         Ok(())
     } else {

@@ -1,4 +1,4 @@
-//! `sealroad set-up`: founds a firm, or says who a firm is that an import has founded.
+//! `sealroad set-up`: founds a firm, or names one that an import of an earlier release has founded without a name.
 
 use crate::alliance::governance;
 use crate::alliance::network::RoleArg;

@@ -76,11 +76,7 @@ fn import(
     date: Option<&str>,
 ) -> Result<Vec<SanctionsList>> {
     let contents = files.iter().map(|file| read_file(file)).collect::<Result<Vec<_>>>()?;
-    let client = Client::open(context)?;
-    if client.found_if_empty(|| crate::passphrase::obtain_new(context))? {
-        let folder = context.folder()?.display().to_string();
-        context.eprint("terminal.founded", &[("folder", &folder)]);
-    }
+    let client = Client::open_founded(context)?;
     if crate::client::is_concealed(&client.request("session")?) {
         client.ensure_ready(context)?;
     }

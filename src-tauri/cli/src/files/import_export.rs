@@ -4,9 +4,8 @@ use super::{import_questions, import_readings, partner_files};
 use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
 use crate::output::outln;
-use crate::{CliContext, TempFolder, print_json, read_file};
+use crate::{CliContext, print_json, read_file};
 use ::partner_files::types::PartnerFileReport;
-use app::lifecycle::storage;
 use app::{ErrorCode, Result, UserError};
 use base::convert::{decode_base64, encode_base64, in_language};
 use base::i18n::Language;
@@ -214,21 +213,7 @@ pub(crate) struct ExportArgs {
     out: PathBuf,
 }
 
-/// Imports a file. A dry run in a folder without a ledger uses a temporary one and creates none.
 pub(crate) fn import(context: &CliContext, import: &ImportArgs) -> Result<u8> {
-    if !import.dry_run || storage::find_ledger_folder(&context.folder()?).is_some() {
-        return import_into(context, import, true);
-    }
-    let temporary = TempFolder::create()?;
-    let temp_context = CliContext {
-        language: context.language,
-        data: Some(temporary.0.clone()),
-        passphrase_file: None,
-    };
-    import_into(&temp_context, import, false)
-}
-
-fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) -> Result<u8> {
     let bytes = read_file(&import.file)?;
     let mapping: Option<Value> = match &import.mapping {
         Some(path) => {
@@ -237,17 +222,7 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
         }
         None => None,
     };
-    let client = Client::open(context)?;
-    // A trial's folder is deleted at its end.
-    let passphrase = || match is_permanent {
-        true => crate::passphrase::obtain_new(context),
-        false => Ok(hex::encode(node::random::<16>()?)),
-    };
-    if client.found_if_empty(passphrase)? && is_permanent {
-        let folder = context.folder()?.display().to_string();
-        context.eprint("terminal.founded", &[("folder", &folder)]);
-    }
-    client.ensure_ready(context)?;
+    let client = Client::open_unlocked(context)?;
     let name = import
         .file
         .file_name()

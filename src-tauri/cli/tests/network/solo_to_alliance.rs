@@ -33,6 +33,8 @@ fn second_company_joins_opened_ledger_as_validator() {
     let folder = TempFolder::new("solo-to-alliance");
     let [bern, wien, validator_file, invitation] =
         ["bern", "wien", "wien.json", "invitation.json"].map(|name| folder.path_of(name));
+    let founded = sealroad(&["set-up", "--name", "Bern", "--country", "CH", "--data", &bern]);
+    assert!(founded.status.success(), "{founded:?}");
     import_product(&folder, &bern, "001");
     let first = NodeProcess::start(&["serve", "--data", &bern]);
     let before = export_evidence(&first);

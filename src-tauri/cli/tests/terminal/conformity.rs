@@ -1,6 +1,6 @@
 //! Tests `sealroad conformity`.
 
-use super::{sealroad, stdout_json};
+use super::{sealroad, set_up, stdout_json};
 use serde_json::json;
 use test_support::TempFolder;
 
@@ -14,6 +14,7 @@ fn products_are_checked_against_rules_that_can_be_replaced() {
         output
     };
     std::fs::write(&sheet, "Number,Name,Unit,HS code\nL1,Desk lamp,pcs,940521\n").unwrap();
+    set_up(&data);
     run(&["import", &sheet, "--as", "products"], 0);
     let status = || {
         stdout_json(&run(&["conformity", "check", "L1", "--market", "DE", "--json"], 1))["goods"][0]["markets"][0]["status"].take()

@@ -191,34 +191,19 @@ fn no_firm_is_founded_or_read_without_a_passphrase() {
         assert_eq!(output.status.code(), Some(2), "{line}: {output:?}");
         assert!(String::from_utf8_lossy(&output.stderr).contains("SEALROAD_PASSPHRASE"));
     };
-    without("import p.csv --as products");
+    without("set-up --name Okapiwerke --country DE");
     without("network seat --name Bern --address 127.0.0.1:4747");
     assert!(!computer.disk.join("data/keys.sealed").exists());
-    computer.run("import p.csv --as products");
-    for line in ["export --table products --out p.csv", "backup", "fsck", "status"] {
+    computer.run("set-up --name Okapiwerke --country DE");
+    for line in [
+        "import p.csv --as products",
+        "export --table products --out p.csv",
+        "backup",
+        "fsck",
+        "status",
+    ] {
         without(line);
     }
-}
-
-#[test]
-fn a_placeholder_has_no_country_until_the_firm_states_one() {
-    let computer = Computer::new();
-    computer.import(SHEETS[0]);
-    let country =
-        || call_ok(&computer.serve(), &json!({ "call": "session" }))["party_view"]["profile"]["country"].take();
-    assert_eq!(country(), "");
-    computer.import(SHEETS[2]);
-    let party = String::from_utf8(computer.run("network party").stdout).unwrap();
-    computer.run(&format!(
-        "export --subject lot:{}:L1 --for full --as epcis --out lot.json",
-        party.trim()
-    ));
-    let events = std::fs::read_to_string(computer.files.join("lot.json")).unwrap();
-    assert!(!events.contains("China"), "{events}");
-    computer.run("set-up --name Okapiwerke --country DE");
-    assert_eq!(country(), "DE");
-    let again = computer.command("set-up --name Other --country FR").output().unwrap();
-    assert_eq!(again.status.code(), Some(2));
 }
 
 #[test]
@@ -248,6 +233,7 @@ fn the_token_alone_changes_no_key_kit_or_bank_account() {
 #[test]
 fn the_first_command_leaves_a_backup_that_restores_and_mends_the_key_file() {
     let computer = Computer::new();
+    computer.run("set-up --name Okapiwerke --country DE");
     computer.import(SHEETS[0]);
     computer.import(SHEETS[1]);
     let backups = computer.backups();
@@ -274,7 +260,7 @@ fn the_first_command_leaves_a_backup_that_restores_and_mends_the_key_file() {
 #[test]
 fn a_missing_drive_is_reported_and_the_data_folder_stands_in() {
     let computer = Computer::new();
-    computer.import(SHEETS[0]);
+    computer.run("set-up --name Okapiwerke --country Germany");
     let drive = computer.disk.join("drive");
     call_ok(
         &computer.serve(),
@@ -282,7 +268,8 @@ fn a_missing_drive_is_reported_and_the_data_folder_stands_in() {
     );
     assert_eq!(computer.backups().len(), 0);
     std::fs::remove_dir_all(&drive).unwrap();
-    let output = computer.run("set-up --name Okapiwerke --country Germany");
+    std::fs::write(computer.files.join("p.csv"), SHEETS[0].1).unwrap();
+    let output = computer.run("import p.csv --as products");
     assert!(
         String::from_utf8_lossy(&output.stderr).contains("daily backup"),
         "{output:?}"
@@ -293,6 +280,7 @@ fn a_missing_drive_is_reported_and_the_data_folder_stands_in() {
 #[test]
 fn a_new_passphrase_opens_a_backup_at_once_and_the_former_opens_none_in_the_data_folder() {
     let computer = Computer::new();
+    computer.run("set-up --name Okapiwerke --country DE");
     computer.import(SHEETS[0]);
     let drive = computer.disk.join("drive");
     let server = computer.serve();
@@ -317,6 +305,7 @@ fn a_new_passphrase_opens_a_backup_at_once_and_the_former_opens_none_in_the_data
 #[test]
 fn serve_offers_the_repair_of_a_bad_sector_that_keeps_the_ledger_from_opening() {
     let computer = Computer::new();
+    computer.run("set-up --name Okapiwerke --country DE");
     computer.import(SHEETS[0]);
     let ledger = computer.disk.join("data/ledger.db");
     let mut bytes = std::fs::read(&ledger).unwrap();

@@ -1,6 +1,6 @@
 //! Tests the EPCIS routes of `sealroad serve` with a client that others wrote.
 
-use super::{Server, sealroad, stdout_json};
+use super::{Server, sealroad, set_up, stdout_json};
 use serde_json::json;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpStream;
@@ -14,6 +14,7 @@ fn outside_client_captures_and_queries() {
     let folder = TempFolder::new("epcis");
     let data = folder.path_of("data");
     let file = format!("{ROOT}/tests/fixtures/import/files/epcis-1.2.xml");
+    set_up(&data);
     let imported = sealroad(&["import", &file, "--as", "epcis", "--data", &data, "--json"]);
     assert_eq!(stdout_json(&imported)["rows"], 3, "{imported:?}");
     let server = Server::start(&data);

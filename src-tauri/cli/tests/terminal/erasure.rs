@@ -1,6 +1,6 @@
 //! Tests `sealroad erase` and `sealroad erasures` on an imported partner.
 
-use super::{sealroad, stdout_json};
+use super::{sealroad, set_up, stdout_json};
 use test_support::TempFolder;
 
 #[test]
@@ -11,6 +11,7 @@ fn erase_shows_first_and_destroys_only_when_confirmed() {
     let sheet = "Shipment;Shipper;Consignee;From;To;Mode;Remarks\nS1;My firm;Ottilie Quandt;CNSHG;DEHAM;sea;Call Ottilie Quandt\n";
     std::fs::write(&file, sheet).unwrap();
     let run = |arguments: &[&str]| sealroad(&[arguments, &["--data", &data]].concat());
+    set_up(&data);
     let imported = run(&["import", &file, "--as", "shipments"]);
     assert!(imported.status.success(), "{imported:?}");
     let holds_name = || {
@@ -40,6 +41,7 @@ fn email_address_spares_a_contact_of_the_same_name() {
     let data = folder.path_of("data");
     let file = folder.path_of("sheet.csv");
     let sheet = "Number,Name,Country,Contact,Email\nK1,Nova,DE,Li,a@nova.example\nK1,Nova,DE,Li,b@nova.example\n";
+    set_up(&data);
     std::fs::write(&file, sheet).unwrap();
     assert!(
         sealroad(&["import", &file, "--as", "partners", "--data", &data])

@@ -1,12 +1,13 @@
 //! Tests for whom `sealroad export` writes a file, and what that says of a lot's making.
 
-use super::sealroad_command;
+use super::{sealroad_command, set_up};
 use test_support::TempFolder;
 
 #[test]
 fn a_counted_lot_is_exported_for_the_public_without_a_making() {
     let folder = TempFolder::new("exports");
     let data = folder.path_of("data");
+    set_up(&data);
     let run = |arguments: &[&str]| {
         let mut command = sealroad_command(&[arguments, &["--data", &data]].concat());
         let output = command.env("SEALROAD_PASSPHRASE", "correct horse").output().unwrap();

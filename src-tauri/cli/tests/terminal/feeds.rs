@@ -1,6 +1,6 @@
 //! Tests `sealroad feeds`, and DCSA files in `import` and `export`.
 
-use super::{sealroad, stdout_json};
+use super::{sealroad, set_up, stdout_json};
 use serde_json::json;
 use test_support::TempFolder;
 
@@ -16,6 +16,7 @@ fn a_dcsa_file_in_the_watched_folder_is_imported_and_exported_again() {
     let rows = "Shipment,Shipper,Consignee,From,To,Mode,Container,Goods,Packages\n\
         S1,Minghui,Weber,CNXIA,DEDUI,rail,CSQU3054383,Lamps,40\n";
     std::fs::write(&sheet, rows).unwrap();
+    set_up(&data);
     run(&["import", &sheet, "--as", "shipments"], 0);
     std::fs::create_dir(&inbox).unwrap();
     let put = |container: &str| {
@@ -54,6 +55,7 @@ fn a_preset_is_saved_with_its_secrets_and_other_addresses() {
     let folder = TempFolder::new("presets");
     let [data, sheet, secrets] = ["data", "in.csv", "secrets.txt"].map(|name| folder.path_of(name));
     std::fs::write(&sheet, "SKU,Name,Unit\nA1,Lamp,pcs\n").unwrap();
+    set_up(&data);
     assert!(
         sealroad(&["import", &sheet, "--as", "products", "--data", &data])
             .status

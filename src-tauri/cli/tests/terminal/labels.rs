@@ -1,6 +1,6 @@
 //! Tests `sealroad serials` and `sealroad labels`.
 
-use super::{sealroad_command, stdout_json};
+use super::{sealroad_command, set_up, stdout_json};
 use test_support::TempFolder;
 
 #[test]
@@ -11,6 +11,7 @@ fn imported_lot_gets_serials_and_labels() {
         command.args(["--data", "data"]).current_dir(&folder.0);
         command.output().unwrap()
     };
+    set_up(&folder.path_of("data"));
     let lots = "Lot,SKU,Quantity,Date,Place,Origin\n2026/11-A,007,50,2026-01-05,Ningbo,CN\n";
     std::fs::write(folder.path_of("products.csv"), "SKU,Name,Unit\n007,Lamp,pcs\n").unwrap();
     std::fs::write(folder.path_of("lots.csv"), lots).unwrap();

@@ -53,6 +53,11 @@ fn sealroad(arguments: &[&str]) -> Output {
     sealroad_command(arguments).output().unwrap()
 }
 
+fn set_up(data: &str) {
+    let founded = sealroad(&["set-up", "--name", "My firm", "--country", "CN", "--data", data]);
+    assert!(founded.status.success(), "{founded:?}");
+}
+
 /// Opens a database of a firm's folder.
 fn open_database(file: impl AsRef<Path>) -> rusqlite::Connection {
     let lock = node::KeyLock::Passphrase(PASSPHRASE.to_owned());
@@ -236,11 +241,33 @@ fn each_demo_has_its_own_network() {
 }
 
 #[test]
-fn import_into_new_folder_prints_stable_report() {
+fn a_mistyped_data_folder_founds_no_firm() {
+    let folder = TempFolder::new("main");
+    let [firm, mistyped, file] = ["firm", "frim", "products.csv"].map(|name| folder.path_of(name));
+    set_up(&firm);
+    std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
+    for command in [
+        &["import", &file, "--as", "products"][..],
+        &["import", &file, "--as", "products", "--dry-run"],
+        &["sanctions", "import", &file],
+        &["export", "--table", "products", "--out", &file],
+        &["trace", "L1"],
+    ] {
+        let refused = sealroad(&[command, &["--data", &mistyped]].concat());
+        let message = String::from_utf8_lossy(&refused.stderr);
+        assert_eq!(refused.status.code(), Some(2), "{command:?}: {refused:?}");
+        assert!(message.contains("set-up") && message.contains(&mistyped), "{message}");
+        assert!(!Path::new(&mistyped).exists(), "{command:?}");
+    }
+}
+
+#[test]
+fn import_prints_stable_report() {
     let folder = TempFolder::new("main");
     let data = folder.path_of("data");
     let file = folder.path_of("products.csv");
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n002,Case,boxes\n").unwrap();
+    set_up(&data);
     let dry = sealroad(&[
         "import",
         &file,
@@ -252,7 +279,6 @@ fn import_into_new_folder_prints_stable_report() {
         "--json",
     ]);
     assert_eq!(dry.status.code(), Some(1));
-    assert!(!Path::new(&data).exists(), "a dry run creates no ledger");
     let done = sealroad(&["import", &file, "--as", "products", "--data", &data, "--json"]);
     let report = stdout_json(&done);
     assert_eq!(
@@ -300,6 +326,7 @@ fn restores_backup_into_another_folder() {
     let out = folder.path_of("backup");
     let other = folder.path_of("other");
     let file = folder.path_of("products.csv");
+    set_up(&data);
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
     assert!(
         sealroad(&["import", &file, "--as", "products", "--data", &data])
@@ -530,6 +557,7 @@ fn serve_backs_up_the_days_work_when_it_ends() {
                 .success()
         );
     };
+    set_up(&data);
     import("001");
     let mut server = Server::start(&data);
     let choose = serde_json::json!({ "call": "set-daily-backup", "folder": drive });

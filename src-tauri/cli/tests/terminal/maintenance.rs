@@ -1,6 +1,6 @@
 //! Tests the CLI's messages and exit codes for backups, corrupt files and passphrases.
 
-use super::{PASSPHRASE, Server, sealroad_command, stdout_json};
+use super::{PASSPHRASE, Server, sealroad_command, set_up, stdout_json};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Output;
@@ -54,9 +54,16 @@ fn import_product(folder: &TempFolder, data: &str, number: &str) -> Output {
 /// Creates a ledger of two blocks and returns its data folder.
 fn create_ledger(folder: &TempFolder) -> String {
     let data = folder.path_of("data");
+    set_up(&data);
     let imported = import_product(folder, &data, "001");
     assert_eq!(imported.status.code(), Some(0), "{imported:?}");
     data
+}
+
+fn documents_of(data: &str) -> node::BlobStore {
+    let lock = node::KeyLock::Passphrase(PASSPHRASE.to_owned());
+    node::Keystore::open_in(Path::new(data), &lock).unwrap();
+    node::BlobStore::in_folder(Path::new(data))
 }
 
 fn fsck(data: &str) -> (Option<i32>, Value) {
@@ -69,6 +76,7 @@ fn backup_refuses_a_folder_that_holds_anything_but_a_backup() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let other_firm = folder.path_of("other");
+    set_up(&other_firm);
     assert!(import_product(&folder, &other_firm, "002").status.success());
     let root = fsck(&other_firm).1["root"].take();
     let annotated = folder.path_of("annotated");
@@ -176,9 +184,7 @@ fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let out = folder.path_of("U 盘");
-    let hash = node::BlobStore::in_folder(Path::new(&data))
-        .put(b"a bill of lading")
-        .unwrap();
+    let hash = documents_of(&data).put(b"a bill of lading").unwrap();
     std::fs::create_dir(&out).unwrap();
     let written = run(&["backup", "--data", &data, "--out", &out]);
     assert!(written.status.success(), "{written:?}");
@@ -189,18 +195,8 @@ fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
 fn backup_and_restore_say_what_is_not_in_the_backup() {
     let folder = TempFolder::new("maintenance");
     let [data, whole, half, to] = ["data", "whole", "half", "to"].map(|name| folder.path_of(name));
-    run(&[
-        "import",
-        &product_csv(&folder, "001"),
-        "--as",
-        "products",
-        "--data",
-        &data,
-    ]);
-    let hash = node::BlobStore::in_folder(Path::new(&data))
-        .put(b"a picture")
-        .unwrap()
-        .to_string();
+    set_up(&data);
+    let hash = documents_of(&data).put(b"a picture").unwrap().to_string();
     let assert_warns = |arguments: &[&str], about: &str| {
         let (code, text) = code_and_stderr(&run(arguments));
         assert!(code == Some(0) && text.contains(about), "{about}: {text}");
@@ -453,10 +449,7 @@ fn copy_all(from: &Path, to: &Path) {
 #[test]
 fn fsck_names_each_damaged_or_missing_company_file() {
     let folder = TempFolder::new("maintenance");
-    let data = folder.path_of("data");
-    let file = product_csv(&folder, "001");
-    let imported = run(&["import", &file, "--as", "products", "--data", &data, "--json"]);
-    assert_eq!(imported.status.code(), Some(0), "{imported:?}");
+    let data = create_ledger(&folder);
     assert_fsck_names_every_damage(&folder, &data, "");
 }
 
@@ -661,6 +654,7 @@ fn a_replaced_main_computer_signs_nothing_until_it_is_kept() {
         ["former", "successor", "backup", "drive"].map(|name| folder.path_of(name));
     let run_in = |data: &str, words: &[&str]| run_with_passphrase(PASSPHRASE, &[words, &["--data", data]].concat());
     let import = |number: &str| run_in(&former, &["import", &product_csv(&folder, number), "--as", "products"]);
+    set_up(&former);
     assert!(import("A").status.success());
     assert!(run_in(&former, &["backup", "--out", &backup]).status.success());
     assert!(

@@ -1,6 +1,6 @@
 //! Tests `sealroad demo --overview`, the first thing that a machine without a display shows.
 
-use crate::sealroad;
+use crate::{sealroad, set_up};
 use std::io::{BufRead as _, BufReader};
 use std::process::{Command, Stdio};
 use test_support::TempFolder;
@@ -79,6 +79,7 @@ fn overview_refuses_the_folder_of_a_real_company() {
     let data = folder.path_of("data");
     let file = folder.path_of("products.csv");
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
+    set_up(&data);
     let import = ["import", &file, "--as", "products", "--data", &data, "--json"];
     assert!(sealroad(&import).status.success());
     let refused = sealroad(&["demo", "--overview", "--out", &folder.path_of("out"), "--data", &data]);

@@ -1,6 +1,6 @@
 //! Tests that `sealroad parcels` leaves out what the window does, and names the answer.
 
-use super::{sealroad_command, stdout_json};
+use super::{sealroad_command, set_up, stdout_json};
 use std::process::Output;
 use test_support::TempFolder;
 
@@ -25,6 +25,7 @@ fn run(folder: &TempFolder, line: &str, code: i32) -> Output {
 
 fn shop_with(orders: &str) -> TempFolder {
     let folder = TempFolder::new("parcels");
+    set_up(&folder.path_of("data"));
     for (kind, sheet) in [("products", PRODUCTS), ("lots", LOTS), ("orders", orders)] {
         std::fs::write(folder.join("sheet.csv"), sheet).unwrap();
         run(&folder, &format!("import sheet.csv --as {kind}"), 0);

@@ -1,6 +1,6 @@
 //! Tests `sealroad print`.
 
-use super::sealroad_command;
+use super::{sealroad_command, set_up};
 use std::path::Path;
 use std::process::Output;
 use test_support::TempFolder;
@@ -15,6 +15,7 @@ fn unlocked(data: &str, arguments: &[&str]) -> Output {
 
 /// Imports an order with the number `SO-7` and returns its subject.
 fn import_order(folder: &TempFolder, data: &str) -> String {
+    set_up(data);
     let file = folder.path_of("in.csv");
     let import = |text: &str, options: &[&str]| {
         std::fs::write(&file, text).unwrap();
@@ -82,6 +83,7 @@ fn transport_documents_are_chosen_by_number_train_or_customer() {
     let rows = "Job No,Shipper,Consignee,Mode,Train No,POL,POD,Commodity,Pkgs\n\
         S-1,Longteng,Weber,Rail,X8153,Xi'an,Duisburg,Lamps,2\nS-2,Huaxin,Becker,Rail,X8153,Xi'an,Duisburg,Discs,3\n";
     std::fs::write(&sheet, rows).unwrap();
+    set_up(&data);
     let output = unlocked(&data, &["import", &sheet, "--as", "shipments"]);
     assert!(output.status.success(), "{output:?}");
     for (arguments, name, part) in [

@@ -1,6 +1,6 @@
 //! Tests `sealroad sanctions`.
 
-use super::{sealroad, stdout_json};
+use super::{sealroad, set_up, stdout_json};
 use test_support::TempFolder;
 
 #[test]
@@ -13,6 +13,7 @@ fn sanctions_screening_exits_with_1_on_a_hit_and_fails_without_a_list() {
         output
     };
     std::fs::write(&file, "Name,Programme\n\"ZUBRILOV, Yuriy\",TEST\n").unwrap();
+    set_up(&data);
     run(&["import", &file, "--date", "yesterday"], 2);
     run(&["import", &file, "--date", "2020-01-02"], 0);
     let list = &stdout_json(&run(&["list", "--json"], 0))[0];

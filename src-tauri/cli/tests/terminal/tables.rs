@@ -1,12 +1,13 @@
 //! Tests `sealroad import` of orders and `sealroad export --table`.
 
-use super::{sealroad, sealroad_command, stdout_json};
+use super::{sealroad, sealroad_command, set_up, stdout_json};
 use test_support::TempFolder;
 
 #[test]
 fn orders_are_imported_and_exported_without_the_passphrase() {
     let folder = TempFolder::new("tables");
     let data = folder.path_of("data");
+    set_up(&data);
     let file = folder.path_of("in.csv");
     let out = folder.path_of("out.csv");
     let import = |kind: &str, text: &str| {
@@ -49,6 +50,7 @@ fn orders_are_imported_and_exported_without_the_passphrase() {
 fn a_status_sheet_is_imported_and_a_conflict_needs_overwrite() {
     let folder = TempFolder::new("tables");
     let data = folder.path_of("data");
+    set_up(&data);
     let file = folder.path_of("in.csv");
     let import = |kind: &str, text: &str, flag: &str| {
         std::fs::write(&file, text).unwrap();
@@ -78,6 +80,7 @@ fn a_status_sheet_is_imported_and_a_conflict_needs_overwrite() {
 fn confirmed_only_holds_a_file_until_its_reading_is_confirmed() {
     let folder = TempFolder::new("readings");
     let data = folder.path_of("data");
+    set_up(&data);
     let file = folder.path_of("in.csv");
     let import = |row: &str, flag: &str| {
         std::fs::write(&file, format!("SKU,Name,Unit\n{row}\n")).unwrap();

@@ -1,6 +1,6 @@
 //! Tests `sealroad trace` and `sealroad recall`.
 
-use super::{sealroad, sealroad_command, stdout_json};
+use super::{sealroad, sealroad_command, set_up, stdout_json};
 use serde_json::json;
 use test_support::TempFolder;
 
@@ -9,6 +9,7 @@ fn a_lot_is_traced_and_its_recall_listed_by_number_and_signed_only_with_the_pass
     let folder = TempFolder::new("trace");
     let data = folder.path_of("data");
     let file = folder.path_of("in.csv");
+    set_up(&data);
     for (kind, text) in [
         ("products", "SKU,Name,Unit\n007,Lamp,pcs\n"),
         (
@@ -73,6 +74,7 @@ fn letters_are_written_with_a_recall_and_again_without_signing_another() {
         assert_eq!(output.status.code(), Some(code), "{output:?}");
         output
     };
+    set_up(&data);
     for (kind, text) in [
         ("products", "SKU,Name,Unit\n007,Lamp,pcs\n008,Shade,pcs\n"),
         (
@@ -139,6 +141,7 @@ fn a_recall_names_other_lots_of_its_number_and_takes_answers_about_similar_ones(
         assert!(output.status.success(), "{output:?}");
         output
     };
+    set_up(&data);
     std::fs::write(&file, "SKU,Name,Unit\n007,Lamp,pcs\n008,Shade,pcs\n").unwrap();
     run(&["import", &file, "--as", "products"]);
     let rows = ["L7,007", "L7,008", "L-7,007"].map(|lot| format!("{lot},5,2025-03-04,CN,Ningbo\n"));

@@ -1,6 +1,6 @@
 //! Tests `sealroad verify` on evidence inside a passport or a PDF.
 
-use super::{sealroad_command, stdout_json};
+use super::{sealroad_command, set_up, stdout_json};
 use test_support::TempFolder;
 
 const PACKING_LIST: &[u8] = include_bytes!("../../../../ui/src/verify/tests/files/packing-list.pdf");
@@ -14,6 +14,7 @@ fn verify_reads_passports_and_pdfs() {
         command.output().unwrap()
     };
     let write = |name: &str, bytes: &[u8]| std::fs::write(folder.path_of(name), bytes).unwrap();
+    set_up(&folder.path_of("data"));
     write("products.csv", b"SKU,Name,Unit\n007,Lamp,pcs\n");
     write(
         "lots.csv",

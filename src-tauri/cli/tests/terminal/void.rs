@@ -1,6 +1,6 @@
 //! Tests `sealroad void` on an imported invoice.
 
-use super::{sealroad, stdout_json};
+use super::{sealroad, set_up, stdout_json};
 use serde_json::{Value, json};
 use test_support::TempFolder;
 
@@ -13,6 +13,7 @@ fn void_shows_what_follows_and_counts_once() {
         "Invoice No,Customer,Invoice date,Due date,Currency,Amount\nR-7,Nova,2026-01-05,2026-02-05,USD,1200.50\n";
     std::fs::write(&file, sheet).unwrap();
     let run = |arguments: &[&str]| sealroad(&[arguments, &["--data", &data]].concat());
+    set_up(&data);
     let imported = run(&["import", &file, "--as", "invoices"]);
     assert!(imported.status.success(), "{imported:?}");
     let history = || -> Value {

@@ -1,6 +1,6 @@
 //! Tests `sealroad passport check`, `connect`, `sync`, `status` and `disconnect`.
 
-use super::{sealroad, stdout_json};
+use super::{sealroad, set_up, stdout_json};
 use test_support::TempFolder;
 use test_support::mock_store::{MockStore, SECRET};
 
@@ -19,6 +19,7 @@ fn exit_codes_tell_a_script_whether_its_pages_are_online() {
     };
     let rows = "Article number,Name,Unit,GTIN\nP1,Lamp,pcs,6901234567892\nP2,Shade,pcs,4006381333931\n";
     std::fs::write(&sheet, rows).unwrap();
+    set_up(&data);
     run(&["import", &sheet, "--as", "products"], 0);
     run(&["passport", "publish", "P1", "--base-url", &url, "--out", &site], 0);
     run(&["passport", "check"], 1);

@@ -540,6 +540,7 @@ error_codes! {
     MrnForm = "mrn.form",
     NewerState = "newer-state",
     NoHome = "no-home",
+    NoFirmInFolder = "no-firm-in-folder",
     NoFutureBlocks = "no-future-blocks",
     NoKey = "no-key",
     NoPort = "no-port",

@@ -10,6 +10,8 @@ use serde_json::json;
 use super::systems::{PASSPHRASE, System, wait_until};
 use crate::{Result, paths, process::Cmd};
 
+const SET_UP: &str = "set-up --name Lampworks --country CN";
+
 /// Places in the user's profile.
 pub const PROGRAM: &str = "AppData/Local/Programs/Sealroad/sealroad.exe";
 const DATA: &str = "AppData/Local/Sealroad Data";
@@ -48,7 +50,6 @@ impl Machines {
         paths::write(&file, content.as_bytes()).map(|()| file)
     }
 
-    /// Signs a product, and creates the ledger if there is none.
     fn add_product(&self, system: &System, data: &Path, number: &str) -> Result {
         let file = self.file(
             "产品 目录.csv",
@@ -72,6 +73,7 @@ impl Machines {
     /// A new ledger with the product `P-1`.
     fn ledger(&self, system: &System, name: &str) -> Result<PathBuf> {
         let data = self.shared.join(name);
+        system.run(&format!("{SET_UP} --data {{}}"), &[&data])?;
         self.add_product(system, &data, "P-1").map(|()| data)
     }
 
@@ -106,6 +108,7 @@ fn install(on: &Machines) -> Result {
 fn import_and_export(on: &Machines) -> Result {
     let windows = &on.windows;
     let products = on.file("产品.csv", "SKU,Name,Unit\r\nP-1,台灯 Größe 2,pcs\r\n")?;
+    windows.run(SET_UP, &[])?;
     windows.run("import {} --as products", &[&products])?;
     ensure(
         windows.profile().join(DATA).join("ledger.db").is_file(),
@@ -121,6 +124,7 @@ fn import_and_export(on: &Machines) -> Result {
     .map(|name| on.shared.join(name));
     windows.run("export --table products --out {}", &[&sheet])?;
     let copy = on.shared.join("from a workbook");
+    on.linux.run(&format!("{SET_UP} --data {{}}"), &[&copy])?;
     on.linux.run("import {} --as products --data {}", &[&sheet, &copy])?;
     on.expect_products(&on.linux, &copy, &["P-1"])?;
     windows.run("export --anchor --out {}", &[&anchor])?;
@@ -253,7 +257,7 @@ fn validate_together(on: &Machines) -> Result {
         let height = || Ok::<_, String>(system.json("status --data {}", &[data])?["height"].as_u64());
         let before = height()?;
         let newcomer = data.with_extension("newcomer");
-        on.add_product(&on.linux, &newcomer, "P-1")?;
+        on.linux.run(&format!("{SET_UP} --data {{}}"), &[&newcomer])?;
         let party = paths::json_string(&on.linux.json("status --data {}", &[&newcomer])?, "party")?;
         system.run(&format!("network admit {party} --reason known --data {{}}"), &[data])?;
         wait_until("a block", || Ok(height()? > before))?;
