@@ -50,7 +50,7 @@ pub mod view;
 mod void_tests;
 
 pub use payload::{KINDS, KindId, Payload};
-pub use row_status::{RowStatus, ShownStatus, Status};
+pub use row_status::{RowStatus, ShownStatus, Status, is_status_name};
 pub use rule_set::RuleSet;
 pub use rules::{ValidatedPayload, Withheld, authority_subjects, check, check_except, rules};
 pub use shared::context::{

@@ -9,10 +9,11 @@ use crate::marketplace::records::OpinionStance;
 use crate::marketplace::state::OrderStage;
 use crate::marketplace::view::InvoiceStatus;
 use crate::view::{Row, Stage};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// The statuses of subjects that have no stage, and those that a row shows in place of its subject's stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RowStatus {
     /// A product or partner is out of use, or merged into another.
@@ -70,7 +71,13 @@ pub enum RowStatus {
 }
 
 /// An enum whose names are statuses of rows.
-pub trait Status: Serialize + Copy {
+pub trait Status: Serialize + DeserializeOwned + Copy {
+    /// Whether one of its variants has this name.
+    #[must_use]
+    fn has_name(name: &str) -> bool {
+        serde_json::from_value::<Self>(name.into()).is_ok()
+    }
+
     /// The name in tables and calls.
     fn status_name(self) -> String {
         match serde_json::to_value(self) {
@@ -80,19 +87,33 @@ pub trait Status: Serialize + Copy {
     }
 }
 
-impl Status for RowStatus {}
-impl Status for Stage {}
-impl Status for OrderStage {}
-impl Status for InvoiceStatus {}
-impl Status for ContractStage {}
-impl Status for DisputeStage {}
-impl Status for FilingStatus {}
-impl Status for FinanceStage {}
-impl Status for GuaranteeStage {}
-impl Status for InquiryStage {}
-impl Status for LoanStage {}
-impl Status for MemberStatus {}
-impl Status for OpinionStance {}
+macro_rules! statuses {
+    ($($status:ty),*) => {
+        $(impl Status for $status {})*
+
+        /// Whether the ledger gives any row a status of this name.
+        #[must_use]
+        pub fn is_status_name(name: &str) -> bool {
+            $(<$status>::has_name(name))||*
+        }
+    };
+}
+
+statuses!(
+    RowStatus,
+    Stage,
+    OrderStage,
+    InvoiceStatus,
+    ContractStage,
+    DisputeStage,
+    FilingStatus,
+    FinanceStage,
+    GuaranteeStage,
+    InquiryStage,
+    LoanStage,
+    MemberStatus,
+    OpinionStance
+);
 
 /// The status that a row shows. It cannot be compared with a text, so a mistyped name does not compile.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -34,7 +34,7 @@ calls!(
         /// `rolled` / `back-in-terminal` / `eta-slipped` / `last-free-day` / `demurrage` / `empty-to-return` for shipments,
         /// `expired` for certificates, `unpaid` for invoices, `business` / `consumer` / `unpaid` / `to-ship` / `shipped` for orders,
         /// `sales` / `purchases` / `unshipped` / `due-to-ship` (within 7 days) / `unreceived` / `uninvoiced` for business orders,
-        /// else a status. `working-departing`, `working-in-transit`, `working-arriving` and `working-in-house` go by a
+        /// else a status; any other word is an error. `working-departing`, `working-in-transit`, `working-arriving` and `working-in-house` go by a
         /// shipment's containers, as the board does. `working-exception` leaves out the delays that are over.
         chip: String,
         /// Column to sort by (a field of `Row` or of `TradeFacts`; for shipments also `working_status`). Of the figures:

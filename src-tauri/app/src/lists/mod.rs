@@ -1,6 +1,7 @@
 //! The lists of subjects: filtered, sorted and paged for the screen, or whole as a file.
 
 pub(crate) mod calls;
+mod chips;
 mod columns;
 pub(crate) mod consumer_orders;
 mod edit;
@@ -180,7 +181,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
     } else {
         query.chip.clone_from(&list.chip);
     }
-    match list.table {
+    let page = match list.table {
         Table::Orders => consumer_orders::rows(workspace, query, all_chips),
         Table::Invoices => invoices(workspace, query, all_chips),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
@@ -194,7 +195,9 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
         }
         Table::Parties => parties(workspace, query),
         _ => read_model::rows(workspace, &query),
-    }
+    }?;
+    chips::check(list, &page)?;
+    Ok(page)
 }
 
 /// One page of a list; `trade` adds each row's date, amounts and references.

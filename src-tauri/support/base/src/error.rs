@@ -509,6 +509,7 @@ error_codes! {
     ListFilterTooLong = "list.filter-too-long",
     ListTooLong = "list.too-long",
     ListTooManyViews = "list.too-many-views",
+    ListUnknownChip = "list.unknown-chip",
     ListViewName = "list.view-name",
     LetterheadPicture = "letterhead.picture",
     LetterheadText = "letterhead.text",

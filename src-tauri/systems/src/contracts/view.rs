@@ -24,14 +24,14 @@ use crate::shared::row::Row;
 use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// The largest clock skew expected, in milliseconds.
 const MAX_CLOCK_SKEW_MILLIS: i64 = 60 * 1000;
 
 /// The displayed stage of a contract.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ContractStage {
     /// One side has offered it.

@@ -57,6 +57,67 @@ fn home_watch_entries(app: &App) -> Vec<String> {
     found
 }
 
+#[test]
+fn a_mistyped_chip_is_an_error_and_an_empty_one_is_not() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let query = |table: &str, chip: &str| json!({ "table": table, "text": "", "chip": chip, "sort": "number", "descending": false });
+    for (table, chip) in [("lots", "recaled"), ("orders", "unshiped"), ("shipments", "Late")] {
+        let mut list = query(table, chip);
+        list["call"] = json!("list");
+        list["offset"] = json!(0);
+        list["limit"] = json!(10);
+        let error = app.call(list).unwrap_err();
+        assert_eq!(error["code"], "list.unknown-chip", "{chip}");
+        assert_eq!(error["values"]["value"], chip);
+        assert!(error["values"]["expected"].as_str().unwrap().contains("active"));
+    }
+    for (table, chips) in [
+        (
+            "products",
+            "all active archived recalled own-recall pending single-sourced",
+        ),
+        (
+            "orders",
+            "sales purchases due-to-ship late unshipped uninvoiced unreceived enquired quoted ordered agreed",
+        ),
+        (
+            "orders",
+            "delivered received closed cancelled business consumer unpaid to-ship shipped",
+        ),
+        (
+            "invoices",
+            "unpaid late disputed reported open owed settled active cancelled",
+        ),
+        (
+            "shipments",
+            "open late held exception discrepancy departing in-transit arriving in-house delivered",
+        ),
+        (
+            "shipments",
+            "eta-slipped demurrage last-free-day rolled carrier-held back-in-terminal empty-to-return",
+        ),
+        (
+            "shipments",
+            "working-departing working-in-transit working-arriving working-in-house working-exception",
+        ),
+        ("filings", "waiting requested inspected held refused declared released"),
+        ("contracts", "offered binding claimed disputed declined cancelled"),
+        ("disputes", "referred contested awarded settled struck"),
+        ("listings", "on-offer recalled ended"),
+        ("tenders", "seeking gathering expired closed"),
+        ("certificates", "expired revoked"),
+        ("inquiries", "asked consented"),
+        ("guarantees", "offered standing"),
+        ("finance", "asked drawn"),
+        ("loans", "proposed running late"),
+    ] {
+        for chip in chips.split(' ') {
+            assert_eq!(list_table(&app, table, chip)["total"], 0, "{table} {chip}");
+        }
+    }
+}
+
 fn add_partner(app: &App, number: &str, name: &str) {
     let profile = json!({ "name": { "en": name }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
     sign_record(

@@ -3,11 +3,23 @@
 
 use super::facts::Freight;
 use crate::containers::types::CargoStatus;
+use crate::working_status::BACK_IN_TERMINAL;
 use systems::logistics::view::MovementKind;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::{RowTransport, ShipmentView, Stage};
 use workspace::query::shipments::{ARRIVING, DEPARTING, EXCEPTION, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
 use workspace::read_model::Derivation;
+
+/// The chips of containers that need attention. The board counts one only while a shipment has it.
+pub const ALERT_CHIPS: [&str; 7] = [
+    "eta-slipped",
+    "demurrage",
+    "last-free-day",
+    "rolled",
+    "carrier-held",
+    BACK_IN_TERMINAL,
+    "empty-to-return",
+];
 
 fn list_if(derivation: &Derivation<'_>, chip: &str, belongs: bool) {
     if belongs {

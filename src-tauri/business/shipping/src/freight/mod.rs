@@ -1,7 +1,7 @@
 //! A shipment as freight: its forwarder, sealed numbers and free time, and what lists show of its containers.
 
 pub mod calls;
-pub(crate) mod chips;
+pub mod chips;
 pub mod delivery;
 pub(crate) mod derive;
 pub mod facts;

@@ -8,11 +8,11 @@ use crate::shared::row::Row;
 use crate::shared::state_parts::subject_number;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// The displayed stage of a dispute.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisputeStage {
     /// A claim is before the third party.

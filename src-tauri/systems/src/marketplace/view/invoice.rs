@@ -8,11 +8,11 @@ use crate::shared::row::Row;
 use crate::shared::state_parts::{subject_number, subject_of, subject_owner};
 use crate::{Payload, RuleSet};
 use ledger::{Subject, Time};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// The status of an invoice.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum InvoiceStatus {
     /// The buyer has not answered.
