@@ -176,7 +176,7 @@ fn answer(app: &App, name: &str, handler: Handler, mut request: Value) -> Result
     if !STRICT_CALLS.contains(&name) {
         take_flag(&mut request, "strict")?;
     }
-    let reply = handler(app, request).map_err(crate::removed_members::explain);
+    let reply = handler(app, request);
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = name, ?elapsed, "call answered"),

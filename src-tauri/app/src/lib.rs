@@ -19,7 +19,6 @@ pub mod log_file;
 mod migrate;
 mod moving;
 mod record_effects;
-mod removed_members;
 pub mod sample;
 mod search;
 mod sign;

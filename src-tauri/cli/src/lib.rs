@@ -14,7 +14,6 @@ mod pairs;
 mod parcels;
 mod passphrase;
 mod records;
-mod removed_options;
 mod servers;
 mod storage_args;
 mod story;
@@ -361,10 +360,6 @@ pub fn run() -> ExitCode {
 fn parse_arguments() -> Arguments {
     Arguments::try_parse().unwrap_or_else(|error| {
         let language = help::language(std::env::args_os());
-        if let Some(advice) = removed_options::advice(&error) {
-            errln!("sealroad: {}", advice.message(language));
-            std::process::exit(error.exit_code());
-        }
         // Parsing again with our help spares every other run the loading of its translations.
         let program = Arguments::command();
         let text = help::text(&program, language);

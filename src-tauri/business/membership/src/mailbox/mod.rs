@@ -36,13 +36,8 @@ pub fn open(workspace: &Workspace) -> Result<()> {
 /// Translates a failure into what the user can do about it. The code may come from a validator, which may lie.
 fn problem(code: &str, validator: &str) -> UserError {
     let known = [ErrorCode::MailboxQuota, ErrorCode::MailboxNotAMember];
-    let code = match known.into_iter().find(|known| known.as_str() == code) {
-        Some(known) => known,
-        // The validator runs a version that has no mailbox.
-        None if code == "net.unknown-path" => ErrorCode::MailboxOutdated,
-        None => ErrorCode::MailboxUnavailable,
-    };
-    code.with("name", validator)
+    let code = known.into_iter().find(|known| known.as_str() == code);
+    code.unwrap_or(ErrorCode::MailboxUnavailable).with("name", validator)
 }
 
 fn validator_lines(workspace: &Workspace) -> Result<Vec<MailboxLine>> {

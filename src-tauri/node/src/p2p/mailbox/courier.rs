@@ -19,11 +19,8 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
-use systems::RuleSet;
 use tracing::{debug, info};
 
-/// The pause after a validator of the first release has refused the route, which it counts against us.
-const UNSERVED_INTERVAL: Duration = Duration::from_secs(300);
 /// The pause after a refusal for quota, unless the quota changes.
 const QUOTA_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -88,16 +85,10 @@ impl Courier {
     /// Runs rounds until its link is stopped.
     pub fn run(mut self, node: &Weak<Node>) {
         let mut delay = Duration::ZERO;
-        let mut unserved: Option<(Instant, RuleSet)> = None;
         let mut last_active = Instant::now();
         while self.link.signal.wait(delay) {
             let Some(node) = node.upgrade() else { return };
             delay = schedule::interval(self.client.links.lock().len());
-            // A switch of the rule set shows that validators were updated.
-            let rules = node.rule_status().current;
-            if unserved.is_some_and(|(at, then)| then == rules && at.elapsed() < UNSERVED_INTERVAL) {
-                continue;
-            }
             let collected = self.collect(&node);
             let online = collected.is_ok();
             let outcome = collected.and_then(|more| Ok(self.send(&node)? | more));
@@ -109,7 +100,6 @@ impl Courier {
                 Ok(false) if last_active.elapsed() >= QUIET_AFTER => delay = self.until_turn().unwrap_or(delay),
                 Ok(false) => {}
                 Err(failure) if failure.code == RESET => self.start_over(),
-                Err(failure) if failure.code == "net.unknown-path" => unserved = Some((Instant::now(), rules)),
                 Err(failure) => debug!(peer = %self.link.peer, code = failure.code.as_str(), "mailbox round failed"),
             }
             self.publish_status(online, outcome);
