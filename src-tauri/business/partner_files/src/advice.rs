@@ -236,7 +236,7 @@ pub struct Receipt {
     /// The recipient's other shipments that were counted together with this one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub further: Vec<Subject>,
-    /// With `further`, in place of `orders`: release 0.2.0 would book those on this shipment alone.
+    /// Files of releases up to 0.5.0 have the counts here instead of in `orders`, if there are `further` shipments.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub combined: Vec<Counted>,
 }

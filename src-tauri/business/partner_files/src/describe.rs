@@ -353,11 +353,6 @@ impl<'a> Outgoing<'a> {
             let lines = receipt.orders.iter().flat_map(|one| &one.lines);
             self.advice.products = self.products(lines.map(|line| &line.product).collect())?;
         }
-        // We have received several of the partner's shipments as one. Release 0.2.0 would book `orders` on this
-        // shipment alone, so the counts go into `combined`.
-        if !receipt.further.is_empty() {
-            receipt.combined = std::mem::take(&mut receipt.orders);
-        }
         let has_figures = receipt.packages.is_some() || receipt.counts().next().is_some();
         Ok(has_figures.then_some(receipt))
     }

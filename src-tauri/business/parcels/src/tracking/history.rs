@@ -38,7 +38,7 @@ pub(super) struct Label {
 pub(super) struct Entry {
     pub(super) at: Time,
     pub(super) status: ParcelStatus,
-    /// A notice of trouble. It is no status of its own, which earlier releases could not read.
+    /// A notice of trouble. Like any notice, it leaves the parcel's status as it is.
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) needs_attention: bool,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -57,8 +57,8 @@ pub(super) struct Entry {
     /// The element of `parcel_places` with the same index.
     #[serde(skip)]
     pub(super) wording: Wording,
-    /// The name of the file that reported it. It is stored in `parcel_places`, after the wordings of all entries, so
-    /// that every release erases it.
+    /// The name of the file that reported it. It is stored in `parcel_places`, after the wordings of all entries, and
+    /// is erased with them.
     #[serde(skip)]
     pub(super) source: String,
     /// The record that holds it; none until it is signed.

@@ -79,11 +79,10 @@ pub(crate) struct AcceptedSlip {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StatusLog {
-    /// As stored, only what older releases can read. [`Self::joined`] puts all reports here.
     pub(crate) entries: Vec<Report>,
+    /// Releases up to 0.5.0 stored some reports in this list and the next two. [`Self::joined`] empties them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     more_entries: Vec<Report>,
-    /// Older releases fail on a return in any list that they know.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     returns: Vec<Report>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -113,7 +112,10 @@ impl Details for StatusLog {
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
     const MERGE: Merge = Merge::Custom(&MergeRules {
         changes: Some(|workspace, shipment, value| {
-            let log = parse_merged::<Self>(value)?.stored();
+            let mut log = parse_merged::<Self>(value)?.joined();
+            // A report that both versions have moved out of a former list looks new, even if one has removed it.
+            log.entries.retain(|report| !log.removed_entries.contains(report));
+            let log = log.stored();
             Ok(vec![details::change(workspace, shipment, &log)?])
         }),
         ..MergeRules::of(Shape::Group(&[
@@ -133,7 +135,7 @@ impl Details for StatusLog {
 }
 
 impl StatusLog {
-    /// Undoes [`Self::stored`]: gathers all reports in `entries` and `removed_entries`.
+    /// Gathers all reports in `entries` and `removed_entries`.
     pub(crate) fn joined(mut self) -> Self {
         self.entries.append(&mut self.more_entries);
         self.entries.append(&mut self.returns);
@@ -141,28 +143,12 @@ impl StatusLog {
         self
     }
 
-    /// The form that is signed. Older releases fail on a kind that they do not know, and take each of `entries` for the
-    /// position of the whole shipment, so all other reports go into separate lists.
+    /// The form that is signed: what has happened, oldest first, and then the forecasts in the order in which they came.
     #[must_use]
     pub fn stored(self) -> Self {
-        use StatusKind::{Discharged, GateIn, GateOut, Loaded, Other, Packed, Released, Transloaded};
-        let old = [
-            Packed,
-            Loaded,
-            Discharged,
-            GateIn,
-            GateOut,
-            Transloaded,
-            Released,
-            Other,
-        ];
         let mut log = self.joined();
-        let is_return = |report: &mut Report| report.kind() == StatusKind::Returned;
-        log.returns = log.entries.extract_if(.., is_return).collect();
-        log.removed_returns = log.removed_entries.extract_if(.., is_return).collect();
-        let all = std::mem::take(&mut log.entries).into_iter();
-        (log.entries, log.more_entries) = all.partition(|report| old.contains(&report.kind()) && report.is_actual());
-        log.entries.order_by_key(Report::time);
+        log.entries
+            .order_by_key(|report| (!report.is_actual(), report.is_actual().then(|| report.time())));
         log
     }
 

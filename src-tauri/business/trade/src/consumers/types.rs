@@ -133,7 +133,7 @@ pub struct ShopRefund {
     pub sku: Option<String>,
 }
 
-/// The product of a line that the shop has sent. It is not on the line, where earlier versions would ship it again.
+/// The product of a line that the shop has sent. A product on the line itself is one that we ship.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct SentAhead {
     pub sku: String,
