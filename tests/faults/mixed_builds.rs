@@ -26,7 +26,7 @@ fn validators_of_two_builds_agree() {
     create_network(scratch.path(), Some(&released));
     update_one_by_one(&scratch, &released);
     for at in 0..VALIDATORS {
-        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 10);
+        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 11);
     }
 }
 

@@ -1,5 +1,4 @@
-//! Tests that an alliance at work goes from the previous release to this one, a machine at a time, and then to the
-//! newest rule set.
+//! Tests that an alliance at work goes from the previous release to this one, a machine at a time.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, create_network, validator_dir, wrapped_command};
 use serde_json::{Value, json};
@@ -185,10 +184,6 @@ fn working_alliance_is_updated_from_the_previous_release() {
     desktop.wait_until_confirmed();
     assert_lists(&scratch, "32.02");
 
-    for at in 1..VALIDATORS {
-        desktop.wait_for("network", |page| page["rules"]["current"] == RuleSet::Five.number());
-        run(&format!("network approve-rules --data lane/validator-{at}"));
-    }
     desktop.wait_for("network", |page| page["rules"]["current"] == RuleSet::NEWEST.number());
     desktop.sign(&json!({ "call": "review-void", "record": old_payment }));
     desktop.wait_until_confirmed();

@@ -13,7 +13,7 @@ use test_support::mock_store::MockStore;
 
 const ARCHIVE: &str = "536ddc57.zip";
 /// The folder `website` and its labels name this port.
-const STORE_PORT: u16 = 9536;
+pub const STORE_PORT: u16 = 9536;
 
 /// Serves what the folder `website` has uploaded. That folder may be open only meanwhile, since it uploads by itself.
 pub fn serve_website(scratch: &TempFolder) -> MockStore {

@@ -14,6 +14,7 @@ mod reading;
 mod rollback;
 mod scripts;
 mod second_release;
+mod sixth_release;
 mod stored_values;
 mod third_release;
 mod upgrade;

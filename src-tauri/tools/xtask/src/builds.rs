@@ -10,7 +10,7 @@ use crate::{
     threshold::{Metric::Before, Threshold::Min},
 };
 
-const PREVIOUS_RELEASE: &str = "70a205e07";
+const PREVIOUS_RELEASE: &str = "3c59a4466";
 
 /// Returns whether both builds reached consensus.
 pub fn run() -> Result<bool> {
