@@ -2,6 +2,7 @@
 //! works or has an upgrade step.
 
 mod alliances;
+mod cipher;
 mod credit;
 mod encryption;
 mod fifth_release;
