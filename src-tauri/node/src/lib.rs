@@ -37,6 +37,7 @@ mod private;
 mod random;
 mod reading;
 mod runtime;
+mod set_aside;
 mod snapshot;
 mod stamp;
 mod storage_key;
@@ -87,6 +88,7 @@ pub use private::attachments::{
     ATTACHMENT_PREFIX, Attachment, AttachmentIndex, DeliveryStatus, DocumentMetadata, normalize_media_type,
     sanitize_file_name,
 };
+pub use private::erased_texts::{ErasedTexts, REMAINDER_SALT, TEXT_REMAINDERS_SPACE};
 pub use private::fields::{PrivateFields, PrivateValue};
 pub use private::mail::damage::{damaged_mail_count, discard_damaged_mail};
 pub use private::mail::letter::Mail;
@@ -102,6 +104,7 @@ pub use runtime::metrics::NodeMetrics;
 pub use runtime::node::{Node, Options, RunningNode};
 pub use runtime::profiles::RecordCursor;
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};
+pub use set_aside::SetAside;
 pub use snapshot::{BACKUP_FOLDER, Snapshot, hash_file};
 pub use stamp::{Stamp, StampSearch, StampTerms, stamping_time};
 pub use storage_key::StorageKey;

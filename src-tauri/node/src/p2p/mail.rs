@@ -101,8 +101,8 @@ impl Network {
         Ok(())
     }
 
-    /// As [`Network::erase`], for every mail of a topic whose body matches.
-    pub fn erase_mail(&self, topic: &str, matches: impl Fn(&Value) -> bool) -> Result<()> {
+    /// As [`Network::erase`], for every mail of a topic that matches.
+    pub fn erase_mail(&self, topic: &str, matches: impl Fn(&Mail) -> bool) -> Result<()> {
         let client = self.mailbox_client()?;
         client.mail.erase_mail(topic, matches)?;
         client.on_queued(true);

@@ -7,6 +7,7 @@
 use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, OpeningVerdict};
 use crate::private::at_rest;
+use crate::private::erased_texts::{ErasedTexts, TEXT_REMAINDERS_SPACE};
 use crate::private::openings::{
     ERASED_SPACE, MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
 };
@@ -17,8 +18,8 @@ use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// Namespace of the openings, by record.
@@ -180,10 +181,23 @@ impl PrivateFields {
         self.local_store.put_all(&queue_space(node), keys)
     }
 
-    /// Merges openings, each with its record's author, into those stored for the same record.
+    /// Merges openings, each with its record's author, into those stored for the same record. One that lists an
+    /// erased text is erased too.
     fn add(&self, openings: impl Iterator<Item = (Party, Opening)>) -> Result<()> {
         let mut records: BTreeMap<Hash, StoredOpenings> = BTreeMap::new();
+        let erased_texts = ErasedTexts::load(&self.local_store)?;
+        let mut refusals = Vec::new();
         for (author, opening) in openings {
+            if let Some(remainder) = erased_texts.remainder(&opening) {
+                let Opening { record, name, .. } = &opening;
+                refusals.push(Change::put(ERASED_SPACE, &queue_key(record, name), Value::Null));
+                refusals.push(Change::put(
+                    TEXT_REMAINDERS_SPACE,
+                    &record.to_string(),
+                    json!(remainder),
+                ));
+                continue;
+            }
             let stored = match records.entry(opening.record) {
                 Entry::Occupied(known) => known.into_mut(),
                 Entry::Vacant(new) => new.insert(match self.load(&opening.record) {
@@ -203,7 +217,11 @@ impl PrivateFields {
             let text = serde_json::to_string(&stored).map_err(|error| NodeError::damaged("desk.db", error))?;
             Ok(Change::put_json(OPENINGS_SPACE, &record.to_string(), text))
         };
-        let changes: Result<Vec<Change>> = records.into_iter().map(change).collect();
+        let changes: Result<Vec<Change>> = records
+            .into_iter()
+            .map(change)
+            .chain(refusals.into_iter().map(Ok))
+            .collect();
         self.local_store.apply(&changes?)
     }
 
@@ -226,6 +244,21 @@ impl PrivateFields {
     /// # Errors
     /// If the local store cannot be read.
     pub fn find_own<T>(&self, author: &Party, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
+        self.find_by(|party| party == author, select)
+    }
+
+    /// Like [`Self::find_own`], for all openings that a party may read, whoever wrote them.
+    ///
+    /// # Errors
+    /// If the local store cannot be read.
+    pub fn find_readable<T>(&self, reader: &Party, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
+        self.find_by(
+            |_| true,
+            |opening| select(opening).filter(|_| is_readable_by(opening, reader)),
+        )
+    }
+
+    fn find_by<T>(&self, is_author: impl Fn(&Party) -> bool, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
         let mut found = Vec::new();
         let mut last = String::new();
         loop {
@@ -234,7 +267,7 @@ impl PrivateFields {
                 .page_as::<StoredOpenings>(OPENINGS_SPACE, &last, PAGE_SIZE)?;
             let Some((end, _)) = page.last() else { return Ok(found) };
             last.clone_from(end);
-            for (_, own) in page.into_iter().filter(|(_, stored)| stored.author == *author) {
+            for (_, own) in page.into_iter().filter(|(_, stored)| is_author(&stored.author)) {
                 let openings = at_rest::decrypt(&self.local_store, own.openings)?;
                 found.extend(openings.iter().filter_map(&select));
             }
@@ -255,7 +288,8 @@ impl PrivateFields {
             self.local_store.delete_all(&queue_space(&node), keys())?;
         }
         let mut changes = Vec::new();
-        for (record, _) in fields {
+        let fields = BTreeSet::from_iter(fields.iter().copied());
+        for (record, _) in &fields {
             if let Some(mut stored) = self.load(record)? {
                 (stored.openings).retain(|opening| !fields.contains(&(*record, opening.name.as_str())));
                 changes.push(Change::put(OPENINGS_SPACE, &record.to_string(), json!(stored)));
@@ -431,7 +465,6 @@ mod tests {
     use super::*;
     use crate::folder::DataFolder;
     use ledger::SecretKey;
-    use std::collections::BTreeSet;
 
     fn party(number: u8) -> Party {
         Party::of(SecretKey::from_seed(&[number; 32]).public())

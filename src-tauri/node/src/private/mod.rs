@@ -2,6 +2,7 @@
 
 pub mod at_rest;
 pub mod attachments;
+pub mod erased_texts;
 pub mod fields;
 pub mod mail;
 pub mod openings;

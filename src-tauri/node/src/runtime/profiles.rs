@@ -53,7 +53,12 @@ impl Node {
         self.views.queue_texts(texts);
     }
 
-    /// How many of them the views have.
+    /// Takes erased texts out of the views, and returns the subjects whose rows showed them.
+    pub fn remove_opened_texts(&self, tokens: &BTreeSet<String>) -> Result<BTreeSet<Subject>> {
+        self.read_with_archive(|ledger| self.views.remove_texts(ledger, tokens))
+    }
+
+    /// How many texts the views have.
     pub fn opened_text_count(&self) -> Result<u32> {
         self.views.text_count()
     }

@@ -81,6 +81,7 @@ impl LocalStore {
     /// # Errors
     /// If the file cannot be created or is damaged.
     pub fn open(folder: &DataFolder) -> Result<Self> {
+        let _left_by_a_crash = super::scrub::remove_copy(&folder.path().join(LOCAL_STORE_FILE));
         match connect(folder.path()) {
             Err(NodeError::Locked) => Self::locked(folder),
             connection => Ok(Self::with_connection(connection?, folder.path())),
@@ -324,7 +325,8 @@ impl LocalStore {
     /// # Errors
     /// If the write fails, or another process keeps reading the file.
     pub fn scrub(&self) -> Result<()> {
-        super::scrub::scrub(&self.connection())
+        let file = self.folder().join(LOCAL_STORE_FILE);
+        super::scrub::scrub(&mut self.connection(), &file)
     }
 
     /// Deletes all keys of a namespace.
@@ -373,6 +375,24 @@ impl LocalStore {
     pub fn list_with_damaged<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, Option<T>)>> {
         let sql = "SELECT key, CAST(value AS BLOB) FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
         self.reader_of(space).query_all(sql, [space], entry_or_damaged)
+    }
+
+    /// Whether the key and value of an entry in any namespace match. It holds one entry in memory at a time.
+    ///
+    /// # Errors
+    /// If the read fails, or a value is damaged.
+    pub fn has_entry(&self, matches: impl Fn(&str, &Value) -> bool) -> Result<bool> {
+        let connection = self.connection();
+        let mut statement = connection.prepare("SELECT key, value FROM desk")?;
+        let mut rows = statement.query([])?;
+        while let Some(row) = rows.next()? {
+            let key: String = row.get(0)?;
+            let text: Decompressed = row.get(1)?;
+            if matches(&key, &parse::<Value>(&text)?) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Up to `limit` most recently written keys of a namespace, newest first.

@@ -157,6 +157,7 @@ pub fn code_hash() -> String {
 impl Views {
     /// Opens the views, rebuilding them if they are missing, damaged, or from another ledger or code version.
     pub fn open(folder: &Path) -> Result<Self> {
+        let _left_by_a_crash = crate::store::scrub::remove_copy(&folder.join(VIEWS_FILE));
         let ledger = Store::open_read_only(folder)?;
         let network = ledger
             .genesis()?

@@ -26,6 +26,16 @@ pub fn add(views: &Connection, texts: &[(String, SealedText)]) -> Result<BTreeSe
     Ok(stale)
 }
 
+/// Removes texts. Returns the subjects whose rows show one of them.
+pub fn remove(views: &Connection, tokens: &BTreeSet<String>) -> Result<BTreeSet<Subject>> {
+    let mut stale = BTreeSet::new();
+    for token in tokens {
+        views.execute_cached("DELETE FROM opened_texts WHERE token = ?1", [token])?;
+        stale.extend(names::rows_showing(views, shown_column(token))?);
+    }
+    Ok(stale)
+}
+
 /// What stands for a token in the table `shown`.
 pub fn shown_column(token: &str) -> i64 {
     hash_prefix(&Hash::of(token.as_bytes()))

@@ -46,6 +46,17 @@ impl Views {
         })
     }
 
+    /// Removes the texts behind these tokens and rewrites the rows that show them. Returns the subjects of those rows.
+    pub fn remove_texts(&self, ledger: &Store, tokens: &BTreeSet<String>) -> Result<BTreeSet<Subject>> {
+        self.write(|views| {
+            self.queued_texts.lock().retain(|(token, _)| !tokens.contains(token));
+            let stale = opened_texts::remove(views, tokens)?;
+            note_rewritten(views, UNCONFIRMED_ROWS)?;
+            RowWriter::new(views, ledger).rewrite(stale.clone())?;
+            Ok(stale)
+        })
+    }
+
     /// Leaves texts for the indexer's next transaction.
     pub fn queue_texts(&self, texts: Vec<(String, SealedText)>) {
         self.queued_texts.lock().extend(texts);
@@ -65,13 +76,13 @@ impl Views {
     /// Removes all traces of earlier rows from the search index and the file.
     pub fn scrub(&self) -> Result<()> {
         let _writing = self.lock_for_writing();
-        // A connection of its own, whose temporary copy of the file is not held in memory.
-        let mut views = open_writer(&self.folder.join(VIEWS_FILE))?;
+        let file = self.folder.join(VIEWS_FILE);
+        let mut views = open_writer(&file)?;
         views.busy_timeout(BUSY_TIMEOUT)?;
         // The trigrams of deleted words stay in the index until their block is indexed again.
         let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
         text_index::index_all_but(&transaction, 0)?;
         transaction.commit()?;
-        scrub(&views)
+        scrub(&mut views, &file)
     }
 }

@@ -259,13 +259,10 @@ impl<'a> RowWriter<'a> {
         cache.get(subject).cloned()
     }
 
-    /// The text behind a token. The current row is rewritten if it is opened later.
+    /// The text behind a token. The current row is rewritten if it is opened or erased later.
     fn opened_text(&self, token: &str) -> Result<Option<SealedText>> {
-        let found = opened_texts::find(self.views, token)?;
-        if found.is_none() {
-            self.sealed.borrow_mut().insert(opened_texts::shown_column(token));
-        }
-        Ok(found)
+        self.sealed.borrow_mut().insert(opened_texts::shown_column(token));
+        opened_texts::find(self.views, token)
     }
 
     fn opened_entry(&self, entry: &Entry) -> Result<Entry> {

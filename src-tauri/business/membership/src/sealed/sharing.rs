@@ -6,7 +6,7 @@ use super::destroy::{self, OwnedFields};
 use super::types::FieldId;
 use base::error::Result;
 use ledger::{Hash, Opening, Party, Record, Subject};
-use node::{Network, PrivateValue};
+use node::{Mail, Network, PrivateValue};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -230,6 +230,6 @@ fn accept(workspace: &Workspace, record: &Record, mail: ProfileMail) -> Result<O
 
 /// Destroys the mail, received or sent, that holds these fields of these firms.
 pub(super) fn erase_mail(network: &Network, fields: &OwnedFields) -> Result<()> {
-    let holds_one = |body: &serde_json::Value| ProfileMail::deserialize(body).is_ok_and(|mail| mail.is_among(fields));
+    let holds_one = |mail: &Mail| ProfileMail::deserialize(&mail.body).is_ok_and(|body| body.is_among(fields));
     Ok(network.erase_mail(TOPIC, holds_one)?)
 }

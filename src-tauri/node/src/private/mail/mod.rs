@@ -262,10 +262,10 @@ impl MailStore {
         receive::forget_waiting(&self.store, &mut waiting, record, name)
     }
 
-    /// Destroys the mail of a topic whose body matches, and queues the withdrawal of our envelopes. It cannot come back,
+    /// Destroys the mail of a topic that matches, and queues the withdrawal of our envelopes. It cannot come back,
     /// because an item is queued only once.
-    pub fn erase_mail(&self, topic: &str, matches: impl Fn(&Value) -> bool) -> Result<()> {
-        for mail in read_mail(&self.store, topic)?.iter().filter(|mail| matches(&mail.body)) {
+    pub fn erase_mail(&self, topic: &str, matches: impl Fn(&Mail) -> bool) -> Result<()> {
+        for mail in read_mail(&self.store, topic)?.iter().filter(|mail| matches(mail)) {
             self.queue_withdrawal(mail.tag(), None)?;
             self.store.delete(&topic_space(topic), &mail.tag().to_string())?;
         }

@@ -3,6 +3,7 @@
 //! Capabilities read and write the store as usual. Changes are found by comparison, and travel as mail to our own firm.
 
 pub mod batch;
+pub mod erased_keys;
 pub mod namespaces;
 mod reconcile;
 pub mod replaced;

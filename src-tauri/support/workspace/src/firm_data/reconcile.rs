@@ -1,6 +1,7 @@
 //! Brings one namespace and its mail into line. Every step follows from what is stored, so a crash loses nothing.
 
 use super::batch::{self, Batch, PART_BYTES, Part, Version};
+use super::erased_keys::ErasedKeys;
 use super::replaced::{self, Replaced};
 use super::{Entries, Shared};
 use crate::open_ledger::Workspace;
@@ -28,15 +29,18 @@ struct Replica {
     author: Option<PublicKey>,
     decisive_member: Option<&'static str>,
     replaced: Replaced,
+    erased: ErasedKeys,
 }
 
-fn versions_space(shared: &Shared) -> String {
-    format!("firm-versions {}", shared.namespace)
+pub(super) fn versions_space(namespace: &str) -> String {
+    format!("firm-versions {namespace}")
 }
 
 impl Replica {
     fn load(store: &LocalStore, shared: &Shared, author: Option<PublicKey>) -> Result<Self> {
-        let saved = store.list_with_damaged::<Version>(&versions_space(shared))?.into_iter();
+        let saved = store
+            .list_with_damaged::<Version>(&versions_space(shared.namespace))?
+            .into_iter();
         let mut versions: Versions = saved.filter_map(|(key, version)| Some((key, version?))).collect();
         let mut units = Entries::new();
         if let Some(layout) = shared.layout {
@@ -61,6 +65,7 @@ impl Replica {
             author,
             decisive_member: shared.decisive_member,
             replaced: Replaced::new(),
+            erased: ErasedKeys::load(store, shared.namespace)?,
         })
     }
 
@@ -104,7 +109,8 @@ impl Replica {
     fn merge(&mut self, batch: Batch) -> Versions {
         let mut listed = Versions::new();
         for (key, (version, value)) in batch {
-            if self.versions.get(&key).is_none_or(|ours| *ours < version) {
+            let is_newer = self.versions.get(&key).is_none_or(|ours| *ours < version);
+            if is_newer && !self.erased.covers(&key, version.time) {
                 if let Some(by) = version.by
                     && self.is_overturned(&key, &version, &value)
                 {
@@ -125,7 +131,7 @@ impl Replica {
 
     /// Returns false if the namespace was written meanwhile, which brings another round.
     fn save(&self, store: &LocalStore, shared: &Shared, position: JournalPosition) -> Result<bool> {
-        let space = versions_space(shared);
+        let space = versions_space(shared.namespace);
         let mut writes = Vec::new();
         for key in &self.changed {
             writes.push((space.as_str(), key.clone(), Some(json!(self.versions.get(key)))));
@@ -233,8 +239,8 @@ pub(super) fn run(workspace: &Workspace, network: &Network, shared: &Shared, pos
         }
     }
     if !outdated.is_empty() {
-        network.erase_mail(&topic, |body| {
-            Hash::deserialize(&body["batch"]).is_ok_and(|id| outdated.contains(&id))
+        network.erase_mail(&topic, |mail| {
+            Hash::deserialize(&mail.body["batch"]).is_ok_and(|id| outdated.contains(&id))
         })?;
     }
     Ok(())
