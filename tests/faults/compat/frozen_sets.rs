@@ -27,7 +27,13 @@ fn replaying_the_story_yields_identical_headers() {
 #[test]
 fn ledger_roots_and_evidence_verdicts_are_unchanged() {
     for (archive, _) in ARCHIVES {
-        assert_commands_repeat(&extract(archive, &format!("{archive}-commands")), 8);
+        let scratch = extract(archive, &format!("{archive}-commands"));
+        // The page may be from before its release, and is then refused. Only its evidence is frozen.
+        let page = std::fs::read_to_string(scratch.join("passport.html")).unwrap();
+        let (_, data) = page.split_once(r#"id="passport-data">"#).unwrap();
+        let data: serde_json::Value = serde_json::from_str(data.split_once("</script>").unwrap().0).unwrap();
+        std::fs::write(scratch.join("passport.html"), data["evidence"].as_str().unwrap()).unwrap();
+        assert_commands_repeat(&scratch, 8);
     }
 }
 

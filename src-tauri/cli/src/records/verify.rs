@@ -9,6 +9,7 @@ use goods::passport::types::PageMatch;
 use goods::sightings::types::{LabelAnswer, LabelState};
 use goods::verified::{self, verified_evidence};
 use goods::verify::evidence_file::{EvidenceFile, MAX_FILE_BYTES};
+use goods::verify::label_verdict::edited_page_report;
 use goods::verify::{attested, attested_contract_view, contract_view, corrections, open_recalls, report_json};
 use ledger::disclosure::Disclosure;
 use ledger::{Report, Subject, Trust, Verdict};
@@ -38,8 +39,13 @@ pub(crate) fn run(
     let verified = input.as_ref().zip(disclosure.as_ref());
     let recalls = verified.map(|(input, file)| input.recalls(file)).unwrap_or_default();
     let label = verified.and_then(|(input, _)| input.label(!recalls.is_empty()));
-    let page = verified.and_then(|(input, _)| input.page_match());
     let evidence = verified_evidence(&report, bytes);
+    let sound = input.as_ref().filter(|_| disclosure.is_some() || evidence.is_some());
+    let page = sound.and_then(EvidenceFile::page_match);
+    if page == Some(PageMatch::Edited) {
+        return refuse_edited_page(context, &recalls, json);
+    }
+    let unsigned_url = sound.and_then(EvidenceFile::unsigned_url);
     if json {
         let corrected = disclosure.as_ref().map(corrections::of_disclosure);
         let corrected = corrected.or_else(|| evidence.as_ref().map(corrections::of_evidence));
@@ -49,6 +55,7 @@ pub(crate) fn run(
             members.extend(corrected.map(|found| ("corrections".to_owned(), json!(found))));
             members.extend(container.map(|name| ("embedded_in".to_owned(), json!(name))));
             members.extend(page.map(|page| ("page".to_owned(), json!(page))));
+            members.extend(unsigned_url.map(|url| ("unsigned_url".to_owned(), json!(url))));
             members.extend(label.map(|label| {
                 let answer = json!({ "state": label.state, "also": label.also, "serial": label.serial });
                 ("label".to_owned(), answer)
@@ -84,12 +91,36 @@ pub(crate) fn run(
     }
     match page {
         Some(PageMatch::Same) => context.print("verify.page.same", &[]),
-        Some(PageMatch::Edited) => context.print("check.page.edited", &[]),
         Some(PageMatch::OtherProgram) => context.print("check.page.other-program", &[]),
         None if container == Some("pdf") => context.print("check.pdf.found", &[]),
-        None => {}
+        _ => {}
+    }
+    if let Some(url) = unsigned_url {
+        context.print("check.page.unsigned-url", &[("url", &url)]);
     }
     Ok(report.verdict().exit_code())
+}
+
+/// Nothing vouches for an edited passport, but a recall in its evidence must still reach the holder of the goods.
+fn refuse_edited_page(context: &CliContext, recalls: &[(RecallView, Vec<Subject>)], json: bool) -> Result<u8> {
+    if json {
+        let mut output = edited_page_report();
+        output["embedded_in"] = json!("passport");
+        output["page"] = json!(PageMatch::Edited);
+        print_json(&output)?;
+    } else {
+        context.print("verify.page.edited", &[]);
+        context.print("check.page.edited", &[]);
+        print_recalls(context, recalls);
+    }
+    Ok(Verdict::Refused.exit_code())
+}
+
+fn print_recalls(context: &CliContext, recalls: &[(RecallView, Vec<Subject>)]) {
+    for (recall, goods) in recalls {
+        let goods: Vec<&str> = goods.iter().map(Subject::as_str).collect();
+        print_recall(context, recall, &goods);
+    }
 }
 
 /// Reads the file, or says why it has no evidence to check.
@@ -128,10 +159,7 @@ fn print_label(context: &CliContext, label: &LabelAnswer, report: &Report) {
 /// Prints what evidence for an audience says: the recalls, or that there is none, and then the goods.
 fn print_attested(context: &CliContext, file: &Disclosure, recalls: &[(RecallView, Vec<Subject>)]) {
     let summary = attested::summary(file);
-    for (recall, goods) in recalls {
-        let goods: Vec<&str> = goods.iter().map(Subject::as_str).collect();
-        print_recall(context, recall, &goods);
-    }
+    print_recalls(context, recalls);
     let is_lot_or_item = |subject: &Subject| !subject.as_str().starts_with("product:");
     if recalls.is_empty() && summary.goods.iter().any(|goods| is_lot_or_item(&goods.subject)) {
         context.print("disclosed.no-recall", &[("time", &file.head.time.to_string())]);

@@ -34,11 +34,12 @@ fn verify_reads_passports_and_pdfs() {
     let page = std::fs::read_to_string(folder.path_of("unit.html")).unwrap();
     write("other.html", page.replace("SN000007", "SN000031").as_bytes());
     write("altered.html", page.replace("Lamp", "Lump").as_bytes());
+    write("edited.html", page.replace("<body>", "<body>Safe").as_bytes());
     write("list.pdf", PACKING_LIST);
     for (arguments, exit, printed) in [
         ("unit.html --anchor anchor.json", 0, "Serial number SN000007: Genuine"),
         ("unit.html", 3, "anybody could have made it"),
-        ("other.html --anchor anchor.json", 0, "Serial number SN000031: Unknown"),
+        ("other.html --anchor anchor.json", 1, "was changed"),
         ("altered.html --anchor anchor.json", 1, "Refused"),
         ("list.pdf", 3, "RECALLED"),
         ("list.pdf", 3, "The printed pages were not checked"),
@@ -49,6 +50,19 @@ fn verify_reads_passports_and_pdfs() {
         let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert_eq!(output.status.code(), Some(exit), "{arguments}: {text}");
         assert!(text.contains(printed), "{arguments}: {text}");
+    }
+    for arguments in ["edited.html", "edited.html --anchor anchor.json"] {
+        let output = run(&format!("verify {arguments}"));
+        let text = String::from_utf8(output.stdout).unwrap();
+        assert_eq!(output.status.code(), Some(1), "{text}");
+        assert!(text.starts_with("Refused: this passport was changed"), "{text}");
+        assert!(
+            ["✓", "No recall", "Genuine"].iter().all(|word| !text.contains(word)),
+            "{text}"
+        );
+        let report = stdout_json(&run(&format!("verify {arguments} --json")));
+        assert_eq!([&report["verdict"], &report["page"]], ["refused", "edited"]);
+        assert!(report["label"].is_null());
     }
     let report = stdout_json(&run("verify unit.html --json"));
     assert_eq!(report["embedded_in"], "passport");

@@ -6,6 +6,7 @@ mod conformity;
 mod crowded;
 pub(crate) mod data_sheets;
 mod dates;
+mod edited_passports;
 mod labels;
 mod loss;
 mod making;

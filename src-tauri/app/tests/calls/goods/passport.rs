@@ -225,7 +225,7 @@ fn a_recall_is_published_as_a_notice_while_the_alliance_is_unreachable() {
         assert_eq!(passport_entries(firm)[0], "passport-recall 1");
         publish(firm, site, None);
         assert_eq!(label(&page(site, number)), "recalled", "{number}");
-        assert_eq!(label(&page(site, number).replace("Overheats", "Is fine")), "genuine");
+        assert_eq!(label(&page(site, number).replace("Overheats", "Is fine")), Value::Null);
         assert!(!passport_entries(firm).contains(&"passport-recall 1".to_owned()));
     }
 
@@ -235,30 +235,6 @@ fn a_recall_is_published_as_a_notice_while_the_alliance_is_unreachable() {
     publish(&founder, &firms[0].1, None);
     assert!(!page(&firms[0].1, "A1").contains(r#""notices":["{"#));
     assert_eq!(label(&page(&firms[0].1, "A1")), "recalled");
-}
-
-#[test]
-fn verify_tells_whether_a_page_is_the_one_of_its_evidence() {
-    let firm = solo_firm();
-    make_lots(&firm, &["L"]);
-    let file = firm.call(json!({ "call": "passport-file", "subject": "L" }));
-    let html = String::from_utf8(decode_base64(file["content"].as_str().unwrap(), "").unwrap()).unwrap();
-    let of_release = format!(
-        r#"<!doctype html><script type="application/json" id="passport-data">{}</script><script type="module"></script>"#,
-        file_data(&firm, "L").replacen('{', r#"{"places":{},"headings":{},"#, 1)
-    );
-    for (edited, expected) in [
-        (html.clone(), "same"),
-        (html.replace('\n', "\r\n"), "same"),
-        (html.replace("Ningbo", "Munich"), "edited"),
-        (html.replace("<body>", "<body><h1>Made in Munich</h1>"), "edited"),
-        (html[..html.floor_char_boundary(html.len() / 2)].to_owned(), "edited"),
-        (html.replace("Made in", "Designed in"), "other-program"),
-        (of_release, "other-program"),
-    ] {
-        let verdict = firm.call(json!({ "call": "verify", "file": base::convert::encode_base64(edited.as_bytes()) }));
-        assert_eq!([&verdict["page"], &verdict["label"]["state"]], [expected, "genuine"]);
-    }
 }
 
 #[test]

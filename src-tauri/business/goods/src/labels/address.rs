@@ -9,7 +9,7 @@
 
 use super::deliveries::LotLabel;
 use crate::supply_chain::lot_identity::{
-    self, all_numbers, carton_number, former_products, stored_plain, void_predecessors,
+    self, all_numbers, attested_number, carton_number, former_products, stored_plain, void_predecessors,
 };
 use crate::supply_chain::lots::lot_numbers::qualified_number;
 use crate::supply_chain::products::barcodes;
@@ -20,6 +20,7 @@ use formats::gs1::label::{Label, escape};
 use ledger::{Subject, ids};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use systems::projection::AttestedFacts;
 use systems::shared::amendment::amended_subject;
 use systems::shared::annotation::Annotation;
 use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
@@ -251,6 +252,37 @@ impl Address {
     pub fn url(&self, base_url: &str, serial: Option<&str>) -> String {
         format!("{base_url}/{}", self.path(serial))
     }
+}
+
+/// The addresses that a passport with these facts may name. Which of them its owner has chosen, evidence does not say.
+pub(crate) fn attested_urls(
+    facts: &AttestedFacts,
+    about: &Subject,
+    base_url: &str,
+    serial: Option<&str>,
+) -> Vec<String> {
+    let find = |subject: &Subject| facts.goods.iter().find(|goods| goods.subject == *subject);
+    let Some(shown) = find(about) else { return Vec::new() };
+    let goods = shown.lot.as_ref().and_then(find).unwrap_or(shown);
+    let product = goods.product.as_ref().and_then(find).unwrap_or(goods);
+    let gtin = product
+        .code
+        .as_ref()
+        .and_then(|code| code.as_str().strip_prefix("gs1:01/"));
+    let number = ids::decode(links::local_part(&goods.subject));
+    let forms = [
+        (None, number.clone()),
+        (gtin, number.clone()),
+        (gtin, attested_number(goods)),
+    ];
+    let address = |(gtin, printed): (Option<&str>, String)| Address {
+        goods: goods.subject.clone(),
+        gtin: gtin.map(str::to_owned),
+        number: number.clone(),
+        printed,
+        has_lot_link: true,
+    };
+    forms.map(|form| address(form).url(base_url, serial)).into()
 }
 
 /// Whether a lot gets the Digital Link of a GTIN and number. Several deliveries may share those, but a page shows one

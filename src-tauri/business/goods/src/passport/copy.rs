@@ -4,7 +4,7 @@ use super::page::PageData;
 use super::page_cache::cached;
 use super::published::Entry;
 use super::types::PassportChange;
-use super::{await_records, moved, render};
+use super::{await_records, moved, render_unsigned};
 use crate::labels::address::Address;
 use crate::supply_chain::links::product_of;
 use base::error::Result;
@@ -28,10 +28,7 @@ impl PassportCopy {
     /// The whole passport, as HTML.
     pub fn render(&self) -> Result<String> {
         // The lot's own address need not be published.
-        render(&PageData {
-            url: None,
-            ..self.0.clone()
-        })
+        render_unsigned(&self.0)
     }
 }
 

@@ -20,10 +20,13 @@ pub(crate) mod notices;
 pub mod online;
 pub(crate) mod page;
 pub(crate) mod page_cache;
-pub(crate) mod page_file;
+pub(crate) mod page_check;
+mod page_file;
+mod page_signature;
 pub mod partners;
 pub mod printed;
 pub mod published;
+mod released_pages;
 pub mod responsible;
 pub mod site;
 pub mod storage;
@@ -32,7 +35,7 @@ pub mod types;
 pub mod website;
 pub mod witnesses;
 
-pub(crate) use page_file::render;
+pub(crate) use page_file::{render, render_unsigned};
 
 use crate::conformity::certificate_file;
 use crate::data_sheets::supplied_serials;
@@ -244,5 +247,5 @@ pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -
         number = format!("{number}-{serial}");
     }
     let name = file_name("passport", &number, "html");
-    Ok(GeneratedFile::inline(name, render(&data)?.as_bytes()))
+    Ok(GeneratedFile::inline(name, render(workspace, &data)?.as_bytes()))
 }

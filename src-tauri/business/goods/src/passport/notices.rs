@@ -7,7 +7,7 @@ use crate::concerns::status_of;
 use crate::publications::{self, Publication};
 use base::error::Result;
 use ledger::disclosure::Disclosure;
-use ledger::{Hash, Kind, PublicKey, Record, Subject};
+use ledger::{Hash, Kind, Party, PublicKey, Record, Subject};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::projection::AttestedFacts;
@@ -21,7 +21,8 @@ use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
 use workspace::signing::review::sign_changes;
 
-/// The keys that may sign notices of these goods. They are published because public evidence shows no mandates.
+/// The keys that may sign notices and passports of these goods. They are published because public evidence shows no
+/// mandates.
 #[derive(PartialEq, Serialize, Deserialize)]
 pub(super) struct NoticeKeys(BTreeSet<PublicKey>);
 
@@ -32,8 +33,8 @@ impl Publication for NoticeKeys {
 
 /// Publishes who may sign notices. A firm whose founding key publishes its passports needs no list.
 pub(super) fn publish_keys(workspace: &Workspace, goods: &Subject) -> Result<()> {
-    // A solo ledger confirms a recall at once, a locked one cannot sign, and an item has no publications.
-    if !workspace.is_alliance() || workspace.is_locked() || goods.is_a(SubjectType::Item) {
+    // A locked ledger cannot sign, and an item has no publications.
+    if workspace.is_locked() || goods.is_a(SubjectType::Item) {
         return Ok(());
     }
     let listed = publications::read::<NoticeKeys>(workspace, goods)?.remove("");
@@ -102,20 +103,38 @@ struct Grounds {
 }
 
 impl Grounds {
+    fn of(file: &Disclosure, facts: &AttestedFacts) -> Self {
+        let published = facts.goods.iter().flat_map(|goods| &goods.publications);
+        // A list inherited from a material names the supplier's keys, which may not recall these goods.
+        let lists = published
+            .filter(|one| one.material.is_none())
+            .filter_map(publications::attested::<NoticeKeys>);
+        Self {
+            network: file.head.network,
+            goods: facts.goods.iter().map(|goods| goods.subject.clone()).collect(),
+            keys: lists
+                .map(|(_, keys)| keys)
+                .reduce(|all, more| NoticeKeys(&all.0 | &more.0)),
+        }
+    }
+
+    fn allows(&self, owner: &Party, key: &PublicKey) -> bool {
+        match &self.keys {
+            Some(NoticeKeys(keys)) => keys.contains(key),
+            None => key == owner.root_key(),
+        }
+    }
+
     /// The record of a valid notice, with the goods that it recalls. No validator has seen it, so this checks that it
     /// is a recall on this network, by the goods' owner, under a key that the evidence allows.
     fn check(&self, notice: &str) -> Option<(Record, Vec<Subject>)> {
         let record = Record::parse(notice.as_bytes()).ok()?;
         let is_named = |goods: &&Subject| goods.owner() == Some(*record.party()) && record.subjects().contains(goods);
         let named = Vec::from_iter(self.goods.iter().filter(is_named).cloned());
-        let may_sign = match &self.keys {
-            Some(NoticeKeys(keys)) => keys.contains(record.key()),
-            None => record.key() == record.party().root_key(),
-        };
         let is_valid = record.kind().to_string() == KindId::Recalled.text()
             && record.network() == self.network
             && !named.is_empty()
-            && may_sign
+            && self.allows(record.party(), record.key())
             && record.verify_signature().is_ok();
         is_valid.then_some((record, named))
     }
@@ -138,21 +157,23 @@ fn view_of(record: &Record) -> RecallView {
     view
 }
 
+/// Whether evidence shows that a key signs for the owner of its goods.
+pub(super) fn is_owners_key(file: &Disclosure, key: &PublicKey) -> bool {
+    let grounds = Grounds::of(file, &AttestedFacts::of(&file.statement).unwrap_or_default());
+    let owner = file.statement.about.owner();
+    owner.is_some_and(|owner| grounds.allows(&owner, key))
+}
+
+/// Whether each notice is a record with a sound signature. Its key may be one that the evidence does not list.
+pub(super) fn are_signed(notices: &[String]) -> bool {
+    let is_signed = |notice: &String| Record::parse(notice.as_bytes()).is_ok_and(|one| one.verify_signature().is_ok());
+    notices.iter().all(is_signed)
+}
+
 /// The recalls that notices add to evidence which has passed every check, each with the goods that it names.
 pub(crate) fn recalls(file: &Disclosure, notices: &[String]) -> Vec<(RecallView, Vec<Subject>)> {
     let facts = AttestedFacts::of(&file.statement).unwrap_or_default();
-    let published = facts.goods.iter().flat_map(|goods| &goods.publications);
-    // A list inherited from a material names the supplier's keys, which may not recall these goods.
-    let lists = published
-        .filter(|one| one.material.is_none())
-        .filter_map(publications::attested::<NoticeKeys>);
-    let grounds = Grounds {
-        network: file.head.network,
-        goods: facts.goods.iter().map(|goods| goods.subject.clone()).collect(),
-        keys: lists
-            .map(|(_, keys)| keys)
-            .reduce(|all, more| NoticeKeys(&all.0 | &more.0)),
-    };
+    let grounds = Grounds::of(file, &facts);
     let mut seen = BTreeSet::from_iter(facts.notices.iter().filter_map(|shown| shown.record));
     let valid = notices.iter().filter_map(|notice| grounds.check(notice));
     let new = valid.filter(|(record, _)| seen.insert(record.id()));

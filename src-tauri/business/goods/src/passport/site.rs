@@ -60,7 +60,7 @@ pub(super) fn add_passport(
     }
     certificate_files::add_to_site(workspace, files, goods)?;
     // Last, so that a page that is being served never lacks its files.
-    files.add(&format!("{directory}/index.html"), &render(&data)?)?;
+    files.add(&format!("{directory}/index.html"), &render(workspace, &data)?)?;
     for old in entry.directories.iter().filter(|old| **old != directory) {
         files.add(&format!("{old}/index.html"), &directory_forwarder(old, &directory))?;
     }
@@ -193,5 +193,5 @@ pub(super) fn path_of(base_url: &str) -> Option<String> {
 /// Adds the DID document and the page for unknown labels. A website's own error page is kept.
 pub(super) fn add_shared_files(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<()> {
     add_did_document(workspace, files, base_url)?;
-    files.add_unless_foreign("404.html", &render(&PageData::default())?, "passport-data")
+    files.add_unless_foreign("404.html", &render(workspace, &PageData::default())?, "passport-data")
 }

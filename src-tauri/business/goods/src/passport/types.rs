@@ -244,14 +244,14 @@ pub struct LostRecall {
     pub terms: Option<RecallTerms>,
 }
 
-/// How the page around a passport's evidence compares with the one that this program makes of it.
+/// Whether a passport file is as Sealroad wrote it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum PageMatch {
-    /// It is the same.
+    /// This version writes it so.
     Same,
-    /// It has this version's script and differs otherwise, or is cut off.
+    /// Neither this version nor an earlier release does: it was changed, or a later release wrote it. It is refused.
     Edited,
-    /// It has another script: that of another version, or an edited one.
+    /// An earlier release wrote it so.
     OtherProgram,
 }

@@ -133,7 +133,7 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
     // The file of a certificate is at `LABEL/files/HASH.json`.
     let of_file = path.strip_suffix(".json").and_then(|rest| rest.rsplit_once("/files/"));
     let (path, file) = of_file.map_or((path, None), |(label, hash)| (label, Some(hash)));
-    let unknown = || passport::render(&PageData::default()).map(PassportReply::Unknown);
+    let unknown = || passport::render(workspace, &PageData::default()).map(PassportReply::Unknown);
     let Some(parsed) = ParsedRequest::parse(path, &request.query, &request.body) else {
         // Browsers and crawlers ask for `favicon.ico` and `robots.txt`, which are no unknown labels.
         return if path.ends_with(".ico") || path.ends_with(".txt") {
@@ -235,7 +235,7 @@ fn answer_label(
     }
     let mut data = page_data(workspace, goods, serial, made.as_ref())?;
     data.server = Some(report);
-    passport::render(&data).map(PassportReply::Page)
+    passport::render(workspace, &data).map(PassportReply::Page)
 }
 
 /// Anybody can fake a scan, so buyers see only alarms that trusted sightings raise alone.

@@ -80,11 +80,20 @@ impl EvidenceFile {
         recalls
     }
 
-    /// For a passport: whether its page is the one that would be generated from its evidence.
+    /// For a passport: whether it is as Sealroad wrote it.
     #[must_use]
     pub fn page_match(&self) -> Option<PageMatch> {
         match &self.content {
             Content::Passport(passport) => Some(passport.page_match()),
+            Content::Plain(_) | Content::Pdf(_) => None,
+        }
+    }
+
+    /// For a passport of an earlier release: the address that it names for later recalls, which nothing proves.
+    #[must_use]
+    pub fn unsigned_url(&self) -> Option<String> {
+        match &self.content {
+            Content::Passport(passport) => passport.unsigned_url(),
             Content::Plain(_) | Content::Pdf(_) => None,
         }
     }

@@ -6,7 +6,7 @@
 use super::types::Verdict;
 use crate::labels::codes;
 use crate::passport::types::PageMatch;
-use crate::passport::{notices, page_file};
+use crate::passport::{notices, page_check};
 use crate::serials::warnings::SerialWarnings;
 use crate::sightings::label::{self, Findings};
 use crate::sightings::types::LabelAnswer;
@@ -19,6 +19,7 @@ use base::error::Result;
 use ledger::disclosure::Disclosure;
 use ledger::{Subject, ids};
 use serde::Deserialize;
+use serde_json::{Value, json};
 use systems::projection::{AttestedFacts, AttestedGoods};
 use systems::supply_chain::records::serial_id;
 use systems::{HasSubjectType, SubjectType};
@@ -57,7 +58,12 @@ impl PassportFile {
     }
 
     pub fn page_match(&self) -> PageMatch {
-        page_file::compare(&self.html, &self.evidence)
+        page_check::compare(&self.html)
+    }
+
+    /// The address for later recalls, if an earlier release has written it without a signature.
+    pub fn unsigned_url(&self) -> Option<String> {
+        page_check::unsigned_url(&self.html)
     }
 
     /// Whether a lot has the serial, by its series and the file's proofs.
@@ -121,6 +127,14 @@ fn serial_of_item(item: &AttestedGoods) -> Option<String> {
     serial.or(local.rsplit('.').next()).map(ids::decode)
 }
 
+/// The report of a passport that was edited around sound evidence, in the form of any other refusal.
+#[must_use]
+pub fn edited_page_report() -> Value {
+    let reason = "neither this version nor an earlier release writes this file";
+    json!({ "verdict": "refused", "network": null, "as_of": null, "first_failed": "page",
+        "checks": [{ "name": "page", "passed": false, "reason": reason }], "not_proved": [] })
+}
+
 /// Verifies an evidence file, or the evidence in a passport.
 pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_before: Option<u32>) -> Result<Verdict> {
     let bytes = decode_base64(file, "file")?;
@@ -136,7 +150,6 @@ pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_bef
         let added = notices::recalls(&file, &passport.notices);
         verdict.recalls.extend(added.into_iter().map(|(recall, _)| recall));
         verdict.label = passport.answer(!verdict.recalls.is_empty());
-        verdict.page = Some(passport.page_match());
     }
     // A file cannot show a later recall, so our ledger is asked too. A file can also be verified without a ledger.
     if verdict.about.is_some()
@@ -146,7 +159,28 @@ pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_bef
         let serial = verdict.label.as_ref().and_then(|label| label.serial.as_ref());
         verdict.recalled_since = verify::later_recalls::exist(&workspace, evidence, serial)?.then_some(true);
     }
-    Ok(verdict)
+    match passport {
+        Some(passport) if verdict.about.is_some() => Ok(with_page_checked(verdict, &passport)),
+        _ => Ok(verdict),
+    }
+}
+
+/// Of an edited passport only the recalls are told, since hiding one may be why it was edited.
+fn with_page_checked(verdict: Verdict, passport: &PassportFile) -> Verdict {
+    match passport.page_match() {
+        PageMatch::Edited => Verdict {
+            report: edited_page_report(),
+            recalls: verdict.recalls,
+            recalled_since: verdict.recalled_since,
+            page: Some(PageMatch::Edited),
+            ..Verdict::default()
+        },
+        page => Verdict {
+            page: Some(page),
+            unsigned_url: passport.unsigned_url(),
+            ..verdict
+        },
+    }
 }
 
 /// Verifies a code against our ledger.

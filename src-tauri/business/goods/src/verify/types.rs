@@ -43,10 +43,14 @@ pub struct Verdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalled_since: Option<bool>,
-    /// For a passport: whether its page is the one that its evidence gives.
+    /// For a passport: whether it is as Sealroad wrote it. An edited one is refused, and only its recalls are given.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub page: Option<PageMatch>,
+    /// For a passport of an earlier release: the address that it names for later recalls, which nothing proves.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unsigned_url: Option<String>,
 }
 
 /// What the validators attest in evidence for an audience, apart from recalls.

@@ -18,6 +18,7 @@ import { readEvidence } from "../../../verify/evidence-parser";
 import { resultOf, withoutEvidence } from "../../../verify/page/result-view";
 import { toJson } from "../../../verify/page/values";
 import { dataOfFile, type Names } from "../../../verify/passport/data";
+import { paragraph } from "../../../verify/passport/parts";
 import { PassportPanel, usePassportTranslator } from "./PassportPanel";
 
 /** Only goods, their events and their shipments can be recalled. */
@@ -77,12 +78,12 @@ function useIsRecalledSince({ about, recalls, recalled_since }: Verdict): boolea
 }
 
 /** The texts that only the core can supply, as one string so that they compare by value. */
-function useCoreTexts({ label, named, page }: Verdict): string {
+function useCoreTexts({ label, named, page, unsigned_url }: Verdict): string {
   const { t, f } = useLocale();
   const alarms = label?.state === "unknown" ? [] : (label?.alarms ?? []).map((alarm) => t(`sightings.alarm.${alarm}`));
   const notes = label?.sold ? [t("sightings.sold-on", { day: f.day(label.sold) })] : [];
-  if (page === "edited") alarms.push(t("check.page.edited"));
   if (page === "other-program") notes.push(t("check.page.other-program"));
+  if (unsigned_url) notes.push(t("check.page.unsigned-url", { url: unsigned_url }));
   return JSON.stringify({
     alarms,
     notes,
@@ -98,7 +99,25 @@ interface ResultProps {
   source: "file" | "pdf" | "code";
 }
 
-export function VerificationResult({ verdict, name, content, source }: ResultProps) {
+/** Nothing of an edited passport is shown but the recalls in its evidence. */
+function EditedPassport({ verdict, name }: ResultProps) {
+  const { t } = useLocale();
+  const i18n = usePassportTranslator();
+  const title = t("check.page.edited-title");
+  const advice = t("check.page.edited");
+  const passport = useMemo(() => {
+    const recalls = asNotices(verdict.recalled_since ? [{}] : verdict.recalls);
+    const head = { look: "altered", title, body: [paragraph(advice, "why")] } as const;
+    return { ...withoutEvidence(i18n, { recalls, isRecalledSince: false }), head };
+  }, [i18n, verdict, title, advice]);
+  return <PassportPanel passport={passport} name={name} verdict={verdict.report.verdict} />;
+}
+
+export function VerificationResult(props: ResultProps) {
+  return props.verdict.page === "edited" ? <EditedPassport {...props} /> : <CheckedEvidence {...props} />;
+}
+
+function CheckedEvidence({ verdict, name, content, source }: ResultProps) {
   const { t } = useLocale();
   const i18n = usePassportTranslator();
   const hasLedger = useHasLedger();

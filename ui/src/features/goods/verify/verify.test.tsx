@@ -71,6 +71,24 @@ it("shows of a refused file only the failed check, its reason and the record con
   expect(textsOf(".card")).toEqual([expect.stringMatching(/^Failed check: Completeness.*Lot created.*subjects\/0$/)]);
 });
 
+it("refuses an edited passport without speaking of a label, and still shows its recall", async () => {
+  const report = { ...VERDICT.report, first_failed: "page" };
+  renderPage(READY_SESSION, "#/verify", { verify: () => ({ ...VERDICT, report, page: "edited", recalls: [RECALL] }) });
+  await drop(LOT);
+  await expectTitle("Changed or unknown passport");
+  expect(textsOf(".why")).toEqual([expect.stringContaining("Update Sealroad")]);
+  expect(textsOf("#passport")).toEqual([expect.stringContaining("Dye")]);
+  expect(textsOf("#passport")[0]).not.toMatch(/label|Genuine|No recall/i);
+});
+
+it("names the address that an earlier release did not sign", async () => {
+  const verdict = { ...ACCEPTED, page: "other-program", unsigned_url: "https://lamps.example/l/1/" };
+  renderPage(READY_SESSION, "#/verify", { verify: () => verdict });
+  await drop(LOT);
+  await expectTitle("Genuine");
+  expect(textsOf(".why")).toContainEqual(expect.stringMatching(/did not sign.*lamps\.example/));
+});
+
 it("reads only what is signed in a passport's file, and gives its recall one notice", async () => {
   renderPage(READY_SESSION, "#/verify", { verify: () => ({ ...ACCEPTED, recalls: [{ ...RECALL, record: "" }] }) });
   const data = { evidence: PIECE, places: { CNNBO: { name: { en: "Milan" } } } };
