@@ -90,7 +90,7 @@ function useHits(text: string, commands: Command[]) {
       details: joinParts(
         row.code,
         row.bill_of_lading,
-        row.reference,
+        row.reference && f.local({ en: row.reference }),
         f.localPart(f.local(row.place)),
         row.country && f.country(row.country),
       ),

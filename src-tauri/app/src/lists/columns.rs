@@ -174,8 +174,10 @@ fn standard_prices(pending: &PendingView<'_>, rows: &[Row]) -> Result<BTreeMap<S
     Ok(prices)
 }
 
+/// A sealed text that was erased, or not opened to us, leaves its cell empty.
 fn text(text: impl Into<String>) -> Option<ImportValue> {
-    Some(text.into()).filter(|text| !text.is_empty()).map(ImportValue::Text)
+    let known = Some(text.into()).filter(|text| !text.is_empty() && !systems::sealed_texts::is_token(text));
+    known.map(ImportValue::Text)
 }
 
 fn day(time: &str) -> ImportValue {

@@ -9,6 +9,7 @@ use clap::{Args, ValueEnum};
 use membership::sealed::types::{ErasureLine, ErasurePreview, Mention};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use systems::sealed_texts::{TEXTS_FIELD, is_token};
 use systems::shared::goods::LocalText;
 use systems::view::Row;
 
@@ -136,14 +137,12 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
             "terminal.mention-stays"
         };
         let number = mention.row.as_ref().map_or("", |row| row.number.as_str());
-        context.print(
-            code,
-            &[
-                ("number", number),
-                ("field", &mention.field.name),
-                ("text", &mention.text),
-            ],
-        );
+        let field = if is_token(&mention.field.name) {
+            TEXTS_FIELD
+        } else {
+            &mention.field.name
+        };
+        context.print(code, &[("number", number), ("field", field), ("text", &mention.text)]);
     }
     if preview.local_entries > 0 {
         context.print("erasure.local", &[("entries", &preview.local_entries.to_string())]);
@@ -161,6 +160,9 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
     }
     if preview.in_clear {
         context.print("erasure.in-clear", &[]);
+    }
+    if !preview.set_aside.is_empty() {
+        context.print("erasure.set-aside", &[("folders", &preview.set_aside.join(", "))]);
     }
     if preview.backups > 0 {
         context.print("erasure.backups", &[("backups", &preview.backups.to_string())]);

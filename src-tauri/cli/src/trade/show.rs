@@ -8,6 +8,7 @@ use crate::{CliContext, print_output};
 use app::Result;
 use clap::Args;
 use serde_json::{Value, json};
+use systems::sealed_texts::is_token;
 
 /// Arguments of `sealroad show`.
 #[derive(Debug, Args)]
@@ -33,8 +34,9 @@ pub(crate) fn run(context: &CliContext, args: &ShowArgs) -> Result<u8> {
     })
 }
 
+/// None for a sealed text that was erased, or not opened to us.
 fn text(value: &Value) -> Option<String> {
-    value.as_str().map(str::to_owned)
+    value.as_str().filter(|text| !is_token(text)).map(str::to_owned)
 }
 
 /// At its place; without the time if only the day is known.
@@ -74,7 +76,7 @@ fn print_container(context: &CliContext, container: &Value) {
     print_line("", head.into_iter().chain(holds));
     for leg in list_field(container, "legs") {
         let ends = ["from", "to"]
-            .map(|end| leg[end]["name"].as_str().unwrap_or("…"))
+            .map(|end| text(&leg[end]["name"]).unwrap_or_else(|| "…".to_owned()))
             .join(" → ");
         let first = |names: &[&str]| names.iter().find_map(|name| timed(leg, name));
         print_line(

@@ -10599,6 +10599,7 @@ in_clear: boolean,
  * The number of backups in the data folder. They are not changed.
  */
 backups: number, 
+set_aside: Array<string>, 
 /**
  * The numbers of the business that still needs the partner's address, under `recall` and `unbilled`.
  */
@@ -28324,7 +28325,8 @@ recalled_since?: boolean,
 /**
  * For a passport: whether its page is the one that its evidence gives.
  */
-page?: PageMatch, };
+page?: PageMatch, 
+unsigned_url?: string, };
 
 export type VerifyCheck = { name: string, passed: boolean, reason: string | null, };
 

@@ -259,7 +259,7 @@ function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolea
       return <span title={row.trade?.[name]}>{row.trade?.[name]}</span>;
     case "bill_of_lading":
     case "reference": {
-      const text = row[name] ?? row.trade?.[name];
+      const text = f.local({ en: row[name] ?? row.trade?.[name] ?? "" });
       return <span title={text}>{text}</span>;
     }
     default:

@@ -407,6 +407,24 @@ fn retention_erases_old_orders_that_need_no_shipping() {
 }
 
 #[test]
+fn a_consumer_is_erased_from_the_texts_of_the_parcel() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1", &[("LAMP", 1)]);
+    ship(&firm, &[&order]);
+    let shipment = firm.read(&order).shipment.unwrap();
+    let at = json!({ "time": firm.workspace().clock.now(), "zone": "+08:00" });
+    let body = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": "Lindenweg 12" },
+        "at": at, "note": "Box was wet" });
+    let payloads = json!([{ "kind": "logistics.exception-raised.1", "body": body }]);
+    let review = firm.call(json!({ "call": "review", "payloads": payloads }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    let page = || firm.call(json!({ "call": "open", "subject": shipment })).to_string();
+    assert!(page().contains("Lindenweg"));
+    firm.call(json!({ "call": "parcels-erase", "orders": [order] }));
+    assert!(!page().contains("Lindenweg") && page().contains("Box was wet"));
+}
+
+#[test]
 fn consumer_of_a_void_order_is_erased_and_not_entered_again() {
     let firm = ShopFixture::new();
     let order = firm.order("#1", &[("LAMP", 1)]);

@@ -4,7 +4,7 @@ use super::types::{Conversation, Correspondent, MessageLine};
 use base::error::{ErrorCode, Result};
 use base::replies::Done;
 use ledger::{Hash, Party, Subject};
-use node::Mail;
+use node::{Mail, Network};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,6 +23,8 @@ use workspace::read_model::Derivation;
 /// The topics, whose first part decides which devices read them.
 const ORDER_TOPIC: &str = "marketplace.message";
 const SHIPMENT_TOPIC: &str = "logistics.message";
+/// What a request to erase has in place of a field's name, beside the id of a message.
+pub(crate) const FIELD: &str = "message";
 /// Local store namespace of the messages that were shown here, by id.
 const READ_NAMESPACE: &str = "messages-read";
 /// Maximum code points of a message.
@@ -63,6 +65,55 @@ fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static s
         }
     }
     Ok(parties.remove(&workspace.party()).then_some((topic, parties)))
+}
+
+/// A message that an erasure has found.
+pub(crate) struct FoundMessage {
+    pub(crate) id: Hash,
+    pub(crate) subject: Subject,
+    pub(crate) text: String,
+    /// Its sender and its recipient.
+    pub(crate) parties: [Party; 2],
+}
+
+fn all_mail(workspace: &Workspace) -> Result<Vec<Mail>> {
+    let mut all = node::read_mail(&workspace.local_store, ORDER_TOPIC)?;
+    all.extend(node::read_mail(&workspace.local_store, SHIPMENT_TOPIC)?);
+    Ok(all)
+}
+
+/// The messages, sent or received, whose text matches.
+pub(crate) fn matching(workspace: &Workspace, matches: impl Fn(&str) -> bool) -> Result<Vec<FoundMessage>> {
+    let found = all_mail(workspace)?.into_iter().filter_map(|mail| {
+        let Body { subject, text } = Body::deserialize(&mail.body).ok()?;
+        matches(&text).then_some(FoundMessage {
+            id: mail.id,
+            subject,
+            text,
+            parties: [mail.from, mail.to],
+        })
+    });
+    Ok(found.collect())
+}
+
+/// The firms to which we have sent a message.
+pub(crate) fn recipients(workspace: &Workspace, id: &Hash) -> Result<Vec<Party>> {
+    let all = all_mail(workspace)?.into_iter();
+    let ours = all.filter(|mail| mail.id == *id && mail.from == workspace.party());
+    Ok(ours.map(|mail| mail.to).collect())
+}
+
+/// Destroys these messages at a firm's request. Another firm can take back only its own.
+pub(crate) fn erase(workspace: &Workspace, network: &Network, by: &Party, ids: &BTreeSet<Hash>) -> Result<()> {
+    if ids.is_empty() {
+        return Ok(());
+    }
+    for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
+        network.erase_mail(topic, |mail| {
+            ids.contains(&mail.id) && (*by == workspace.party() || *by == mail.from)
+        })?;
+    }
+    Ok(())
 }
 
 /// A topic's messages by subject, oldest first.

@@ -5,7 +5,8 @@
 use super::mentions::PersonalValues;
 use super::statements::{Receipt, Request, Signed};
 use super::types::FieldId;
-use super::{backups, receipts, sharing};
+use super::{backups, erased_texts, receipts, set_aside, sharing, texts};
+use crate::mailbox::messages;
 use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::{Hash, Opening, Party, Subject};
@@ -14,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, profile_of};
+use systems::sealed_texts::{TEXTS_FIELD, is_token};
 use systems::{HasSubjectType, SubjectType};
 use workspace::backup::daily;
 use workspace::firm_data;
@@ -66,7 +68,7 @@ pub(super) fn erased_fields(workspace: &Workspace) -> Result<OwnedFields> {
 }
 
 /// The opening of a private field or document that is held here.
-fn held_opening(workspace: &Workspace, field: &FieldId) -> Result<Option<Opening>> {
+pub(super) fn held_opening(workspace: &Workspace, field: &FieldId) -> Result<Option<Opening>> {
     let mut openings = workspace.private.stored_openings(&field.record)?;
     openings.extend(profiles::copies(workspace, &field.record)?);
     let documents = workspace.attached_to(&field.record)?.into_iter();
@@ -79,11 +81,17 @@ pub(super) fn is_text(opening: &Opening) -> bool {
     PrivateValue::from_opening(opening).is_some_and(|private| private.value.is_string())
 }
 
-/// The other firms that were sent these fields from here: as a profile, or as readers of our record.
+/// The other firms that were sent these fields from here: as a profile, texts or a message, or as readers of our
+/// record.
 pub(super) fn holders(workspace: &Workspace, fields: &[FieldId]) -> Result<BTreeSet<Party>> {
     let us = workspace.party();
     let mut holders = BTreeSet::new();
     for field in fields {
+        if field.name == TEXTS_FIELD {
+            holders.extend(texts::recipients(workspace, &field.record)?);
+        } else if field.name == messages::FIELD {
+            holders.extend(messages::recipients(workspace, &field.record)?);
+        }
         let Some(record) = find_record(workspace, &field.record)? else {
             continue;
         };
@@ -190,11 +198,18 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
             warn_on_error("take in the firm's data", firm_data::catch_up(workspace));
         }
         store.put(REQUESTS_NAMESPACE, &id, &json!(unfinished.request))?;
-        let retained = destroy_fields(workspace, &unfinished.request.statement)?;
+        let request = &unfinished.request.statement;
+        let (tokens, retained) = erased_texts::granted(workspace, request)?;
+        destroy_copies(workspace, request, &tokens)?;
+        erased_texts::destroy(workspace, &tokens)?;
         done.push((id, unfinished, retained));
     }
     if done.is_empty() {
         return Ok(());
+    }
+    // After all texts, because one request may name a text and the next one its opening.
+    for (_, unfinished, retained) in &mut done {
+        *retained += destroy_fields(workspace, &unfinished.request.statement)?;
     }
     warn_on_error("withdraw the mail of redacted values", firm_data::catch_up(workspace));
     warn_on_error("note erasures for the backups", backups::note_requests(workspace));
@@ -230,56 +245,114 @@ pub fn discard_damaged_erasures(workspace: &Workspace) -> Result<()> {
     super::resume_erasures(workspace)
 }
 
-/// Destroys the fields of a request, and returns how many of them are retained.
-fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
+/// Destroys what is found by the person's values, and so must go before the fields that hold those.
+fn destroy_copies(workspace: &Workspace, request: &Request, tokens: &BTreeSet<String>) -> Result<()> {
     let is_ours = request.party == workspace.party();
-    if is_ours {
-        let values = personal_values(workspace, &request.subject, request.contact, &request.fields)?;
-        values.redact_local_entries(workspace)?;
-    }
-    let mut retained = 0;
-    let mut in_mail = BTreeSet::new();
-    let mut erased = Vec::new();
+    // Another firm must not decide what is searched for here, except by its own fields.
+    let mut fields = Vec::new();
     for field in &request.fields {
-        let record = find_record(workspace, &field.record)?;
-        // A firm can have only the fields of its own records erased.
-        if record.as_ref().is_some_and(|record| *record.party() != request.party) {
-            continue;
-        }
-        in_mail.insert((request.party, field.clone()));
-        let profile = record.as_ref().and_then(profiles::sealed_subject);
-        let held = held_opening(workspace, field)?;
-        // A firm can take back a person or a note, but not its own name or the terms of a trade.
-        let may_erase = match profile {
-            Some(subject) => field.name != PROFILE_FIELD || *subject != Subject::party(&request.party),
-            None => record.is_some() && held.as_ref().is_some_and(is_text),
-        };
-        if is_ours || may_erase {
-            profiles::set_copy(workspace, &field.record, &field.name, None)?;
-            erased.push((field.record, field.name.as_str()));
-        } else {
-            retained += u32::from(held.is_some());
+        if tokens.contains(&field.name) || matches!(fate(workspace, request, field)?, Fate::Erased) {
+            fields.push(field.clone());
         }
     }
-    if let Some(network) = workspace.network() {
-        for (record, name) in &erased {
-            network.erase(record, name)?;
-        }
-        sharing::erase_mail(network, &in_mail)?;
-    } else {
-        workspace.private.erase_all(&erased)?;
-        if let Some(attachments) = workspace.attachments() {
-            for (record, name) in &erased {
-                attachments.erase(record, name)?;
+    if !is_ours && fields.is_empty() {
+        return Ok(());
+    }
+    let values = personal_values(workspace, &request.subject, request.contact, &fields)?;
+    for copy in set_aside::holding(workspace, &values, &fields)? {
+        copy.delete_private_data()?;
+    }
+    if is_ours {
+        if !request.contact {
+            for system in workspace.systems.storage {
+                system.forget_partner(workspace, &request.subject)?;
             }
         }
+        values.redact_local_entries(workspace)?;
+    }
+    Ok(())
+}
+
+/// What a request does to one of its fields on this device.
+enum Fate {
+    Erased,
+    /// It is held here, as a business document.
+    Retained,
+    /// It is not held here, or is not the requesting firm's to erase.
+    Untouched,
+}
+
+fn fate(workspace: &Workspace, request: &Request, field: &FieldId) -> Result<Fate> {
+    if request.party == workspace.party() {
+        return Ok(Fate::Erased);
+    }
+    let record = find_record(workspace, &field.record)?;
+    // A firm can have only the fields of its own records erased. The opening of texts goes with an erased text.
+    let Some(record) = record.filter(|record| *record.party() == request.party && field.name != TEXTS_FIELD) else {
+        return Ok(Fate::Untouched);
+    };
+    let held = held_opening(workspace, field)?;
+    // It can take back a person or a note, but not its own name or the terms of a trade.
+    let may_erase = match profiles::sealed_subject(&record) {
+        Some(subject) => field.name != PROFILE_FIELD || *subject != Subject::party(&request.party),
+        None => held.as_ref().is_some_and(is_text),
+    };
+    Ok(match held {
+        _ if may_erase => Fate::Erased,
+        Some(_) => Fate::Retained,
+        None => Fate::Untouched,
+    })
+}
+
+/// Destroys private fields and documents, each given by its record and name, and refuses them from now on.
+pub(super) fn erase_openings(workspace: &Workspace, fields: &[(Hash, &str)]) -> Result<()> {
+    if let Some(network) = workspace.network() {
+        for (record, name) in fields {
+            network.erase(record, name)?;
+        }
+        return Ok(());
+    }
+    workspace.private.erase_all(fields)?;
+    if let Some(attachments) = workspace.attachments() {
+        for (record, name) in fields {
+            attachments.erase(record, name)?;
+        }
+    }
+    Ok(())
+}
+
+/// Destroys the fields and messages of a request, and returns how many of them are retained.
+fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
+    let mut retained = 0;
+    let mut erased = Vec::new();
+    let mut in_mail = BTreeSet::new();
+    let mut message_ids = BTreeSet::new();
+    // A consumer's order has no profile whose name could be shown.
+    let mut named = BTreeSet::from_iter(Some(request.subject.clone()).filter(|one| !one.is_a(SubjectType::Order)));
+    for field in request.fields.iter().filter(|field| !is_token(&field.name)) {
+        let record = find_record(workspace, &field.record)?;
+        if record.is_none() && field.name == messages::FIELD {
+            message_ids.insert(field.record);
+        }
+        in_mail.insert((request.party, field.clone()));
+        match fate(workspace, request, field)? {
+            Fate::Erased => {
+                profiles::set_copy(workspace, &field.record, &field.name, None)?;
+                erased.push((field.record, field.name.as_str()));
+                named.extend(record.as_ref().and_then(profiles::sealed_subject).cloned());
+            }
+            Fate::Retained => retained += 1,
+            Fate::Untouched => {}
+        }
+    }
+    erase_openings(workspace, &erased)?;
+    if let Some(network) = workspace.network() {
+        sharing::erase_mail(network, &in_mail)?;
+        messages::erase(workspace, network, &request.party, &message_ids)?;
     }
     // A row that is being written may still show the name.
     workspace.node.wait_for_views();
-    // A consumer's order has no profile whose name could be shown.
-    if !request.subject.is_a(SubjectType::Order) {
-        profiles::refresh_names(workspace, &BTreeSet::from([request.subject.clone()]), &[])?;
-    }
+    profiles::refresh_names(workspace, &named, &[])?;
     Ok(retained)
 }
 
@@ -295,6 +368,14 @@ fn acknowledge(workspace: &Workspace, unfinished: Unfinished, retained: u32) -> 
     let to: Vec<Party> = holders.iter().copied().chain(is_new.then_some(us)).collect();
     if let Some(network) = workspace.network().filter(|_| !to.is_empty()) {
         network.send_mail(&to, TOPIC, json!(request))?;
+        for field in request
+            .statement
+            .fields
+            .iter()
+            .filter(|field| field.name == TEXTS_FIELD)
+        {
+            texts::send_remainder(workspace, network, &field.record)?;
+        }
     }
     let receipt = Receipt {
         erasure: request.id(workspace.node.network()),

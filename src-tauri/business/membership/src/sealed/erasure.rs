@@ -1,12 +1,14 @@
 //! Finds what erasing a person destroys, shows it, and starts the erasure. The person is a partner as a whole
 //! (`contact` is `None`), or a contact person of a partner or of our firm. Their fields are destroyed in every
-//! *version* of the profile. A *mention* is another private field or document that names them, and is destroyed only if
-//! the user chooses it.
+//! *version* of the profile. A *mention* is another private field, a sealed text, a message or a document that names
+//! them, and is destroyed only if the user chooses it.
 
+use super::erased_texts::{self, MentioningText};
 use super::mentions::PersonalValues;
 use super::statements::{MAX_FIELDS, Request, Signed};
 use super::types::{ErasureLine, ErasurePreview, FieldId, Mention};
-use super::{SharedProgress, destroy, receipts};
+use super::{SharedProgress, destroy, receipts, set_aside};
+use crate::mailbox::messages;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use formats::spelling::spelling_key;
@@ -16,6 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility};
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
+use systems::sealed_texts::{TEXTS_FIELD, is_token};
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::goods::LocalText;
 use workspace::backup::{BACKUP_FOLDER, erasures, list_folder, rotation};
@@ -104,7 +107,13 @@ fn find_person(
     }
     let mut fields = Vec::new();
     let mut entries = Vec::new();
-    for (record, _) in &versions {
+    // A duplicate that was merged into the partner is the same person.
+    let aliases = parties::with_duplicates(workspace, vec![subject.clone()])?;
+    let mut merged = Vec::new();
+    for duplicate in aliases.iter().skip(1).filter(|_| contact.is_none()) {
+        merged.extend(profiles::confirmed_versions(&workspace.node, duplicate)?);
+    }
+    for (record, _) in versions.iter().chain(&merged) {
         let values = profiles::field_values(&profiles::held_openings(workspace, record)?);
         let holds_person = |name: &&String| match contact {
             None => is_sealed_field(name),
@@ -140,7 +149,9 @@ fn find_person(
         return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
     }
     if contact.is_none() {
-        fields.extend(fields_of_other_systems(workspace, subject)?);
+        for alias in &aliases {
+            fields.extend(fields_of_other_systems(workspace, alias)?);
+        }
     }
     let values = destroy::personal_values(workspace, subject, contact.is_some(), &fields)?;
     Ok(Person {
@@ -169,18 +180,67 @@ fn party_names(workspace: &Workspace, parties: impl IntoIterator<Item = Party>) 
     others.map(|party| receipts::firm_name(workspace, &party)).collect()
 }
 
-/// Our other private fields and documents that mention the person.
-fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>> {
+fn excerpt(text: &str) -> String {
+    text.chars().take(MAX_EXCERPT_CHARS).collect()
+}
+
+/// All that mentions the person, beside their own fields.
+fn find_mentions(workspace: &Workspace, person: &Person, texts: &[MentioningText]) -> Result<Vec<Mention>> {
+    let mut mentions = field_mentions(workspace, person)?;
+    for text in texts {
+        mentions.extend(text_mentions(workspace, text)?);
+    }
+    for message in messages::matching(workspace, |text| person.values.occur_in(text))? {
+        mentions.push(Mention {
+            field: FieldId {
+                name: messages::FIELD.to_owned(),
+                record: message.id,
+            },
+            row: Some(names::row(workspace, &message.subject)?),
+            text: excerpt(&message.text),
+            retained: false,
+            readers: party_names(workspace, message.parties)?,
+        });
+    }
+    Ok(mentions)
+}
+
+/// A sealed text, once for each subject that has it.
+fn text_mentions(workspace: &Workspace, text: &MentioningText) -> Result<Vec<Mention>> {
+    let mut by_subject = BTreeMap::new();
+    for record in &text.records {
+        by_subject.entry(Some(main_subject(record)?)).or_insert(Some(record));
+    }
+    if by_subject.is_empty() {
+        by_subject.insert(None, None);
+    }
+    let retained = erased_texts::has_terms_of_trade(workspace, &text.records)?;
+    let readers = party_names(workspace, destroy::holders(workspace, &Vec::from_iter(text.fields()))?)?;
+    let mention = |(about, record): (Option<Subject>, Option<&Record>)| {
+        Ok(Mention {
+            field: text.field_in(record),
+            row: about.map(|about| names::row(workspace, &about)).transpose()?,
+            text: excerpt(&text.text),
+            retained,
+            readers: readers.clone(),
+        })
+    };
+    by_subject.into_iter().map(mention).collect()
+}
+
+/// The other private fields and documents held here that mention the person, whoever wrote them.
+fn field_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>> {
     let us = workspace.party();
     let mentioning = |opening: &Opening| {
-        let private = PrivateValue::from_opening(opening)?;
+        let private = PrivateValue::from_opening(opening).filter(|_| opening.name != TEXTS_FIELD)?;
         let text = person.values.find(&private.value)?.to_owned();
         Some((opening.clone(), text, private.readers))
     };
-    let mut found = workspace.private.find_own(&us, mentioning)?;
+    let mut found = workspace.private.find_readable(&us, mentioning)?;
     let documents = workspace.attachments().into_iter().flat_map(|index| index.all());
-    let documents =
-        documents.filter(|attachment| attachment.author == us && person.values.occur_in(&attachment.document.name));
+    let documents = documents.filter(|attachment| {
+        attachment.document.readers.contains(&us) && person.values.occur_in(&attachment.document.name)
+    });
     found.extend(documents.map(|attachment| {
         (
             attachment.opening,
@@ -206,7 +266,7 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
         let holders = destroy::holders(workspace, std::slice::from_ref(&field))?;
         mentions.push(Mention {
             row: about.map(|about| names::row(workspace, &about)).transpose()?,
-            text: text.chars().take(MAX_EXCERPT_CHARS).collect(),
+            text: excerpt(&text),
             // Other readers erase contact persons and plain texts, but keep business documents.
             retained: record.is_some() && !field.name.starts_with(CONTACT_PREFIX) && !destroy::is_text(&opening),
             readers: party_names(workspace, holders.into_iter().chain(readers).collect::<BTreeSet<_>>())?,
@@ -257,6 +317,8 @@ pub(crate) fn preview_erasure(
     let of_profile = person.fields.iter().filter(|field| is_sealed_field(&field.name));
     let records: BTreeSet<_> = of_profile.map(|field| field.record).collect();
     let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
+    let texts = erased_texts::mentioning(workspace, subject, &person.values)?;
+    let copies = set_aside::holding(workspace, &person.values, &person.fields)?;
     Ok(ErasurePreview {
         name: match contact {
             Some(name) => LocalText::in_all_languages(name),
@@ -264,11 +326,12 @@ pub(crate) fn preview_erasure(
         },
         values: person.values.texts.clone(),
         versions: saturating_u32(records.len() as u64),
-        mentions: find_mentions(workspace, &person)?,
-        local_entries: saturating_u32(person.values.local_entries(workspace)?.len() as u64),
+        mentions: find_mentions(workspace, &person, &texts)?,
+        local_entries: saturating_u32(person.values.count_local_entries(workspace)? as u64),
         holders: party_names(workspace, destroy::holders(workspace, &person.fields)?)?,
         in_clear: contact.is_none() && profiles.any(|profile| !profile.is_unlisted()),
         backups: backups_here(workspace)?,
+        set_aside: copies.into_iter().map(|copy| copy.name).collect(),
         unfinished: match contact {
             Some(_) => BTreeMap::new(),
             None => unfinished_business(workspace, &person.subject)?,
@@ -313,7 +376,8 @@ pub(crate) fn erase(
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();
     let person = find_person(workspace, subject, contact, meant)?;
-    let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person)?
+    let texts = erased_texts::mentioning(workspace, subject, &person.values)?;
+    let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person, &texts)?
         .into_iter()
         .map(|mention| mention.field)
         .collect();
@@ -321,12 +385,12 @@ pub(crate) fn erase(
         let error = ErrorCode::ErasureUnknownMention.at("mentions");
         return Err(error.with("value", format!("{} {}", other.record, other.name)));
     }
-    let fields: Vec<FieldId> = person
-        .fields
-        .iter()
-        .cloned()
-        .chain(BTreeSet::from_iter(chosen))
-        .collect();
+    let (chosen_texts, mut further): (BTreeSet<_>, _) = chosen.into_iter().partition(|field| is_token(&field.name));
+    let tokens = BTreeSet::from_iter(chosen_texts.into_iter().map(|field| field.name));
+    for text in texts.iter().filter(|text| tokens.contains(&text.token)) {
+        further.extend(text.fields());
+    }
+    let fields: Vec<FieldId> = person.fields.iter().cloned().chain(further).collect();
     // Signing and archiving may be refused, so both come before anything is destroyed.
     let requests = sign_requests(workspace, &person.subject, contact.is_some(), &fields)?;
     if contact.is_none() {
@@ -366,13 +430,30 @@ fn sign_requests(
     Ok(requests)
 }
 
+/// An order from which its consumer is erased.
+pub struct ConsumerOrder {
+    pub order: Subject,
+    /// The personal fields that are left.
+    pub fields: Vec<FieldId>,
+    /// The records about it that have sealed texts.
+    pub with_texts: Vec<Record>,
+}
+
 /// Erases the personal fields of our consumers' orders, on all our devices. A request names the first of its orders.
-pub fn erase_from_orders(workspace: &Workspace, orders: Vec<(Subject, Vec<FieldId>)>) -> Result<()> {
+pub fn erase_from_orders(workspace: &Workspace, orders: Vec<ConsumerOrder>) -> Result<()> {
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();
     // An order stays in one request where it fits, so a crash leaves none half erased.
     let mut groups: Vec<(Subject, Vec<FieldId>)> = Vec::new();
-    for (order, fields) in orders.into_iter().filter(|(_, fields)| !fields.is_empty()) {
+    for ConsumerOrder {
+        order,
+        mut fields,
+        with_texts,
+    } in orders.into_iter().filter(|one| !one.fields.is_empty())
+    {
+        if !with_texts.is_empty() {
+            fields.extend(erased_texts::of_consumer(workspace, &fields, &with_texts)?);
+        }
         match groups.last_mut() {
             Some((_, group)) if group.len() + fields.len() <= MAX_FIELDS => group.extend(fields),
             _ => groups.push((order, fields)),

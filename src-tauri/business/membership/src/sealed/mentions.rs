@@ -3,6 +3,8 @@
 use base::error::Result;
 use formats::spelling::{is_han, tokenize};
 use serde_json::Value;
+use workspace::attachments::attach;
+use workspace::firm_data::erased_keys;
 use workspace::local::{drafts, import_history, saved_views};
 use workspace::open_ledger::Workspace;
 
@@ -10,6 +12,12 @@ use workspace::open_ledger::Workspace;
 const IMPERSONAL_MEMBERS: [&str; 6] = ["country", "number", "position", "roles", "scheme", "visibility"];
 /// Shorter values, in bytes, would match by chance. Two Chinese characters are a name.
 const MIN_TERM_BYTES: usize = 4;
+/// Shorter words beside a number, such as `Flat 4`, name no street.
+const MIN_STREET_BYTES: usize = 6;
+/// The fewest digits of a postcode without letters.
+const POSTCODE_DIGITS: usize = 4;
+/// What ends the province, city and district before the street of a Chinese address.
+const CHINESE_AREAS: [char; 5] = ['省', '市', '区', '县', '镇'];
 /// The key of the only saved views that can search for consumers.
 const ORDER_VIEWS: &str = "orders";
 
@@ -29,8 +37,38 @@ fn normalise(text: &str) -> String {
     format!(" {} ", tokenize(text).join(" "))
 }
 
+/// The street and house number of an address, which identify a person without the town.
+fn street_of(address: &str) -> Option<String> {
+    let digits = |text: &str| text.chars().filter(char::is_ascii_digit).count();
+    let is_british_postcode = |word: &str| word.starts_with(|c: char| c.is_ascii_uppercase()) && digits(word) > 0;
+    let is_town = |line: &str| {
+        !line.contains(is_han) && (digits(line) >= POSTCODE_DIGITS || line.split(' ').any(is_british_postcode))
+    };
+    let lines = address.split([',', '，', ';', '\n']).enumerate();
+    let streets = lines.filter(|(at, line)| *at == 0 || !is_town(line)).map(|(_, line)| {
+        let words = line.rsplit(CHINESE_AREAS).next().unwrap_or(line).split_whitespace();
+        // The town may follow without a comma.
+        let words = words
+            .enumerate()
+            .take_while(|(at, word)| *at < 2 || digits(word) < POSTCODE_DIGITS);
+        Vec::from_iter(words.map(|(_, word)| word)).join(" ")
+    });
+    let has_name = |street: &String| street.replace(|c: char| !c.is_alphabetic(), "").len() >= MIN_STREET_BYTES;
+    streets
+        .filter(|street| digits(street) > 0)
+        .filter(has_name)
+        .max_by_key(String::len)
+}
+
+fn searched_namespaces(workspace: &Workspace) -> impl Iterator<Item = &'static str> {
+    let systems = workspace.systems.storage.iter();
+    let of_systems = systems.flat_map(|system| system.personal_namespaces());
+    let general = [drafts::NAMESPACE, saved_views::NAMESPACE].into_iter();
+    general.chain(import_history::NAMESPACES).chain(of_systems)
+}
+
 /// An entry of the local store.
-pub(super) struct LocalEntry {
+struct LocalEntry {
     namespace: &'static str,
     key: String,
     value: Value,
@@ -42,16 +80,7 @@ impl PersonalValues {
         match value {
             Value::String(text) if !self.texts.contains(text) => {
                 self.texts.push(text.clone());
-                let words = normalise(text);
-                // Chinese has no spaces around a name.
-                let term = if words.trim().chars().all(is_han) {
-                    words.trim()
-                } else {
-                    words.as_str()
-                };
-                if term.trim().len() >= MIN_TERM_BYTES {
-                    self.terms.push(term.to_owned());
-                }
+                self.add_term(text);
             }
             Value::Array(list) => list.iter().for_each(|one| self.add(one)),
             Value::Object(members) => {
@@ -59,8 +88,21 @@ impl PersonalValues {
                     .iter()
                     .filter(|(name, _)| !IMPERSONAL_MEMBERS.contains(&name.as_str()));
                 personal.for_each(|(_, one)| self.add(one));
+                if let Some(street) = value["address"].as_str().and_then(street_of) {
+                    self.add_term(&street);
+                }
             }
             _ => {}
+        }
+    }
+
+    fn add_term(&mut self, text: &str) {
+        let words = tokenize(text).join(" ");
+        // Chinese has no spaces around a name.
+        let before = if words.starts_with(is_han) { "" } else { " " };
+        let after = if words.ends_with(is_han) { "" } else { " " };
+        if words.len() >= MIN_TERM_BYTES {
+            self.terms.push(format!("{before}{words}{after}"));
         }
     }
 
@@ -112,6 +154,11 @@ impl PersonalValues {
         }
     }
 
+    /// Whether an entry of a local store mentions the person.
+    pub(super) fn occur_in_entry(&self, key: &str, value: &Value) -> bool {
+        self.occur_in(key) || self.find(value).is_some()
+    }
+
     /// Empties every text within a value that mentions the person.
     fn redact(&self, value: &mut Value) {
         match value {
@@ -124,26 +171,32 @@ impl PersonalValues {
 
     /// The drafts, saved views, remembered customs particulars, notes on sanctions hits and entries of the import history
     /// that mention the person.
-    pub(super) fn local_entries(&self, workspace: &Workspace) -> Result<Vec<LocalEntry>> {
+    fn local_entries(&self, workspace: &Workspace) -> Result<Vec<LocalEntry>> {
         let mut found = Vec::new();
-        let namespaces = [drafts::NAMESPACE, saved_views::NAMESPACE].into_iter();
-        for namespace in namespaces.chain(import_history::NAMESPACES).chain(
-            workspace
-                .systems
-                .storage
-                .iter()
-                .flat_map(|system| system.personal_namespaces()),
-        ) {
+        for namespace in searched_namespaces(workspace) {
             let entries = workspace.local_store.list(namespace)?.into_iter();
-            let entries = entries.filter(|(_, value, _)| self.find(value).is_some());
+            let entries = entries.filter(|(key, value, _)| self.occur_in_entry(key, value));
             found.extend(entries.map(|(key, value, _)| LocalEntry { namespace, key, value }));
         }
         Ok(found)
     }
 
-    /// Removes the person from all [`Self::local_entries`], with one write for each namespace.
+    /// How many entries and files [`Self::redact_local_entries`] would change.
+    pub(super) fn count_local_entries(&self, workspace: &Workspace) -> Result<usize> {
+        let files = attach::ids_by_name(workspace, |name| self.occur_in(name))?;
+        Ok(self.local_entries(workspace)?.len() + files.len())
+    }
+
+    /// Removes the person from all [`Self::local_entries`]. Deletes the entries and the files of drafts that are named
+    /// after them.
     pub(super) fn redact_local_entries(&self, workspace: &Workspace) -> Result<()> {
         self.delete_consumer_views(workspace)?;
+        for id in attach::ids_by_name(workspace, |name| self.occur_in(name))? {
+            attach::detach(workspace, &id)?;
+        }
+        for namespace in searched_namespaces(workspace) {
+            erased_keys::erase_keys(workspace, namespace, |key| self.occur_in(key))?;
+        }
         let mut found = self.local_entries(workspace)?;
         for entry in &mut found {
             self.redact(&mut entry.value);

@@ -4,17 +4,19 @@
 mod backups;
 pub mod calls;
 mod destroy;
+mod erased_texts;
 mod erasure;
 mod linked;
 mod mentions;
 mod receipts;
+mod set_aside;
 mod sharing;
 pub mod statements;
 mod texts;
 pub mod types;
 
 pub use destroy::{damaged_erasures, discard_damaged_erasures};
-pub use erasure::{backups_here, erase_from_orders};
+pub use erasure::{ConsumerOrder, backups_here, erase_from_orders};
 
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -80,6 +82,7 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
         linked::receive(workspace, network, &mut progress.handled)?;
         texts::receive(workspace, network, &mut progress.handled)?;
         texts::store_awaited(workspace)?;
+        texts::store_remainders(workspace)?;
         progress.mail_read = version;
     }
     profiles::refresh_names(workspace, &profiles::awaited_subjects(workspace), &[])?;

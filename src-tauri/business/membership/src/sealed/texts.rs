@@ -3,9 +3,10 @@
 //! A firm sends what it holds when it signs a record about the subject. The subject's owner also passes on what others
 //! sign, since they need not know every earlier reader.
 
+use super::erased_texts;
 use base::error::Result;
 use ledger::{Hash, Opening, Party, Record, Subject};
-use node::Network;
+use node::{ErasedTexts, Network, TEXT_REMAINDERS_SPACE};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::introductions::text_readers;
@@ -16,7 +17,7 @@ use workspace::records::subjects::parse_payload;
 use workspace::records::{texts, transport_numbers};
 
 /// The topic of mail with the opening of one record's texts.
-const TOPIC: &str = "texts";
+pub(super) const TOPIC: &str = "texts";
 /// Local store namespace of the firms that have come to read a subject.
 const READERS_NAMESPACE: &str = "text-readers";
 /// Local store namespace of the firms that were sent a record's texts.
@@ -77,13 +78,53 @@ fn send(workspace: &Workspace, network: &Network, record: &Record, readers: &BTr
     let due = readers.difference(&sent).filter(|reader| *reader != record.party());
     let due: Vec<Party> = due.copied().collect();
     if !due.is_empty()
-        && let Some(opening) = texts::held_opening(workspace, record)?
+        && let Some(opening) = passed_opening(workspace, record)?
     {
         network.send_mail(&due, TOPIC, json!(opening))?;
         sent.extend(due);
         workspace.local_store.put(SENT_NAMESPACE, &key, &json!(sent))?;
     }
     Ok(())
+}
+
+/// The opening of a record's texts or, if that was erased, what remains of it.
+fn passed_opening(workspace: &Workspace, record: &Record) -> Result<Option<Opening>> {
+    if workspace.private.is_erased(&record.id(), TEXTS_FIELD)? {
+        texts::remainder(workspace, record)
+    } else {
+        texts::held_opening(workspace, record)
+    }
+}
+
+/// The firms to which this device has sent a record's texts.
+pub(super) fn recipients(workspace: &Workspace, record: &Hash) -> Result<BTreeSet<Party>> {
+    parties_in(workspace, SENT_NAMESPACE, &record.to_string())
+}
+
+/// Replaces the withdrawn mail of an erased opening, for the devices that have not fetched its other texts yet.
+pub(super) fn send_remainder(workspace: &Workspace, network: &Network, record: &Hash) -> Result<()> {
+    if workspace.private.is_erased(record, TEXTS_FIELD)?
+        && let Some(known) = workspace.node.known_record(record)?
+        && let Some(remainder) = texts::remainder(workspace, &known)?
+    {
+        let mut to = recipients(workspace, record)?;
+        to.insert(workspace.party());
+        network.send_mail(&Vec::from_iter(to), TOPIC, json!(remainder))?;
+    }
+    Ok(())
+}
+
+/// Stores the other texts of the private fields that were refused for an erased text.
+pub(super) fn store_remainders(workspace: &Workspace) -> Result<()> {
+    let store = &workspace.local_store;
+    let remainders = store.list_as::<Opening>(TEXT_REMAINDERS_SPACE)?;
+    if remainders.is_empty() {
+        return Ok(());
+    }
+    texts::store(workspace, remainders.iter().map(|(_, remainder, _)| remainder))?;
+    // The fields have waited here for their records.
+    store.scrub()?;
+    Ok(store.delete_all(TEXT_REMAINDERS_SPACE, remainders.into_iter().map(|(key, ..)| key))?)
 }
 
 /// Stores the texts in new mail, and passes them on to the readers of our subjects.
@@ -94,7 +135,14 @@ pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BT
     let openings = inbox
         .into_iter()
         .filter_map(|mail| base::json::from_value(mail.body).ok());
-    let openings: Vec<Opening> = openings.filter(|one: &Opening| one.name == TEXTS_FIELD).collect();
+    let mut openings: Vec<Opening> = openings.filter(|one: &Opening| one.name == TEXTS_FIELD).collect();
+    let erased = ErasedTexts::load(&workspace.local_store)?;
+    if openings.iter().any(|opening| erased.remainder(opening).is_some()) {
+        // The request to erase has overtaken this mail, or its sender does not know of it.
+        erased_texts::erase_mail(workspace)?;
+        workspace.local_store.scrub()?;
+        openings.retain(|opening| erased.remainder(opening).is_none());
+    }
     texts::store(workspace, &openings)?;
     let mut records = Vec::new();
     for opening in &openings {
@@ -125,8 +173,10 @@ pub(super) fn store_from(workspace: &Workspace, records: &[Record]) -> Result<()
 /// Stores the texts that have since arrived from our firm's other devices.
 pub(super) fn store_awaited(workspace: &Workspace) -> Result<()> {
     let mut openings = Vec::new();
-    for (_, id, _) in workspace.local_store.list_as::<Hash>(AWAITED_NAMESPACE)? {
-        if let Some(record) = workspace.node.known_record(&id)? {
+    for (key, id, _) in workspace.local_store.list_as::<Hash>(AWAITED_NAMESPACE)? {
+        if workspace.private.is_erased(&id, TEXTS_FIELD)? {
+            workspace.local_store.delete(AWAITED_NAMESPACE, &key)?;
+        } else if let Some(record) = workspace.node.known_record(&id)? {
             openings.extend(texts::held_opening(workspace, &record)?);
         }
     }

@@ -10,9 +10,9 @@ use ts_rs::TS;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct FieldId {
-    /// The field's name.
+    /// The field's name; of a sealed text, its token.
     pub name: String,
-    /// RecordId.
+    /// RecordId; of a message, its id.
     #[ts(type = "string")]
     pub record: ledger::Hash,
 }
@@ -26,7 +26,8 @@ pub struct ErasurePreview {
     pub values: Vec<String>,
     /// The number of versions of the profile that hold them.
     pub versions: u32,
-    /// Other private fields and documents of ours that mention them; each is destroyed only if chosen.
+    /// Other private fields, sealed texts, messages and documents that mention them; each is destroyed only if chosen.
+    /// A sealed text is listed for each subject that has it, and choosing one destroys it in all.
     pub mentions: Vec<Mention>,
     /// The number of drafts and entries of the import history from which they will be removed.
     pub local_entries: u32,
@@ -36,12 +37,16 @@ pub struct ErasurePreview {
     pub in_clear: bool,
     /// The number of backups in the data folder. They are not changed.
     pub backups: u32,
-    /// The numbers of the business that still needs the partner's address, under `recall` and `unbilled`.
+    /// The folders that a rollback or repair has set aside and that hold the person. Their private data is deleted.
+    #[serde(default)]
+    pub set_aside: Vec<String>,
+    /// The numbers of the business that still needs the partner's address, under `recall` and `unbilled`; under
+    /// `connection`, that of a connected partner, whose connection ends.
     #[serde(default)]
     pub unfinished: BTreeMap<String, Vec<String>>,
 }
 
-/// A private field or document that mentions a person.
+/// A private field, sealed text, message or document that mentions a person.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct Mention {
     /// The field.

@@ -15,6 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::pieces::field_of;
+use workspace::records::texts::has_texts;
 
 /// Erased orders to which a computer added personal data before it heard of the erasure. The target is always empty.
 const ERASED_TOO_EARLY: Role = Role::new("parcel-erased-too-early", &[SubjectType::Order]);
@@ -87,9 +88,14 @@ pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> 
     let pending = workspace.pending();
     let mut found = Vec::new();
     for order in orders {
-        let fields = personal_fields(workspace, &records_of(&pending, &order, &rejected)?)?;
+        let records = records_of(&pending, &order, &rejected)?;
+        let fields = Vec::from_iter(personal_fields(workspace, &records)?);
         if !fields.is_empty() {
-            found.push((order, Vec::from_iter(fields)));
+            found.push(sealed::ConsumerOrder {
+                order,
+                fields,
+                with_texts: records.into_iter().filter(has_texts).collect(),
+            });
         }
     }
     let count = saturating_u32(found.len() as u64);

@@ -183,6 +183,17 @@ fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: Deli
     Ok(())
 }
 
+/// Deletes a partner's letters that are neither entered nor ignored.
+pub(super) fn discard_waiting(workspace: &Workspace, partner: &Subject) -> Result<()> {
+    let store = &workspace.local_store;
+    let prefix = key_of(partner, "");
+    for namespace in [QUESTIONS_NAMESPACE, WAITING_NAMESPACE] {
+        let keys = store.newest_keys(namespace, u32::MAX)?.into_iter();
+        store.delete_all(namespace, keys.filter(|key| key.starts_with(&prefix)))?;
+    }
+    Ok(())
+}
+
 /// Whatever firm a file names, it counts only as that of the connection's partner.
 fn choices_for(partner: &Subject, choices: PartnerFileChoices) -> PartnerFileChoices {
     PartnerFileChoices {

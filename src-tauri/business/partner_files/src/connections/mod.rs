@@ -5,6 +5,7 @@ pub mod calls;
 mod channel;
 mod documents;
 mod envelope;
+mod erasure;
 mod exchange;
 pub mod home;
 pub(crate) mod inbox;
@@ -40,6 +41,14 @@ impl StorageHooks for Connections {
     fn shared_namespaces(&self) -> Vec<Shared> {
         let namespaces = [status::NAMESPACE, status::CONNECTED_NAMESPACE, outbox::SENT_NAMESPACE];
         namespaces.map(|namespace| Shared::new(namespace, EVERYONE)).into()
+    }
+
+    fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
+        erasure::connection_with(workspace, partner)
+    }
+
+    fn forget_partner(&self, workspace: &Workspace, partner: &Subject) -> Result<()> {
+        erasure::end_connection(workspace, partner)
     }
 }
 

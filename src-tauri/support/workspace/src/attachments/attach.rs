@@ -92,8 +92,18 @@ pub fn content_of(workspace: &Workspace, id: &str) -> Result<Vec<u8>> {
     Ok(crate::records::documents::decrypt(workspace, &stored.hash, &stored.name)?.to_vec())
 }
 
+/// The ids of the forms' files whose names match.
+pub fn ids_by_name(workspace: &Workspace, matches: impl Fn(&str) -> bool) -> Result<Vec<String>> {
+    let store = &workspace.local_store;
+    let all = store
+        .list_with_damaged::<StoredAttachment>(ATTACHMENTS_NAMESPACE)?
+        .into_iter();
+    let named = all.filter(|(_, stored)| stored.as_ref().is_some_and(|stored| matches(&stored.name)));
+    Ok(named.map(|(id, _)| id).collect())
+}
+
 /// Deletes an attachment of a form.
-pub(crate) fn detach(workspace: &Workspace, id: &str) -> Result<Done> {
+pub fn detach(workspace: &Workspace, id: &str) -> Result<Done> {
     delete_attachment(&workspace.local_store, attachment_index(workspace)?, id)?;
     Ok(Done {})
 }

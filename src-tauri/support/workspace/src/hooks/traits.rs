@@ -178,6 +178,11 @@ pub trait StorageHooks: Sync {
         Vec::new()
     }
 
+    /// Destroys what else is kept of a partner that is erased, and lets nothing more arrive from it.
+    fn forget_partner(&self, workspace: &Workspace, partner: &Subject) -> Result<()> {
+        Ok(())
+    }
+
     /// Business for which a partner's name and address are still needed: each kind with a number.
     fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
         Ok(Vec::new())

@@ -26,19 +26,22 @@ pub const ANSWERS_NAMESPACE: &str = "import-answers";
 pub const READINGS_NAMESPACE: &str = "import-readings";
 /// The readings that were new when the watched folder met them.
 pub const NEW_READINGS_NAMESPACE: &str = "import-new-readings";
+/// The numbers of the imports that have used each reading. It is local, like the history.
+pub const USED_READINGS_NAMESPACE: &str = "import-readings-used";
 /// The source file of each imported event or amendment, by RecordId.
 pub const SOURCES_NAMESPACE: &str = "sources";
 /// Status events that conflict or are unmatched, by their id.
 pub const STATUS_PROBLEMS_NAMESPACE: &str = "status-problems";
 
 /// Those that an erasure searches, since they hold file names and cell values.
-pub const NAMESPACES: [&str; 8] = [
+pub const NAMESPACES: [&str; 9] = [
     RUNS_NAMESPACE,
     IMPORTED_NAMESPACE,
     MAPPINGS_NAMESPACE,
     ANSWERS_NAMESPACE,
     READINGS_NAMESPACE,
     NEW_READINGS_NAMESPACE,
+    USED_READINGS_NAMESPACE,
     SOURCES_NAMESPACE,
     STATUS_PROBLEMS_NAMESPACE,
 ];

@@ -1,14 +1,15 @@
 //! Keeps the texts behind the tokens of sealed places and free text, and opens records and states with them
 //! (`docs/protocol.md`, section 27).
 
+use super::subjects::parse_payload;
 use super::transport_numbers;
 use crate::open_ledger::Workspace;
 use base::error::Result;
-use ledger::{Hash, Opening, Record};
-use node::PrivateValue;
+use ledger::{Hash, Opening, Record, Subject};
+use node::{ErasedTexts, LocalStore, PrivateValue, REMAINDER_SALT};
 use parking_lot::Mutex;
 use serde_json::json;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 use systems::sealed_texts::{self, SealedText, TEXTS_FIELD};
 use systems::{Entry, Payload, State};
@@ -49,7 +50,10 @@ pub fn find(workspace: &Workspace, token: &str) -> Result<Option<SealedText>> {
     let unstored = workspace.extension::<Mutex<Unstored>>();
     let remembered = unstored.lock().by_token.get(token).cloned();
     match remembered {
-        Some(sealed) => Ok(Some(sealed)),
+        Some(sealed) => {
+            ErasedTexts::note_as_input();
+            Ok(Some(sealed))
+        }
         None => Ok(workspace.local_store.get_as(TEXTS_NAMESPACE, token)?),
     }
 }
@@ -73,7 +77,7 @@ pub fn listed_in<'a>(openings: impl IntoIterator<Item = &'a Opening>) -> BTreeMa
     texts.map(|sealed| (sealed.token(), sealed)).collect()
 }
 
-/// Stores the texts that these openings list, and shows them in the rows.
+/// Stores the texts that these openings list, unless they were erased, and shows them in the rows.
 pub fn store<'a>(workspace: &Workspace, openings: impl IntoIterator<Item = &'a Opening>) -> Result<()> {
     show_in_rows(workspace, &store_new(workspace, openings)?)
 }
@@ -97,8 +101,9 @@ fn store_new<'a>(
     let store = &workspace.local_store;
     let mut texts = Vec::new();
     let mut tokens = BTreeMap::new();
+    let erased = ErasedTexts::load(store)?;
     for (token, sealed) in listed_in(openings) {
-        if store.get(TEXTS_NAMESPACE, &token)?.is_none() {
+        if !erased.contains(&token) && store.get(TEXTS_NAMESPACE, &token)?.is_none() {
             let key = text_key(&sealed.text);
             if store.get(TOKENS_NAMESPACE, &key)?.is_none() {
                 tokens.insert(key, json!(token));
@@ -122,12 +127,74 @@ fn show_in_rows(workspace: &Workspace, texts: &[(String, SealedText)]) -> Result
     if texts.is_empty() {
         return Ok(());
     }
-    let changed = workspace.node.add_opened_texts(texts)?;
+    announce(workspace, &workspace.node.add_opened_texts(texts)?);
+    Ok(())
+}
+
+fn announce(workspace: &Workspace, changed: &BTreeSet<Subject>) {
     if !changed.is_empty() {
         let event = json!({ "event": "touched", "height": workspace.height(), "subjects": changed });
         workspace.listeners.emit(&event);
     }
+}
+
+/// Whether a local store, which may be that of a copy, has the text behind a token.
+pub fn is_stored(store: &LocalStore, token: &str) -> Result<bool> {
+    Ok(store.get(TEXTS_NAMESPACE, token)?.is_some())
+}
+
+/// The stored texts that match, by token.
+pub fn search(workspace: &Workspace, matches: impl Fn(&str) -> bool) -> Result<BTreeMap<String, SealedText>> {
+    let mut found = BTreeMap::new();
+    let mut after = String::new();
+    loop {
+        let page: Vec<(String, SealedText)> = workspace.local_store.page_as(TEXTS_NAMESPACE, &after, PAGE_SIZE)?;
+        let Some((last, _)) = page.last() else { return Ok(found) };
+        after.clone_from(last);
+        found.extend(page.into_iter().filter(|(_, sealed)| matches(&sealed.text)));
+    }
+}
+
+/// Takes erased texts out of the store, the memory and the rows. If one is entered again, it gets a new token.
+pub fn forget(workspace: &Workspace, tokens: &BTreeSet<String>) -> Result<()> {
+    let store = &workspace.local_store;
+    let mut keys = Vec::new();
+    for token in tokens {
+        keys.extend(find(workspace, token)?.map(|sealed| text_key(&sealed.text)));
+    }
+    // First, because only the text leads to its hash, against which a guess could be tested.
+    store.delete_all(TOKENS_NAMESPACE, keys.into_iter())?;
+    store.delete_all(TEXTS_NAMESPACE, tokens.iter().cloned())?;
+    let unstored = workspace.extension::<Mutex<Unstored>>();
+    unstored.lock().by_token.retain(|token, _| !tokens.contains(token));
+    unstored.lock().tokens.retain(|_, token| !tokens.contains(token));
+    announce(workspace, &workspace.node.remove_opened_texts(tokens)?);
     Ok(())
+}
+
+/// The tokens in a record.
+pub fn tokens_of(record: &Record) -> BTreeSet<String> {
+    let mut payload = parse_payload(record);
+    let members = payload.iter_mut().flat_map(sealed_texts::sealable);
+    let texts = members.map(|mut member| member.text().clone());
+    texts.filter(|text| sealed_texts::is_token(text)).collect()
+}
+
+/// What is passed on in place of an erased opening: the record's other texts, each of which proves itself.
+pub fn remainder(workspace: &Workspace, record: &Record) -> Result<Option<Opening>> {
+    let mut texts = Vec::new();
+    for token in tokens_of(record) {
+        texts.extend(find(workspace, &token)?);
+    }
+    Ok((!texts.is_empty()).then(|| Opening {
+        name: TEXTS_FIELD.to_owned(),
+        record: record.id(),
+        salt: REMAINDER_SALT,
+        value: json!(PrivateValue {
+            readers: vec![*record.party()],
+            value: json!(texts),
+        }),
+    }))
 }
 
 /// Gives the views the texts that they lack, since they were rebuilt or a write was cut short.

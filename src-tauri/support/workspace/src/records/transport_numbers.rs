@@ -12,6 +12,8 @@ use std::collections::BTreeMap;
 pub const FIELDS: [&str; 4] = ["booking", "container_type", "seal", "voyage"];
 /// Local store namespace of their openings, by record.
 const NAMESPACE: &str = "transport-numbers";
+/// Records that are read at a time.
+const PAGE_SIZE: u32 = 500;
 
 fn stored(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     Ok(workspace
@@ -37,6 +39,32 @@ pub fn keep_any(workspace: &Workspace, openings: Vec<Opening>) -> Result<()> {
     }
     let entries = changed.iter().map(|(record, held)| (record.to_string(), json!(held)));
     Ok(workspace.local_store.put_all(NAMESPACE, entries)?)
+}
+
+/// What `select` returns for the stored openings. It reads all of them.
+pub fn find<T>(workspace: &Workspace, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
+    let mut found = Vec::new();
+    let mut after = String::new();
+    loop {
+        let page: Vec<(String, Vec<Opening>)> = workspace.local_store.page_as(NAMESPACE, &after, PAGE_SIZE)?;
+        let Some((last, _)) = page.last() else { return Ok(found) };
+        after.clone_from(last);
+        found.extend(page.iter().flat_map(|(_, openings)| openings).filter_map(&select));
+    }
+}
+
+/// Destroys the openings of these fields, each given by its record and name.
+pub fn erase(workspace: &Workspace, fields: &[(Hash, &str)]) -> Result<()> {
+    for (record, name) in fields {
+        let mut held = stored(workspace, record)?;
+        if held.iter().any(|opening| opening.name == *name) {
+            held.retain(|opening| opening.name != *name);
+            workspace
+                .local_store
+                .put(NAMESPACE, &record.to_string(), &json!(held))?;
+        }
+    }
+    Ok(())
 }
 
 /// Those to which the record commits.

@@ -8,6 +8,7 @@ import { useCallMutation } from "../../../api/hooks";
 import { FormFoot, Hint, Paragraph, PlainList, QuietButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { displayNumber, joinParts, useLocale } from "../../../shared/format/format";
+import { isToken } from "../../../shared/format/sealed";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { navigate } from "../../../shared/navigation/route";
@@ -19,6 +20,9 @@ interface Person {
   /** Which of several contact persons of that name. */
   person?: ContactPerson;
 }
+
+/** A sealed text is listed for each subject that has it, and is destroyed in all of them or in none. */
+const choiceOf = ({ field }: Mention) => (isToken(field.name) ? field.name : field.record + field.name);
 
 function MentionChoice(props: { mention: Mention; checked: boolean; onChange(checked: boolean): void }) {
   const { t, f } = useLocale();
@@ -37,13 +41,14 @@ function MentionChoice(props: { mention: Mention; checked: boolean; onChange(che
 function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; person: Person; onClose(): void }) {
   const { t, f } = useLocale();
   const client = useQueryClient();
-  const [chosen, setChosen] = useState(preview.mentions.map((mention) => !mention.retained));
+  const [chosen, setChosen] = useState<Record<string, boolean>>({});
+  const isChosen = (mention: Mention) => chosen[choiceOf(mention)] ?? !mention.retained;
   const erase = useCallMutation<"erase">(() => {
     navigate(["parties", "erasures"]);
     // Cached pages hold the person too.
     client.resetQueries({ predicate: (query) => query.queryKey[0] !== "session" });
   });
-  const mentions = preview.mentions.filter((_, n) => chosen[n]).map((mention) => mention.field);
+  const mentions = preview.mentions.filter(isChosen).map((mention) => mention.field);
   const holders = f.list(preview.holders.map((name) => f.local(name)));
   return (
     <Stack gap={10} data-testid="erase-preview">
@@ -56,12 +61,12 @@ function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; p
         ))}
       </PlainList>
       {preview.mentions.length > 0 && <Paragraph>{t("erasure.mentions")}</Paragraph>}
-      {preview.mentions.map((mention, n) => (
+      {preview.mentions.map((mention) => (
         <MentionChoice
           key={mention.field.record + mention.field.name}
           mention={mention}
-          checked={chosen[n] ?? false}
-          onChange={(checked) => setChosen(chosen.map((was, m) => (m === n ? checked : was)))}
+          checked={isChosen(mention)}
+          onChange={(checked) => setChosen({ ...chosen, [choiceOf(mention)]: checked })}
         />
       ))}
       {preview.local_entries > 0 && (
@@ -72,6 +77,9 @@ function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; p
         <Warning key={kind}>{t(`erasure.unfinished.${kind}`, { numbers: f.list(numbers) })}</Warning>
       ))}
       {preview.in_clear && <Warning>{t("erasure.in-clear")}</Warning>}
+      {preview.set_aside.length > 0 && (
+        <Warning>{t("erasure.set-aside", { folders: f.list(preview.set_aside) })}</Warning>
+      )}
       {preview.backups > 0 && <Warning>{t("erasure.backups", { backups: f.number(preview.backups) })}</Warning>}
       <Hint>{t("erasure.colleagues")}</Hint>
       <Hint>{t("erasure.unknowable")}</Hint>

@@ -44,6 +44,7 @@ const PREVIEW: ErasurePreview = {
   holders: [{ en: "Rail" }],
   in_clear: false,
   backups: 2,
+  set_aside: ["set-aside-1"],
 };
 const LINE: ErasureLine = {
   id: ENTRY.id,
@@ -86,6 +87,20 @@ it("erases a former contact with the notes that mention it, and shows whose rece
     },
   ]);
   expect(await axeViolations()).toEqual([]);
+});
+
+it("spares a sealed text in all its shipments together, and names the copies that lose their data", async () => {
+  const street = mention(`sealed:${"a".repeat(40)}`, false);
+  const mentions = [street, { ...street, field: { ...street.field, record: "b".repeat(64) } }];
+  const replies = { open: () => DETAIL, "erase-preview": () => ({ ...PREVIEW, mentions }) };
+  renderPage(READY_SESSION, subjectUrl(SUBJECT), replies);
+  await userEvent.click(await screen.findByTestId("erase-contact-1"));
+  const preview = await screen.findByTestId("erase-preview");
+  expect(preview).toHaveTextContent("set-aside-1");
+  const boxes = within(preview).getAllByRole<HTMLInputElement>("checkbox");
+  expect(boxes.map((box) => box.checked)).toEqual([true, true]);
+  await userEvent.click(boxes[0] as HTMLElement);
+  expect(boxes.map((box) => box.checked)).toEqual([false, false]);
 });
 
 it("asks for the member to link with a picker", () => {

@@ -2,6 +2,7 @@
 
 mod network;
 mod solo;
+mod texts;
 
 use crate::testing::network::Machine;
 use base64::Engine as _;

@@ -4,7 +4,7 @@ use super::*;
 use crate::testing::network::{PASSPHRASE, TestNetwork};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, product_payload};
 
-fn solo_firm() -> Machine {
+pub(super) fn solo_firm() -> Machine {
     let folder = TestFolder::new();
     Machine::new(app_with_firm(&folder), folder)
 }

@@ -1,5 +1,6 @@
 //! Firms on solo ledgers whose files go by themselves.
 
+mod erasure;
 mod growth;
 mod links;
 mod mishaps;

@@ -10,12 +10,10 @@ use node::LocalStore;
 use serde_json::json;
 use shipping::journey::origin::{ChangedReadings, UsedReading};
 use std::collections::BTreeSet;
-use workspace::local::import_history::RUNS_NAMESPACE;
+use workspace::local::import_history::{RUNS_NAMESPACE, USED_READINGS_NAMESPACE as NAMESPACE};
 use workspace::open_ledger::Workspace;
 use workspace::reads::preference;
 
-/// The numbers of the imports, by [`UsedReading::key`]. It is local, like the history.
-const NAMESPACE: &str = "import-readings-used";
 /// The topics whose readings are sealed with each status, and corrected without undoing.
 const TRACKING_TOPICS: [&str; 2] = ["status", "parcel-status"];
 

@@ -102,3 +102,91 @@ fn a_sealed_text_is_checked_like_any_other() {
     let checked = firm.call(json!({ "call": "check", "payload": payload }));
     assert_eq!(checked["problems"][0]["field"], "note", "{checked:#}");
 }
+
+/// Waits until a computer holds nothing of the person, and shows the shipment's other texts.
+fn wait_until_erased(reader: &Machine, shipment: &str, kept: &[&str]) {
+    reader.wait_until(&json!({ "call": "erasures" }), "the request", |all| !all[0].is_null());
+    reader.wait_until(&open(shipment), "the texts are erased", |page| {
+        let page = page.to_string();
+        kept.iter().all(|text| page.contains(text))
+            && !page.contains(STREET)
+            && traces(&reader.folder.0, &["Quandt", STREET]).is_empty()
+    });
+}
+
+#[test]
+fn erased_texts_leave_every_computer_and_do_not_come_back() {
+    let network = TestNetwork::new(1);
+    let firm = network.join("Mill", "CN", "exporter");
+    let mut carrier = network.join("Carrier", "DE", "carrier");
+    let broker = network.join("Broker", "DE", "forwarder");
+    let (mut colleague, _) = network.add_device(&firm, CLERK, "logistics.*");
+    colleague.start();
+    let partner = add_partner(&firm);
+    let shipment = super::super::texts::plan_to(&firm, "S-1", &partner, STREET, NAME);
+    hand_over(&firm, &carrier, &shipment);
+    for reader in [&carrier, &colleague] {
+        reader.wait_until(&open(&shipment), "the street", |page| page.to_string().contains(STREET));
+    }
+    let text = format!("Ring twice for {NAME}");
+    firm.call(json!({ "call": "message-send", "subject": shipment, "to": carrier.party, "text": text }));
+    let answer = json!({ "topic": "place", "value": STREET, "column": "To", "answer": "DECGN", "file": "a.csv" });
+    let answers = firm.app().workspace().unwrap();
+    answers
+        .local_store
+        .put("import-answers", "place:zinnoberweg 77", &answer)
+        .unwrap();
+    drop(answers);
+    colleague.wait_until(&open(&shipment), "the message and the answer", |_| {
+        traces(&colleague.folder.0.join("desk.db"), &[&text, "place:zinnoberweg"]).len() == 2
+    });
+    // The carrier repeats the street in a record of its own, while the colleague is away.
+    colleague.stop();
+    let damage = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": STREET },
+        "at": now(&carrier), "note": DAMAGE });
+    carrier.sign("logistics.exception-raised.1", damage, json!({}));
+    firm.wait_until(&open(&shipment), "the damage", |page| page.to_string().contains(DAMAGE));
+    carrier.wait_until_sent();
+    carrier.stop();
+
+    erase(&firm, &partner, None);
+    wait_until_erased(&firm, &shipment, &[CARRIER, DAMAGE]);
+    // The carrier's mail still waits in the mailbox.
+    colleague.start();
+    wait_until_erased(&colleague, &shipment, &[CARRIER, DAMAGE]);
+    carrier.start();
+    wait_until_erased(&carrier, &shipment, &[CARRIER, DAMAGE]);
+
+    // Later readers get the other texts.
+    let grant = json!({ "subject": shipment, "reader": broker.party });
+    firm.sign("grants.given.1", grant, json!({}));
+    let (mut newcomer, _) = network.add_device(&firm, "Urs Holler", "logistics.*");
+    newcomer.start();
+    wait_until_erased(&newcomer, &shipment, &[CARRIER, DAMAGE]);
+    broker.wait_until(&open(&shipment), "the carrier", |page| {
+        page.to_string().contains(CARRIER)
+    });
+    assert_no_trace(&broker, &["Quandt", STREET]);
+}
+
+#[test]
+fn a_firm_cannot_take_back_a_text_that_another_wrote_first() {
+    let network = TestNetwork::new(1);
+    let firm = network.join("Mill", "CN", "exporter");
+    let carrier = network.join("Carrier", "DE", "carrier");
+    let partner = add_partner(&firm);
+    let shipment = plan_to_yard(&firm, &partner);
+    hand_over(&firm, &carrier, &shipment);
+    let note = format!("Refused by {NAME}");
+    let damage = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": "Ningbo" },
+        "at": now(&carrier), "note": note });
+    carrier.sign("logistics.exception-raised.1", damage, json!({}));
+    firm.wait_until(&open(&shipment), "the note", |page| page.to_string().contains(&note));
+
+    erase(&firm, &partner, None);
+    wait_until_erased(&firm, &shipment, &[CARRIER]);
+    carrier.wait_until(&open(&shipment), "the erasure", |_| {
+        traces(&carrier.folder.0, &[STREET]).is_empty()
+    });
+    assert!(carrier.call(open(&shipment)).to_string().contains(&note));
+}
