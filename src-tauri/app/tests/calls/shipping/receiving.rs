@@ -74,6 +74,18 @@ fn assert_one_shortage_on_home(firm: &Machine) {
 }
 
 #[test]
+fn nothing_is_short_before_anything_is_counted() {
+    let (firm, partner) = alone();
+    let shipment = plan(&firm, "S1", [&json!({ "party": firm.party }), &partner], Some(134));
+    let departed = json!({ "shipment": shipment, "mode": "rail" });
+    event(&firm, "logistics.departed", 2, departed);
+    let preview = |input: Value| json!({ "call": "count-preview", "of": { "shipment": shipment }, "input": input });
+    let uncounted = call_error_code(firm.app(), preview(json!({ "seals": "CN 778899" })));
+    assert_eq!(uncounted, "receipt.nothing-counted");
+    assert_eq!(firm.call(preview(json!({ "unscanned": 0 })))["receipt"]["short"], 134);
+}
+
+#[test]
 fn a_count_outlasts_a_restart_and_ends_in_a_receipt_with_its_findings() {
     let (mut firm, partner) = alone();
     let shipment = plan(&firm, "S1", [&json!({ "party": firm.party }), &partner], Some(40));

@@ -173,9 +173,17 @@ fn purchase_counts(
     trade::purchases::complete_counts(workspace, &expected.shipment, &receipt.at, delivers)
 }
 
+/// Whether there are scans, or a typed number of packages. Until then nobody has said that anything is missing.
+fn is_counted(count: &Count, input: &ReceiptInput) -> bool {
+    !count.entries.is_empty() || input.unscanned.is_some()
+}
+
 /// The receipt that a count and an input would give, and what is signed with it.
 pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput) -> Result<ReceiptPreview> {
     with_count(workspace, of, Read::Cached, |count, expected| {
+        if !is_counted(count, input) {
+            return Err(ErrorCode::ReceiptNothingCounted.into());
+        }
         let receipt = receipt::build(workspace, count, expected, input)?;
         let records::ReceiptSteps { steps, may_deliver } =
             records::steps(workspace, count, expected, &receipt, input.delivers)?;
@@ -231,8 +239,7 @@ pub(crate) fn sign(
 ) -> Result<SignResult> {
     with_count(workspace, of, Read::Fresh, |count, expected| {
         let mut changes: Vec<Change> = repacking(workspace, &of.shipment, count)?.into_iter().collect();
-        // A receipt needs something counted: scans, or a typed number of packages.
-        if !count.is_repacking && (!count.entries.is_empty() || input.unscanned.is_some()) {
+        if !count.is_repacking && is_counted(count, input) {
             let receipt = receipt::build(workspace, count, expected, input)?;
             let mut steps = records::steps(workspace, count, expected, &receipt, input.delivers)?.steps;
             if input.receives_orders.unwrap_or(false) {

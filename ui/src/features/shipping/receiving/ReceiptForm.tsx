@@ -59,7 +59,15 @@ function assemble(values: FormValues) {
   return { input, problems };
 }
 
-function SignBar(props: { count: Count; label: string; send(): Promise<unknown>; onError(error: UserError): void }) {
+interface SignBarProps {
+  count: Count;
+  label: string;
+  disabled?: boolean;
+  send(): Promise<unknown>;
+  onError(error: UserError): void;
+}
+
+function SignBar(props: SignBarProps) {
   const { t } = useLocale();
   const { count } = props;
   const [isBusy, setIsBusy] = useState(false);
@@ -72,7 +80,7 @@ function SignBar(props: { count: Count; label: string; send(): Promise<unknown>;
   const discard = () => count.finish(() => call({ call: "discard-draft", id: count.sheet.draft }));
   return (
     <ButtonRow>
-      <Button onClick={sign} loading={isBusy} data-testid="count-sign">
+      <Button onClick={sign} loading={isBusy} disabled={props.disabled} data-testid="count-sign">
         {props.label}
       </Button>
       {isDiscarding ? (
@@ -154,11 +162,12 @@ function SkippedStops({ shipment, place }: { shipment: string; place: Place }) {
   );
 }
 
-function usePreview({ of, sheet }: Count, input: ReceiptInput) {
-  const [settled] = useDebouncedValue(JSON.stringify({ input, progress: sheet.progress }), 150);
+function usePreview({ of, sheet }: Count, input: ReceiptInput, isCounted: boolean) {
+  const [settled] = useDebouncedValue(JSON.stringify({ input, isCounted, progress: sheet.progress }), 150);
   return useQuery<ReceiptPreview, UserError>({
     queryKey: ["count-preview", of, settled],
     queryFn: () => call({ call: "count-preview", of, input: JSON.parse(settled).input }),
+    enabled: JSON.parse(settled).isCounted,
     placeholderData: keepPreviousData,
     gcTime: 0,
   });
@@ -176,7 +185,8 @@ export function ReceiptForm({ count }: { count: Count }) {
     setRefused(null);
   };
   const { input, problems: unread } = assemble(values);
-  const preview = usePreview(count, input);
+  const isCounted = sheet.progress.entries.length > 0 || input.unscanned !== undefined;
+  const preview = usePreview(count, input, isCounted);
   const problem = refused ?? preview.error;
   const orders = preview.data?.orders;
   const fields = {
@@ -200,8 +210,7 @@ export function ReceiptForm({ count }: { count: Count }) {
     const signed = { ...input, receives_orders: orders && values.receives_orders !== false };
     return call({ call: "count-sign", of, input: signed, attached: attached.map(({ id }) => id) });
   };
-  // Before the first package everything would read as missing.
-  const shown = (sheet.progress.entries.length > 0 || input.unscanned !== undefined) && preview.data;
+  const shown = isCounted && preview.data;
   return (
     <section className="sr-count-side" aria-label={t("receiving.receipt")}>
       <h2>{t("receiving.receipt")}</h2>
@@ -227,7 +236,8 @@ export function ReceiptForm({ count }: { count: Count }) {
       <Concerns subject={of.shipment} />
       {shown && <Consequences preview={shown} />}
       <ErrorBanner error={refused ?? (preview.error?.field ? null : preview.error)} />
-      <SignBar count={count} label={t("receiving.sign")} send={send} onError={setRefused} />
+      {!isCounted && <Hint>{t("errors.receipt.nothing-counted")}</Hint>}
+      <SignBar count={count} label={t("receiving.sign")} disabled={!isCounted} send={send} onError={setRefused} />
     </section>
   );
 }
