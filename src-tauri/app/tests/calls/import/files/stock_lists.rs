@@ -86,6 +86,55 @@ fn a_new_count_is_the_whole_stock_of_the_products_that_it_lists() {
 }
 
 #[test]
+fn a_list_with_days_of_production_asks_as_any_other() {
+    let headers = "货号,品名,批号,库存数量,单位,生产日期\n";
+    for (before, rows, after) in [
+        ("CUP,,90", "CUP,Cup,Z-1,90,个,2025-12-01\n", "90 Z-1=90"),
+        (
+            "CUP,A,100",
+            "CUP,Cup,A,60,个,2025-11-01\nCUP,Cup,B,5,个,2025-12-01\n",
+            "65 A=60 B=5",
+        ),
+    ] {
+        let folder = TestFolder::new();
+        let app = firm_with(&folder, before);
+        let file = format!("{headers}{rows}");
+        let waiting = look_unaided(&app, "lots", &file, json!({}))["report"].take();
+        assert_eq!(waiting["questions"][0]["id"], "stock-list:all", "{waiting}");
+        assert_eq!(waiting["tally"], json!({ "waiting": rows.lines().count() }));
+        run(
+            &app,
+            "lots",
+            &file,
+            json!({ "answers": { "stock-list:all": "replace" } }),
+        );
+        assert_eq!(stock(&app, "CUP"), after);
+    }
+}
+
+#[test]
+fn only_the_new_lots_never_doubles_the_stock() {
+    for (before, rows, is_further, after) in [
+        ("CUP,B2612,700", "CUP,,700 POT,,7", None, "700 B2612=700"),
+        ("CUP,A,700", "CUP,A,650 CUP,B,5 CUP,,50", None, "705 A=700 B=5"),
+        ("CUP,,700", "CUP,A,700", Some("no"), "700 STOCK-CUP=700"),
+        ("CUP,,700", "CUP,A,5", Some("yes"), "705 A=5 STOCK-CUP=700"),
+        ("CUP,B-12,700", "CUP,b12,700", Some("no"), "700 B-12=700"),
+    ] {
+        let folder = TestFolder::new();
+        let app = firm_with(&folder, before);
+        let mut options = json!({ "answers": { "stock-list:all": "keep" } });
+        let seen = look_unaided(&app, "lots", &list(rows), options.clone())["report"].take();
+        assert_eq!(seen["tally"]["waiting"].is_null(), is_further.is_none(), "{rows}");
+        if let Some(answer) = is_further {
+            options["answers"]["further-lots:cup"] = json!(answer);
+        }
+        assert_eq!(run(&app, "lots", &list(rows), options)["refused"], json!([]));
+        assert_eq!(stock(&app, "CUP"), after, "{rows}");
+    }
+}
+
+#[test]
 fn a_list_that_was_wrongly_added_is_undone_and_asked_again() {
     let folder = TestFolder::new();
     let app = firm_with(&folder, "CUP,A,1480");

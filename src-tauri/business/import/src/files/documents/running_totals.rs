@@ -1,6 +1,8 @@
 //! What the readers of stock lists and packing lists carry from one document of a file to the next.
 
 use crate::files::products::catalog::Product;
+use chrono::NaiveDate;
+use goods::supply_chain::stocks::Stock;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,12 +20,26 @@ pub(in crate::files) struct ListedProduct {
     pub(in crate::files) change: Option<i64>,
 }
 
+/// The stocks of a product on one day, read once for all of its rows.
+#[derive(Default)]
+pub(in crate::files) struct Shelves {
+    /// Each with its lot number, oldest first.
+    pub(in crate::files) all: Vec<(String, Stock)>,
+    pub(in crate::files) by_number: BTreeMap<String, Vec<Stock>>,
+    /// Their numbers without case and punctuation.
+    pub(in crate::files) keys: BTreeSet<String>,
+    /// Some of the goods have no lot number.
+    pub(in crate::files) has_unnumbered: bool,
+}
+
 /// The products of a list that are in stock.
 #[derive(Default)]
 pub(in crate::files) struct StockList {
     pub(in crate::files) products: BTreeMap<Subject, ListedProduct>,
     /// The lot numbers of rows whose product is not known. No lot with one of them is taken to be gone.
     pub(in crate::files) unplaced: BTreeSet<String>,
+    /// By product and the past day of its count.
+    pub(in crate::files) shelves: BTreeMap<(Subject, Option<NaiveDate>), Shelves>,
 }
 
 /// What a row adds to a column, in thousandths of its unit.

@@ -40,9 +40,6 @@ use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::records::details::Change;
 
-/// Stock without a lot number gets the number `STOCK-` and at most this much of the product's, 60 characters in all.
-const PRODUCT_CHARS: usize = 54;
-
 /// What the rows say of a lot's making and its count.
 struct Making {
     day: Option<NaiveDate>,
@@ -121,6 +118,12 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         stocks.ask(context, row)?
     };
     let Some(meaning) = meaning else { return Ok(None) };
+    if meaning == Meaning::NoNewLot {
+        for row in &group.rows {
+            row.answers.leave_out(row.line, "no-new-lot");
+        }
+        return Ok(None);
+    }
     // Rows that merely repeat a stored lot are compared with it further below. All others record counts of the stock
     // that they name, and make a new lot of what is `left` over.
     let Some(stored) = stored.filter(|_| matches!(meaning, Meaning::AsMade | Meaning::Applied)) else {
@@ -182,10 +185,7 @@ fn read_goods(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Option<Lis
     let product = context.product(row);
     let written = match &product {
         Some(product) if !is_numbered => {
-            group.id = format!(
-                "STOCK-{}",
-                String::from_iter(product.number.chars().take(PRODUCT_CHARS))
-            );
+            group.id = stock_list::stand_in_number(product);
             Some(group.id.clone())
         }
         _ => written,

@@ -4,29 +4,40 @@
 
 use crate::files::documents::Document;
 use crate::files::documents::context::Context;
-use crate::files::documents::running_totals::{ListedProduct, StockList};
+use crate::files::documents::running_totals::{ListedProduct, Shelves, StockList};
 use crate::files::products::catalog::Product;
 use crate::files::rows::group::RowGroup;
 use crate::files::rows::parser::RowParser;
 use crate::files::types::ImportChange;
 use base::error::Result;
 use chrono::NaiveDate;
-use formats::answers::{Question, question_id};
+use formats::answers::Question;
 use formats::cell_value::quantity_value;
 use formats::decimal::Decimal;
 use goods::supply_chain::inventory::{stock_totals, without_lot};
+use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::products::articles::units_fit;
 use goods::supply_chain::stock_books::shelves;
 use goods::supply_chain::stocks::{Stock, lot_state};
 use ledger::Subject;
+use node::number_key;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
 use workspace::local::import_history::SOURCES_NAMESPACE;
+use workspace::open_ledger::Workspace;
 use workspace::query::view_types::SourceFile;
 
 const TOPIC: &str = "stock-list";
 /// One answer holds for all lots of the file.
 const VALUE: &str = "all";
+/// Stock without a lot number gets the number `STOCK-` and at most this much of the product's, 60 characters in all.
+const PRODUCT_CHARS: usize = 54;
+
+/// The number under which a product's stock without a lot number is kept.
+pub(super) fn stand_in_number(product: &Product) -> String {
+    format!("STOCK-{:.PRODUCT_CHARS$}", product.number)
+}
 
 /// What a list's quantity means for goods that are in stock.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -35,6 +46,8 @@ pub(super) enum Meaning {
     AsMade,
     /// This very file has made or counted the lot, or the user takes only new lots.
     Applied,
+    /// The user takes only new lots, and the row may mean stock that we have under another number or none.
+    NoNewLot,
     /// It comes on top of the stock.
     Adds,
     /// It is a new count of the stock.
@@ -90,6 +103,19 @@ pub(in crate::files) fn note_totals(context: &mut Context<'_>) {
     }
 }
 
+fn read_shelves(workspace: &Workspace, product: &Product, past_day: Option<NaiveDate>) -> Result<Shelves> {
+    let mut index = LotIndex::open(workspace)?;
+    let stand_in = stand_in_number(product);
+    let mut found = Shelves::default();
+    for (number, stock) in shelves::to_count(workspace, &product.subject, past_day)? {
+        found.has_unnumbered |= number == stand_in || index.is_unnumbered(&stock.lot)?;
+        found.keys.insert(number_key(&number));
+        found.by_number.entry(number.clone()).or_default().push(stock.clone());
+        found.all.push((number, stock));
+    }
+    Ok(found)
+}
+
 /// The stocks that one row of the list is about.
 pub(super) struct RowStocks<'a> {
     product: &'a Product,
@@ -97,6 +123,8 @@ pub(super) struct RowStocks<'a> {
     named: Vec<Stock>,
     /// The product's stocks that no row names. Only one row of each product, its `row_of_rest`, has them.
     rest: Vec<Stock>,
+    /// The row's lot may be stock that we have without a number, or under another spelling of it.
+    may_be_in_stock: bool,
     /// The day of the count, if that is past.
     past_day: Option<NaiveDate>,
 }
@@ -104,7 +132,7 @@ pub(super) struct RowStocks<'a> {
 impl<'a> RowStocks<'a> {
     /// `own` are our lots with the number `written`.
     pub(in crate::files) fn find(
-        context: &Context<'_>,
+        context: &mut Context<'_>,
         row: &RowParser<'_>,
         product: &'a Product,
         written: &str,
@@ -115,23 +143,32 @@ impl<'a> RowStocks<'a> {
             product,
             named: own.iter().map(|lot| Stock::new(lot, None)).collect(),
             rest: Vec::new(),
+            may_be_in_stock: false,
             past_day: counted_on.filter(|day| *day < context.today),
         };
-        let list = &context.stock_list;
-        let Some(listed) = list.products.get(&product.subject).filter(|_| is_count(row)) else {
+        let workspace = context.workspace;
+        let list = &mut context.stock_list;
+        let Some(listed) = list.products.get(&product.subject) else {
             return Ok(found);
         };
-        let answers_for_rest = listed.row_of_rest == row.line;
-        for (number, stock) in shelves::to_count(context.workspace, &product.subject, found.past_day)? {
-            let is_named = listed.numbers.contains(&number) || list.unplaced.contains(&number);
-            if found.named.contains(&stock) {
-                continue;
-            } else if number == written {
-                found.named.push(stock);
-            } else if answers_for_rest && !is_named {
-                found.rest.push(stock);
+        let shelves = match list.shelves.entry((product.subject.clone(), found.past_day)) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(unread) => unread.insert(read_shelves(workspace, product, found.past_day)?),
+        };
+        for stock in shelves.by_number.get(written).into_iter().flatten() {
+            if !found.named.contains(stock) {
+                found.named.push(stock.clone());
             }
         }
+        if listed.row_of_rest == row.line {
+            for (number, stock) in &shelves.all {
+                let is_named = listed.numbers.contains(number) || list.unplaced.contains(number);
+                if !is_named && !found.named.contains(stock) {
+                    found.rest.push(stock.clone());
+                }
+            }
+        }
+        found.may_be_in_stock = shelves.has_unnumbered || shelves.keys.contains(&number_key(written));
         Ok(found)
     }
 
@@ -160,7 +197,7 @@ impl<'a> RowStocks<'a> {
     /// What the row's quantity means, asking the user if the goods are in stock. None while the question is open.
     pub(super) fn ask(&self, context: &Context<'_>, row: &mut RowParser<'_>) -> Result<Option<Meaning>> {
         let is_in_stock = context.stock_list.products.contains_key(&self.product.subject);
-        if !is_count(row) || !(self.has_named() || is_in_stock) {
+        if !(self.has_named() || is_in_stock) {
             return Ok(Some(Meaning::AsMade));
         }
         if self.is_applied(context)? {
@@ -172,11 +209,32 @@ impl<'a> RowStocks<'a> {
             choices: &["add", "replace", "keep"],
             ..Question::default()
         };
-        Ok(row.ask_with("quantity", question).map(|answer| match answer.as_str() {
-            "add" => Meaning::Adds,
-            "replace" => Meaning::Replaces,
-            _ => Meaning::Applied,
-        }))
+        match row.ask_with("quantity", question).as_deref() {
+            Some("add") => Ok(Some(Meaning::Adds)),
+            Some("replace") => Ok(Some(Meaning::Replaces)),
+            Some(_) => Ok(self.ask_whether_new(row)),
+            None => Ok(None),
+        }
+    }
+
+    /// What the row means if only new lots are taken. Only its number shows a lot to be new.
+    fn ask_whether_new(&self, row: &mut RowParser<'_>) -> Option<Meaning> {
+        let is_numbered = row.cell("number").is_some();
+        if self.has_named() || (is_numbered && !self.may_be_in_stock) {
+            return Some(Meaning::Applied);
+        }
+        let question = Question {
+            topic: "further-lots",
+            value: &self.product.number,
+            choices: &["yes", "no"],
+            ..Question::default()
+        };
+        let is_further = is_numbered && row.ask_with("number", question)? == "yes";
+        Some(if is_further {
+            Meaning::Applied
+        } else {
+            Meaning::NoNewLot
+        })
     }
 
     /// The counts that a row calls for, and the millionths that are left for a new lot. `listed` is its quantity.
@@ -210,12 +268,6 @@ impl<'a> RowStocks<'a> {
         };
         Ok((vec![named, rest], 0))
     }
-}
-
-/// A numbered row with a day of making records a production, unless the list or the user says that it is a count.
-fn is_count(row: &RowParser<'_>) -> bool {
-    let is_production = row.cell("number").is_some() && row.cell("made").is_some();
-    !is_production || row.cell("counted_on").is_some() || row.answers.has_answer(&question_id(TOPIC, VALUE))
 }
 
 /// A count of some stocks together, in millionths.
