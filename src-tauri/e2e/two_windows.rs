@@ -185,6 +185,7 @@ impl Company {
             .await?;
         desktop.fill("field-number", "DUVET-220").await?;
         desktop.fill("field-name", "被套 220 × 240").await?;
+        desktop.choose("field-unit", "件", "件").await?;
         self.sign().await?;
         desktop.wait_for("entry-supply-chain.product-defined").await?;
         self.open_new_form("goods", Some("lots"), "supply-chain.lot-made")

@@ -16,7 +16,7 @@ export function ProductField(c: ComponentProps<typeof SubjectField>) {
   const [adding, setAdding] = useState<FormValues | null>(null);
   const [added, setAdded] = useState<Row[]>([]);
   const start = (text: string) =>
-    setAdding({ unit: "H87", ...(ARTICLE_NUMBER.test(text) ? { number: text } : { name: { [f.language]: text } }) });
+    setAdding(ARTICLE_NUMBER.test(text) ? { number: text } : { name: { [f.language]: text } });
   const onAdded = (created: Row, body: Body) => {
     // A review does not know the unit of a product that it creates.
     const row = { ...created, quantity: { value: 0, scale: 0, unit: body.unit as Unit } };

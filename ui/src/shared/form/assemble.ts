@@ -96,7 +96,7 @@ function parseQuantity(value: unknown): ParsedField {
   const number = parseAmount(input.text, input.unit);
   if (number === "ambiguous") return ambiguousNumberError(input.text);
   if (!number) return { problem: "not-a-number" };
-  return { value: { ...number, unit: input.unit ?? "KGM" } };
+  return input.unit ? { value: { ...number, unit: input.unit } } : { problem: "no-unit" };
 }
 
 function parseTime(value: unknown, withZone: boolean, defaultTime?: string): ParsedField {

@@ -36,7 +36,7 @@ it("shows a field that has a value, and keeps it when it is cleared", async () =
 
 it("shows an empty field that a rule asks for", async () => {
   const problems = [{ code: "required", field: "gtin", values: {}, retry: false }];
-  await openForm(PRODUCT, { number: "P-1", name: { en: "Cup" } }, { check: () => ({ problems }) });
+  await openForm(PRODUCT, { number: "P-1", name: { en: "Cup" }, unit: "H87" }, { check: () => ({ problems }) });
   await waitFor(() => expect(field("gtin")).toBeVisible());
   expect(field("net_grams")).not.toBeVisible();
 });

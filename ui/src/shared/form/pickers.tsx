@@ -69,7 +69,7 @@ export function DateTimeField(c: FieldControl) {
 export function QuantityField(c: FieldControl) {
   const { t } = useLocale();
   const current = (c.value ?? {}) as { text?: string; unit?: string };
-  const unit = current.unit ?? "KGM";
+  const { unit } = current;
   return (
     <div className="sr-pair">
       <TextInput
@@ -83,7 +83,8 @@ export function QuantityField(c: FieldControl) {
         label={t("forms.unit")}
         aria-label={`${c.label}: ${t("forms.unit")}`}
         data={UNITS.map((u) => ({ value: u, label: t(`units.${u}`) }))}
-        value={unit}
+        value={unit ?? null}
+        data-testid={`unit-${c.path}`}
         onChange={(value) => c.set({ text: current.text ?? "", unit: value })}
       />
     </div>

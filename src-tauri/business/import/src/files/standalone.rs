@@ -4,6 +4,7 @@ use super::detect::{self, DetectedFile};
 use super::epcis::document;
 use super::pass::column_values;
 use super::plan::{sections, survey};
+use super::products::catalog::Catalog;
 use super::rows::reader::{self, Importer};
 use super::shops;
 use super::statuses::status;
@@ -78,7 +79,7 @@ pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
         errors: 0,
     };
     for section in &survey.sections {
-        let read = sections::read(&reader, &survey, section, &importer);
+        let read = sections::read(&reader, &survey, section, &importer, &Catalog::default());
         parsed.valid.extend(read.valid.into_iter().map(|valid| valid.payload));
         parsed.errors += read.invalid.len();
     }

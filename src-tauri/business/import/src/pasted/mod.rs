@@ -325,7 +325,16 @@ impl Reader<'_> {
             .header(LineColumn::Quantity)
             .and_then(|header| header.unit)
             .filter(|_| product.is_none());
-        let mut units = [Unit::KGM, Unit::TNE, Unit::MTR, Unit::LTR, Unit::SET, Unit::PR].into_iter();
+        let mut units = [
+            Unit::H87,
+            Unit::KGM,
+            Unit::TNE,
+            Unit::MTR,
+            Unit::LTR,
+            Unit::SET,
+            Unit::PR,
+        ]
+        .into_iter();
         // For unknown goods, the header of the quantity may name the unit.
         let stated = stated.or(units.find(|unit| Some(Measure::of(*unit)) == counted_in));
         let unit = stated.or(product.map(|product| product.unit));

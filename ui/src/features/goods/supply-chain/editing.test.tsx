@@ -214,6 +214,9 @@ it("adds a product without leaving the lot, which takes its unit", async () => {
   await userEvent.click(await screen.findByRole("button", { name: "Add “WL-9” as a product" }));
   const dialog = within(await screen.findByTestId("new-product"));
   await userEvent.type(dialog.getByTestId("field-name"), "Lamp");
+  expect(dialog.getByTestId("field-unit")).toHaveValue("");
+  await userEvent.click(dialog.getByTestId("field-unit"));
+  await userEvent.click(await screen.findByRole("option", { name: "pcs" }));
   await userEvent.click(dialog.getByTestId("save-product"));
   await expect.poll(() => screen.getByTestId<HTMLInputElement>("field-product").value).toBe("WL-9 · Lamp");
   expect(reviewedPayload(transport)).toMatchObject({ body: { number: "WL-9", name: { en: "Lamp" }, unit: "H87" } });

@@ -68,7 +68,6 @@ const productForm: Form = {
     { path: "hs", type: "hs", optional: true, nationalPath: "tariff", folds: "never" },
     { path: "description", type: "local", optional: true, wide: true },
   ],
-  start: () => ({ unit: "H87" }),
 };
 
 const amendProductForm = withPackingFacts(amendmentForm(productForm, "supply-chain.product-amended"));
@@ -94,7 +93,7 @@ const lotForm: Form = {
   start: (from) => {
     const view = from.detail?.view;
     const about = view?.type === "product" ? view : null;
-    const quantity = { text: "", unit: about?.unit ?? "KGM" };
+    const quantity = { text: "", unit: about?.unit };
     const origin = about ? storedText(from, "origin") : undefined;
     return { product: about?.subject, quantity, origin, at: nowInput() };
   },
@@ -217,7 +216,7 @@ const correctionForm: Form = {
   ],
   start: (from) => ({
     record: from.detail ? correctableRecords(from.detail, from.me)[0]?.id : undefined,
-    quantity: { text: "", unit: lotOf(from)?.made.unit ?? "KGM" },
+    quantity: { text: "", unit: lotOf(from)?.made.unit },
   }),
   fixed: (from) => ({ about: from.detail?.row.subject }),
 };

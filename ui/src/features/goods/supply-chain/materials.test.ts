@@ -3,8 +3,9 @@
 import { expect, it } from "vitest";
 import { lotReviewCall, withRowDefaults } from "./materials";
 
-const BLANK = { quantity: { text: "", unit: "H87" }, origin: "", received: { text: "", unit: "H87" } };
-const DRIVER = { ...BLANK, material: "Driver", number: "B9", origin: "CN", quantity: { text: "500", unit: "H87" } };
+const BLANK = { quantity: { text: "" }, origin: "", received: { text: "" } };
+const PIECES = { quantity: { text: "500", unit: "H87" }, received: { text: "", unit: "H87" } };
+const DRIVER = { ...PIECES, material: "Driver", number: "B9", origin: "CN" };
 
 it("adds no row by itself, and does not take the origin of the lot for that of a material", () => {
   expect(withRowDefaults({ origin: "CN", materials: [DRIVER] }).materials).toEqual([DRIVER]);

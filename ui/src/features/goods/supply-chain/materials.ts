@@ -45,9 +45,9 @@ function withReceivedUnit(row: FormValues): FormValues {
   return received?.text ? row : { ...row, received: { text: "", unit: used?.unit } };
 }
 
-/** A row that the user adds begins with a unit. Its origin is the user's to state. */
+/** A row that the user adds has neither unit nor origin, which are the user's to state. */
 export function withRowDefaults(values: FormValues): FormValues {
-  const blank = { quantity: { text: "", unit: "H87" }, origin: "" };
+  const blank = { quantity: { text: "" }, origin: "" };
   const rows = rowsOf(values).map((row) => (Object.keys(row).length === 0 ? blank : row));
   return { ...values, materials: rows.map(withReceivedUnit) };
 }

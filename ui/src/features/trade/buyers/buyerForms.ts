@@ -67,7 +67,7 @@ const tenderForm: Form = {
   start: (from) => ({
     number: `${ownPrefix(listingOf(from) ? "GO" : "RFQ", from.letter)}-${localMinuteDigits()}`,
     target: { unit: listingOf(from)?.unit },
-    lines: [{ quantity: { unit: "H87" } }],
+    lines: [{}],
     delivery: { incoterm: "DAP", by: dateInputInDays(LEAD_DAYS) },
     until: dateInputInDays(OPEN_DAYS),
   }),

@@ -1,6 +1,6 @@
 //! Tests units in headers and cells, lots that share a number, and the prices of products.
 
-use super::documents::{assert_accepted, assert_repeat_changes_nothing, look, note_values, own, problems, run};
+use super::documents::{assert_accepted, assert_repeat_changes_nothing, look, own, problems, run};
 use super::run::{import, preview};
 use crate::testing::{TestFolder, app_with_firm, call_ok};
 use app::App;
@@ -206,19 +206,6 @@ fn a_renumbered_lot_is_imported_once_and_packed_by_its_new_number() {
     assert_accepted(&run(&app, "packing", packing, json!({})), 1);
     assert_repeat_changes_nothing(&app, "packing", packing, &json!({}));
     assert_eq!(view(&app, "lot", "TYPO")["left"]["value"], 490);
-}
-
-#[test]
-fn products_without_units_are_pieces_unless_they_are_stored() {
-    let folder = TestFolder::new();
-    let app = with_goods(&folder);
-    let file = "Item No,Name,Net weight (kg)\nMUG-1,Mug,.75\nJUG-2,Jug,1.1\nTEA-1,Green tea,\n";
-    let report = &import(&app, &preview(&app, "a.csv", file.as_bytes(), None), json!([]))["report"];
-    assert_accepted(report, 2);
-    assert_eq!(note_values(report, "import.pieces-assumed").len(), 1);
-    let mug = view(&app, "product", "MUG-1");
-    assert_eq!((&mug["unit"], &mug["net_grams"]), (&json!("H87"), &json!(750)));
-    assert_eq!(view(&app, "product", "TEA-1")["unit"], "KGM");
 }
 
 /// The price that a new order proposes, in ten-thousandths.

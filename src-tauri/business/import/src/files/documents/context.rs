@@ -18,10 +18,9 @@ use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
 use chrono::NaiveDate;
 use formats::cell_value::ImportValue;
-use formats::fields::SheetKind;
 use formats::units::Measure;
 use formats::values::Decimal;
-use formats::{places, table, vocabulary};
+use formats::{places, table};
 use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::products::product_index::Match;
 use ledger::Subject;
@@ -30,7 +29,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::KindId;
 use systems::parties::records::Profile;
-use systems::shared::goods::{Place, Unit};
+use systems::shared::goods::Place;
 use systems::supply_chain::records::ProductDefined;
 use trade::shipments::types::UsualPacking;
 use workspace::open_ledger::Workspace;
@@ -185,16 +184,8 @@ impl<'a> Context<'a> {
             None => text.clone(),
         };
         let answer = row.ask_for_text(field, topic, &asked, &offered, |answer| {
-            if answer == NEW_PRODUCT && row.sheet == SheetKind::Packing {
-                return Some(ProductAnswer::Choice(NEW_PRODUCT));
-            }
             if answer == NEW_PRODUCT {
-                let unit = row.text("unit").and_then(|word| vocabulary::parse_unit(&word));
-                let number = self.new_number(row);
-                let title = row.text("name").unwrap_or_default();
-                return self
-                    .create_product(&number, &title, unit.unwrap_or(Unit::H87))
-                    .map(ProductAnswer::Product);
+                return Some(ProductAnswer::Choice(NEW_PRODUCT));
             }
             let product = self.catalog.answered(answer, topic).cloned();
             let choice = choices.iter().copied().find(|choice| *choice == answer);
@@ -202,10 +193,10 @@ impl<'a> Context<'a> {
                 .map(ProductAnswer::Product)
                 .or(choice.map(ProductAnswer::Choice))
         });
-        // No order has a new product, and a packing list has no price with which to add it.
         if matches!(answer, Some(ProductAnswer::Choice(NEW_PRODUCT))) {
-            row.add_error(field, &text, "import.product-not-ordered");
-        } else if answer.is_none() && topic == SIMILAR_PRODUCT {
+            return self.new_product(row, field, &text).map(ProductAnswer::Product);
+        }
+        if answer.is_none() && topic == SIMILAR_PRODUCT {
             row.push_error(Remark::open_question(field, topic, &asked, ""));
         } else if answer.is_none() {
             row.add_error(field, &text, code);

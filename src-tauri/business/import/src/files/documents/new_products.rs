@@ -3,6 +3,7 @@
 use super::context::Context;
 use crate::files::products::catalog::Product;
 use crate::files::rows::parser::RowParser;
+use formats::fields::SheetKind;
 use formats::spelling::{article_key, is_han, spelling_key};
 use goods::supply_chain::products::product_index::Match;
 use ledger::Hash;
@@ -27,7 +28,7 @@ fn number_for(title: &str) -> String {
 impl Context<'_> {
     /// The number of a row's new product. If the row has only the customer's article number, its product cell reads
     /// `NUMBER (customer)`. We then adopt that number, unless another product has it.
-    pub(super) fn new_number(&self, row: &RowParser<'_>) -> String {
+    fn new_number(&self, row: &RowParser<'_>) -> String {
         let written = row.text("product").unwrap_or_default();
         let theirs = row.text("customer_article");
         let Some(theirs) = theirs.filter(|number| written.starts_with(&format!("{number} ("))) else {
@@ -38,6 +39,22 @@ impl Context<'_> {
             matches!(self.catalog.find(&theirs), Match::Unknown) && !numbers.contains_key(&article_key(&theirs));
         let number = if is_free { theirs } else { number_for(&written) };
         numbers.entry(article_key(&written)).or_insert(number).clone()
+    }
+
+    /// The new product that a row names in `field` as `text`.
+    pub(super) fn new_product(&self, row: &mut RowParser<'_>, field: &str, text: &str) -> Option<Product> {
+        // No order has a new product, and a packing list has no price with which to add it.
+        if row.sheet == SheetKind::Packing {
+            row.add_error(field, text, "import.product-not-ordered");
+            return None;
+        }
+        let unit = row.unit_of_new_product()?;
+        let title = row.text("name").unwrap_or_default();
+        let product = self.create_product(&self.new_number(row), &title, unit);
+        if product.is_none() {
+            row.add_error(field, text, "import.product-unknown");
+        }
+        product
     }
 
     /// Adds a product to those of the document that is being read. Number or title may be empty.

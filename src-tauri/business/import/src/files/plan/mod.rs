@@ -412,7 +412,7 @@ impl SheetPlanner<'_> {
     fn plan_section(&self, section: &[usize]) -> Result<SectionPlan> {
         let workspace = self.workspace;
         let language = self.language;
-        let mut read = sections::read(&self.reader, &self.survey, section, &self.importer);
+        let mut read = sections::read(&self.reader, &self.survey, section, &self.importer, &self.catalog);
         similar::ask_about_numbers(&self.catalog, self.file, &mut read);
         product::refuse_taken_gtins(workspace, &mut read)?;
         let mut report = ImportReport::default();

@@ -4,6 +4,7 @@
 
 use super::survey::{Survey, VariantGroup, VariantGroups};
 use crate::files::orders::terms;
+use crate::files::products::catalog::Catalog;
 use crate::files::products::product;
 use crate::files::report::remark::Remark;
 use crate::files::rows::group::RowGroup;
@@ -30,6 +31,7 @@ pub(in crate::files) fn read(
     survey: &Survey,
     section: &[usize],
     importer: &Importer,
+    catalog: &Catalog,
 ) -> ParsedSheet {
     let mut parsed = ParsedSheet::default();
     let mut job_above = BTreeMap::new();
@@ -46,7 +48,7 @@ pub(in crate::files) fn read(
                 .skipped
                 .push((*number, id, Remark::new("", "", "import.row-hidden")));
         } else if row.join_group(&survey.groups, reader.mapping) {
-            row.finish(*number, importer, survey, &mut parsed);
+            row.finish(*number, importer, survey, catalog, &mut parsed);
         } else {
             reader.answers.leave_out(*number, "part");
         }
@@ -131,7 +133,14 @@ impl RowParser<'_> {
     }
 
     /// Parses and validates the row, and adds it to the valid or the invalid rows of `parsed`.
-    fn finish(mut self, number: u32, importer: &Importer, survey: &Survey, parsed: &mut ParsedSheet) {
+    fn finish(
+        mut self,
+        number: u32,
+        importer: &Importer,
+        survey: &Survey,
+        catalog: &Catalog,
+        parsed: &mut ParsedSheet,
+    ) {
         let id = self.text("number").unwrap_or_default();
         self.remove_unreadable();
         for field in self.sheet.fields().iter().filter(|field| field.required) {
@@ -139,7 +148,7 @@ impl RowParser<'_> {
         }
         let mut parsed_row = match self.sheet {
             SheetKind::Shipments => self.parse_shipment(importer, &survey.countries),
-            SheetKind::Products => Some((self.parse_product(), Vec::new())),
+            SheetKind::Products => Some((self.parse_product(catalog), Vec::new())),
             _ => return parsed.invalid.push(self.parse_without_ledger(id)),
         };
         let private = self.private_fields();

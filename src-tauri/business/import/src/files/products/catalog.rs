@@ -57,6 +57,14 @@ impl Catalog {
         self.0.find(text)
     }
 
+    /// The unit of the stored product with this number.
+    pub(super) fn unit_of(&self, number: &str) -> Option<Unit> {
+        match self.find(number) {
+            Match::Exact(product) if product.number == number => Some(product.unit),
+            _ => None,
+        }
+    }
+
     /// The product that an answer names. A similar spelling is enough if it fits only one product, unless the question
     /// was itself about a similar spelling, or the answer has a `*`: `CUP*2` is a multipack, not `CUP-2`.
     pub(in crate::files) fn answered(&self, answer: &str, topic: &str) -> Option<&Product> {

@@ -1,7 +1,7 @@
 //! Parses a product row into a payload.
 
+use super::catalog::Catalog;
 use crate::files::field_values::{self, FieldValues};
-use crate::files::report::notes;
 use crate::files::report::remark::Remark;
 use crate::files::rows::parsed::{InvalidRow, ParsedSheet, ValidRow};
 use crate::files::rows::parser::RowParser;
@@ -28,9 +28,9 @@ const MAX_DESCRIPTION_CHARS: usize = 200;
 
 impl RowParser<'_> {
     /// Parses the product. An unreadable value is replaced by a placeholder and recorded as an error.
-    pub(in crate::files) fn parse_product(&mut self) -> Payload {
+    pub(in crate::files) fn parse_product(&mut self, catalog: &Catalog) -> Payload {
         let name = self.parse_names();
-        let unit = self.parse_unit();
+        let unit = self.parse_unit(catalog);
         let net_grams = self.net_grams(unit);
         let gtin = self.parse_gtin();
         let digits = self.parse_hs_code();
@@ -140,11 +140,11 @@ impl RowParser<'_> {
         country
     }
 
-    /// Pieces (`H87`) if the sheet has no unit column. After an error, pieces are only a placeholder.
-    fn parse_unit(&mut self) -> Unit {
+    /// Without a unit column, a stored product keeps its unit and a new one asks. After an error, pieces are only a placeholder.
+    fn parse_unit(&mut self, catalog: &Catalog) -> Unit {
         if self.cell("unit").is_none() && self.column("unit").is_empty() {
-            self.add_note("unit", "", notes::PIECES_ASSUMED);
-            return Unit::H87;
+            let stored = self.text("number").and_then(|number| catalog.unit_of(&number));
+            return stored.or_else(|| self.ask_for_unit()).unwrap_or(Unit::H87);
         }
         let Some(word) = self.require("unit") else {
             return Unit::H87;

@@ -13,8 +13,6 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(in crate::files) const YEAR_ASSUMED: &str = "import.year-assumed";
 /// An expiry date names only a month.
 pub(in crate::files) const BEST_BEFORE: &str = "import.best-before";
-/// A sheet of products has no units.
-pub(in crate::files) const PIECES_ASSUMED: &str = "import.pieces-assumed";
 /// A place is not in the gazetteer.
 pub(in crate::files) const PLACE_UNKNOWN: &str = "import.place-unknown";
 /// The note on rows whose dimensions have no unit.
@@ -114,10 +112,8 @@ pub(in crate::files) fn from_cell_remarks(
         let rows = table::join_names(with_code(code).map(|remark| remark.value.clone()));
         (!rows.is_empty()).then(|| import_note(code, &rows, language))
     });
-    let plain = [BEST_BEFORE, PIECES_ASSUMED]
-        .into_iter()
-        .filter(|code| with_code(code).next().is_some());
-    let plain = plain.map(|code| import_note(code, "", language));
+    let plain = with_code(BEST_BEFORE).next();
+    let plain = plain.map(|_| import_note(BEST_BEFORE, "", language));
     years.chain(places).chain(listed).chain(plain).collect()
 }
 

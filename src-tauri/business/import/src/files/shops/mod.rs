@@ -44,6 +44,8 @@ use sheet::{Export, OrderRows};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use summary::Summary;
+use systems::Payload;
+use systems::supply_chain::records::ProductDefined;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ShopLine, ShopSale};
 use workspace::query::names;
@@ -244,7 +246,12 @@ fn read_order(
     } else {
         summary.add(&in_file.sale, false);
         document.values = vec![summary::preview_values(&in_file.sale, &head.consumer, context.language)];
-        enter(pending, shop, &in_file.sale, (rows, head))
+        enter(
+            pending,
+            shop,
+            (&in_file.sale, document.products.as_slice()),
+            (rows, head),
+        )
     };
     reader.warn_of_split(&in_file.sale);
     // After the import, the order is cancelled or changed on the ledger as its sale says.
@@ -312,10 +319,18 @@ fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
 fn enter(
     pending: &PendingView<'_>,
     shop: &ImportShop,
-    sale: &ShopSale,
+    (sale, new_products): (&ShopSale, &[(Subject, ProductDefined)]),
     (rows, head): (&OrderRows<'_>, &Head),
 ) -> Result<Vec<Change>> {
     let mut changes = consumers::enter(pending, &shop.partner, &shop.details, sale, &head.consumer)?;
+    // The ledger does not know the units of products that are defined together with the order.
+    if let Some((Payload::OrderEntered(order), _)) = changes.first_mut() {
+        for line in &mut order.lines {
+            if let Some((_, new)) = new_products.iter().find(|(product, _)| *product == line.product) {
+                line.quantity.unit = new.unit;
+            }
+        }
+    }
     if let Some(((_, private), numbers)) = changes.first_mut().zip(rows.first_number(head.numbers.iter())) {
         private.insert(consumers::NUMBERS_FIELD.to_owned(), serde_json::json!(numbers));
     }

@@ -8,13 +8,15 @@ use super::sets;
 use super::sheet::{OrderRows, question};
 use crate::files::documents::context::Context;
 use crate::files::products::similar::{NEW_PRODUCT, topic_and_choices};
+use crate::files::products::unstated_unit;
 use formats::answers::{Question, question_id};
 use formats::currencies::{self, Currency, money_text};
 use formats::fields::Header;
 use formats::table::Symbol;
+use formats::vocabulary;
 use goods::supply_chain::products::product_index::Match;
+use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::shared::goods::Unit;
 use trade::consumers::types::{ConsumerOrder, SentAhead, Shop, ShopLine, ShopSale};
 
 /// Offered for an export that names no currency. An order without amounts gets the first.
@@ -309,14 +311,26 @@ impl SaleReader<'_> {
             row: Some(line.row),
             ..question(topic, text, &choices)
         };
-        rows.ask("product", asked, |answer| match find(answer) {
-            _ if answer == NOT_SHIPPED => Some(whole(None)),
-            _ if answer == NEW_PRODUCT => {
-                let product = self.context.create_product(&sold.sku, &sold.title, Unit::H87)?;
-                Some(whole(Some(product.subject)))
-            }
-            Some(product) => Some(whole(Some(product.subject.clone()))),
-            None => Some(sets::divide(sold, sets::parse(answer, sold, find)?)),
-        })
+        let goods = rows.ask("product", asked, |answer| match find(answer) {
+            _ if answer == NOT_SHIPPED => Some(Some(whole(None))),
+            _ if answer == NEW_PRODUCT => Some(None),
+            Some(product) => Some(Some(whole(Some(product.subject.clone())))),
+            None => Some(Some(sets::divide(sold, sets::parse(answer, sold, find)?))),
+        })?;
+        goods.or_else(|| Some(whole(Some(self.new_product(sold, line.row)?))))
+    }
+
+    /// The product that a line brings. A shop's export states no unit, so that is asked.
+    fn new_product(&self, sold: &ShopLine, row: u32) -> Option<Subject> {
+        let question = Question {
+            row: Some(row),
+            ..unstated_unit::question()
+        };
+        let unit = self.rows.ask("", question, vocabulary::parse_unit)?;
+        let product = self.context.create_product(&sold.sku, &sold.title, unit);
+        if product.is_none() {
+            self.rows.refuse(row, "product", &sold.sku, "import.product-unknown");
+        }
+        Some(product?.subject)
     }
 }

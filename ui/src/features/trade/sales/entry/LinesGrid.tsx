@@ -53,7 +53,11 @@ interface LinesGridProps {
 }
 
 function useColumns({ layout, context, rows }: LinesGridProps, list: string, hasArticles: boolean): GridColumn[] {
-  const contentUnits = [...new Set(rows.filter(sellingKind).map(stockUnit))].join(" ");
+  const packaged = rows.filter(sellingKind);
+  const hasContent = packaged.length > 0;
+  // A known product has its unit, while a new one that is sold in packages must be given one.
+  const asksStockUnit = packaged.some(isUnknown);
+  const contentUnits = asksStockUnit ? "" : [...new Set(packaged.map(stockUnit).filter(Boolean))].join(" ");
   const { t, f } = useLocale();
   return useMemo(() => {
     const { currency } = context;
@@ -78,11 +82,17 @@ function useColumns({ layout, context, rows }: LinesGridProps, list: string, has
       { key: "name", show: (row) => (row.subject ? (row.name ?? "") : undefined) },
       { key: "quantity", width: 84, numeric: true },
       { key: "unit", width: 84, options: units },
-      contentUnits !== "" && {
+      hasContent && {
         key: "content",
         width: 72,
         numeric: true,
         show: (row) => (sellingKind(row) ? undefined : ""),
+      },
+      asksStockUnit && {
+        key: "stock_unit",
+        width: 84,
+        options: units.slice(0, UNITS.length),
+        show: (row) => (!sellingKind(row) ? "" : row.subject ? t(`units.${row.stock_unit}`) : undefined),
       },
       layout !== "unpriced" && { key: "price", width: 116, numeric: true, placeholder: listPrice },
       layout === "priced" && { key: "amount", width: 112, numeric: true, placeholder: amount },
@@ -94,7 +104,7 @@ function useColumns({ layout, context, rows }: LinesGridProps, list: string, has
       const name = t(
         `sales.columns.${{ product: "number", customer_article: "customer-article", quantity: isList ? "from" : key }[key] ?? key}`,
       );
-      if (key === "content")
+      if (key === "content" && contentUnits)
         return `${name} (${contentUnits
           .split(" ")
           .map((unit) => t(`units.${unit}`))
@@ -102,7 +112,7 @@ function useColumns({ layout, context, rows }: LinesGridProps, list: string, has
       return key === "price" || key === "amount" ? `${name} (${currency})` : name;
     };
     return columns.filter((column) => column !== false).map((column) => ({ ...column, label: label(column.key) }));
-  }, [layout, context, list, hasArticles, contentUnits, t, f]);
+  }, [layout, context, list, hasArticles, hasContent, asksStockUnit, contentUnits, t, f]);
 }
 
 /** Reads a block in the core and puts its lines into the rows from `start` on. It can be read again with other columns. */

@@ -138,6 +138,7 @@ describe("a new order", () => {
     type("lines.0.product", "L-1");
     type("lines.0.name", "Lamp");
     type("lines.0.quantity", "5");
+    type("lines.0.unit", "H87");
     type("lines.0.price", "2");
     expect((await reviewedInput(transport))?.lines).toMatchObject([{ product: { new: { number: "L-1" } } }]);
   });
@@ -166,6 +167,7 @@ describe("a new order", () => {
     expect(requestsOf(transport, "order-review")).toEqual([]);
     for (const id of ["use-suggestions", "create-products", "pasted-currency"]) fireEvent.click(screen.getByTestId(id));
     type("lines.0.quantity", "1000");
+    type("lines.1.unit", "H87");
     expect(screen.queryByTestId("pasted-total")).toBeNull();
     expect(await reviewedInput(transport)).toMatchObject({
       currency: "USD",

@@ -10,7 +10,7 @@ const USUAL_CONTENT: Partial<Record<SellingUnitKind, string>> = { can: "1", bott
 const COUNTED_UNITS = ["H87", "SET", "PR"];
 
 export const sellingKind = (row: LineRow) => SELLING_UNITS.find((kind) => kind === row.unit);
-export const stockUnit = (row: LineRow): string => (sellingKind(row) ? row.stock_unit : row.unit) || "H87";
+export const stockUnit = (row: LineRow): string => (sellingKind(row) ? row.stock_unit : row.unit) ?? "";
 
 /** The row in another unit. Its numbers stay as typed. */
 export function withUnit(row: LineRow, unit: string): LineRow {

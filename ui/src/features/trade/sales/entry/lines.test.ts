@@ -6,13 +6,18 @@ import { i18next, loadLanguage } from "../../../../app/i18n";
 import { lineTotal } from "../../../../shared/form/prices";
 import { readTerms } from "../orderTerms";
 import { pricingValues } from "./charges";
-import { type LineRow, listPriceOf, listPrices, parseLine, pastedRow } from "./lines";
+import { editLine, type LineRow, listPriceOf, listPrices, parseLine, pastedRow } from "./lines";
 
 afterEach(() => i18next.changeLanguage("en"));
 
 function read(row: LineRow) {
   const problems: UserError[] = [];
-  const { amount } = parseLine({ ...row, subject: "product:x:1" }, "lines.0", { currency: "EUR" }, problems);
+  const { amount } = parseLine(
+    { unit: "H87", ...row, subject: "product:x:1" },
+    "lines.0",
+    { currency: "EUR" },
+    problems,
+  );
   return problems.length ? problems.map(({ code }) => code) : amount;
 }
 
@@ -34,8 +39,22 @@ it.each([
   ["", ["sales.content-missing"]],
 ])("takes pasted cartons of “%s” only with their content", (content, expected) => {
   const packages = { kind: "carton", count: "200", content, price: "14.5", amount: "" };
-  const line = { number: "A", name: "", unit: "", quantity: "", price: "", amount: "", packages } as PastedLine;
+  const line = { number: "A", name: "", unit: "H87", quantity: "", price: "", amount: "", packages } as PastedLine;
   expect(read(pastedRow(line, () => ""))).toEqual(expected);
+});
+
+it("assumes no unit for a new product, whether it is typed, pasted or sold in cartons", () => {
+  const fields = (row: LineRow) => {
+    const problems: UserError[] = [];
+    parseLine({ ...row, name: "Tea", create: "yes", quantity: "2", price: "1" }, "l", { currency: "EUR" }, problems);
+    return problems.map(({ field }) => field);
+  };
+  const pasted = { number: "T", name: "", unit: "", quantity: "2", price: "1", amount: "" } as PastedLine;
+  const retyped = editLine({ subject: "product:x:1", unit: "KGM" }, "product", "T") as LineRow;
+  for (const row of [retyped, pastedRow(pasted, () => "")]) expect(fields(row)).toEqual(["l.unit"]);
+  const cartons = { product: "T", unit: "carton", content: "12" };
+  expect(fields(cartons)).toEqual(["l.stock_unit"]);
+  expect(fields({ ...cartons, stock_unit: "KGM" })).toEqual([]);
 });
 
 it.each([2_400, 2_405, 360_000])("repeats %i pieces that were sold by the carton", (value) => {
@@ -57,7 +76,7 @@ it("proposes a listed carton price exactly, and rounds it for pieces", () => {
 });
 
 it("asks about a pasted price, which may be in another notation", () => {
-  const line = { number: "A", name: "", unit: "", quantity: "2", price: "1,250", amount: "" } as PastedLine;
+  const line = { number: "A", name: "", unit: "H87", quantity: "2", price: "1,250", amount: "" } as PastedLine;
   expect(read(pastedRow(line, () => ""))).toEqual(["ambiguous-number"]);
 });
 
@@ -67,6 +86,6 @@ it.each([
   ["5", "195.00", ["sales.amount-differs"]],
   ["0.95", "", ["sales.discount-form"]],
 ])("takes the pasted discount %s with the amount “%s” only if its meaning is certain", (discount, amount, expected) => {
-  const line = { number: "A", name: "", unit: "", quantity: "2", price: "100", amount, discount } as PastedLine;
+  const line = { number: "A", name: "", unit: "H87", quantity: "2", price: "100", amount, discount } as PastedLine;
   expect(read(pastedRow(line, () => ""))).toEqual(expected);
 });

@@ -112,11 +112,20 @@ export function withProduct(row: LineRow, product: CatalogProduct, name: string)
   };
 }
 
+/** Name and unit of stock came with the product, and say nothing about another. */
+function withoutProduct(row: LineRow): LineRow {
+  if (!row.subject) return row;
+  return { ...row, subject: undefined, name: "", stock_unit: "", unit: sellingKind(row) ?? "" };
+}
+
 /** The row after a cell was typed. A line has a unit price or an amount, so typing one clears the other. */
 export function editLine(row: LineRow, key: string, text: string, product?: CatalogProduct, name = ""): GridRow {
   if (key === "product" && product) return { ...withProduct(row, product, name), product: text };
-  if (key === "product")
-    return { ...row, product: text, subject: undefined, name: row.subject ? "" : row.name, unit: row.unit || "H87" };
+  if (key === "product") return { ...withoutProduct(row), product: text };
+  if (key === "stock_unit") {
+    const chosen = withUnit({ ...row, stock_unit: text }, row.unit ?? "");
+    return { ...chosen, content: row.content || chosen.content };
+  }
   if (key === "unit") return withUnit(row, text);
   if (key === "price" || (["quantity", "discount"].includes(key) && row.price))
     return { ...row, [key]: text, amount: "" };
@@ -166,7 +175,7 @@ function rowInStockUnit(line: PastedLine, nameOf: (product: CatalogProduct) => s
     customer_article: line.customer_article,
     text: line.text,
     pasted: `${quantity}\t${price}`,
-    unit: line.unit || line.product?.unit || "H87",
+    unit: line.unit || line.product?.unit || "",
   };
 }
 
@@ -286,7 +295,8 @@ export function parseLine(typed: LineRow, path: string, context: LineContext, pr
   const count = parseNumber(numberCell(row, "quantity"), `${path}.quantity`, problems);
   if (!row.quantity?.trim()) problems.push(problem("required", `${path}.quantity`));
   const unit = UNITS.find((one) => one === stockUnit(row));
-  if (!unit) problems.push(problem("sales.unit", `${path}.unit`, { value: row.unit ?? "" }));
+  if (!stockUnit(row)) problems.push(problem("no-unit", `${path}.${sellingKind(row) ? "stock_unit" : "unit"}`));
+  else if (!unit) problems.push(problem("sales.unit", `${path}.unit`, { value: row.unit ?? "" }));
   const stated = parseMoney(row.amount, context.currency, `${path}.amount`, problems);
   const isOpen = !terms.free && !row.price?.trim() && !row.amount?.trim();
   const price = isOpen ? listPriceOf(row, context) : parsePrice(numberCell(row, "price"), `${path}.price`, problems);
