@@ -40,6 +40,7 @@ fn recalled_goods_that_come_back_by_file_stay_recalled_and_count_once() -> Outco
     // The packing makes a new lot, since it finds nothing to pick.
     let mut packing = supplier.packing(&order, "Other", vec![row], TODAY)?;
     packing["input"]["origin"] = json!("CN");
+    packing["input"]["shortfall"] = json!({ "rest": "new-lot" });
     supplier.sign(packing)?;
 
     game.finish(&[Step::MailReturn(0), Step::Update]).map(drop)

@@ -70,9 +70,7 @@ export function enclosureWarnings(review: Review) {
 /** What a review says of doubtful lots that it takes, and of stock that it leaves out. */
 export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
-  return effects.filter(({ code }) =>
-    /^consequence\.stock-(expired|suspected|recalled|cargo|items|younger|origin)/.test(code),
-  );
+  return effects.filter(({ code }) => /^consequence\.stock-(expired|suspected|recalled|cargo|items|origin)/.test(code));
 }
 
 /** What a review says of goods that it takes although they have left with their lot unknown. */

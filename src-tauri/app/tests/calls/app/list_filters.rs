@@ -191,6 +191,7 @@ fn a_shipment_has_its_orders_reference_and_its_products_gross_mass_and_origin() 
     let mut input = call_ok(&app, json!({ "call": "packing-draft", "subject": order }))["input"].take();
     input["legs"] = json!([{ "from": { "name": "Ningbo" }, "to": { "name": "Hamburg" }, "mode": "vessel" }]);
     input["rows"][0]["per_carton"] = json!("10");
+    input["shortfall"] = json!({ "rest": "new-lot" });
     let prepared = call_ok(&app, json!({ "call": "packing-review", "input": input }));
     let review = &prepared["review"]["review"];
     call_ok(&app, json!({ "call": "sign", "review": review, "draft": null }));

@@ -99,6 +99,7 @@ impl Firm {
         input["rows"] = json!([{ "product": self.product(), "cartons": 1, "per_carton": count.to_string() }]);
         input["at"] = json!(start_of(self.date(day)).unwrap());
         input["origin"] = json!("CN");
+        input["shortfall"] = json!({ "rest": "new-lot" });
         json!({ "call": "packing-review", "input": input })
     }
 
@@ -295,10 +296,8 @@ fn picking_takes_the_earliest_expiry_and_no_expired_lot_unasked() {
     }
     assert_eq!(firm.home(), "stock-expired GONE");
     assert_eq!(firm.0.open(&firm.lot("LATE"))["expires"], firm.day(90));
-    assert_eq!(
-        warned(&firm.call(firm.packing(31, 0))["review"], "stock-expired-short"),
-        ["GONE"]
-    );
+    let short = firm.0.firm.app().call(firm.packing(31, 0)).unwrap_err();
+    assert_eq!(short["values"]["lots"], "GONE");
     let mut named = firm.packing(5, 0);
     named["input"]["rows"][0]["lot"] = json!("GONE");
     assert_eq!(warned(&firm.call(named)["review"], "concern-expiry"), ["GONE"]);

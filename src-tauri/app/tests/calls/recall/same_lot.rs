@@ -430,8 +430,10 @@ fn a_lot_that_may_be_recalled_is_not_picked_until_someone_decides() {
         }
         input
     };
-    let pack =
-        |count: &str, lot: Option<&str>| firm.call(json!({ "call": "packing-review", "input": input(count, lot) }));
+    let pack = |count: &str, lot: Option<&str>| {
+        let request = json!({ "call": "packing-review", "input": input(count, lot) });
+        firm.call(crate::testing::answer_shortfall(firm.app(), request))
+    };
     let short = || column(&pack("200", None)["made"], "/quantity/value");
     let is_asked = || {
         firm.call(json!({ "call": "home" }))
@@ -439,7 +441,7 @@ fn a_lot_that_may_be_recalled_is_not_picked_until_someone_decides() {
             .contains("recall-uncertain")
     };
     assert_eq!(short(), json!([200]));
-    assert!(pack("200", None).to_string().contains("stock-suspected-short"));
+    assert!(pack("200", None).to_string().contains("stock-suspected-left"));
     assert!(pack("50", Some("j-14")).to_string().contains("recall-may-cover"));
 
     let answer = |stored: &str, excluded: bool| json!({ "call": "recall-exclude", "id": id, "lots": [firm.subject("lot", stored)], "excluded": excluded });

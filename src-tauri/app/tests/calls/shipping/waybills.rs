@@ -401,6 +401,7 @@ fn a_packed_order_has_pallets_that_follow_a_repacking() {
     input["legs"] = json!([{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }]);
     input["pallets"] = json!({ "count": 2, "tare_grams": 20_000 });
     input["origin"] = json!("CN");
+    input["shortfall"] = json!({ "rest": "new-lot" });
     let review = firm.call(json!({ "call": "packing-review", "input": input }));
     firm.call(json!({ "call": "sign", "review": review["review"]["review"], "draft": null }));
     let shipment = [review["shipment"].as_str().unwrap()];

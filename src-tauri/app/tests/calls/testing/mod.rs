@@ -226,6 +226,23 @@ pub fn answer_billing(app: &App, mut request: Value) -> Value {
     request
 }
 
+/// A `packing-review` with the answer that what the stock lacks is from no lot in the books.
+pub fn answer_shortfall(app: &App, mut request: Value) -> Value {
+    if let Err(error) = app.call(request.clone())
+        && let Some(question) = error["values"]["shortfall"].as_str()
+    {
+        let question: Value = serde_json::from_str(question).unwrap();
+        let mut lots = Vec::new();
+        for short in question["goods"].as_array().unwrap() {
+            let declined =
+                |held: &Value| json!({ "product": short["product"], "lot": held["lot"], "is_source": false });
+            lots.extend(short["held"].as_array().unwrap().iter().map(declined));
+        }
+        request["input"]["shortfall"] = json!({ "lots": lots, "rest": "new-lot" });
+    }
+    request
+}
+
 /// Signs a review as a colleague's computer would, to which the records since it was made have not come.
 pub fn sign_unaware(app: &App, review: &Value) {
     let id = review["review"].as_str().unwrap();

@@ -32,7 +32,7 @@ calls!(
     }
 
     /// Review the records that plan and pack a shipment, or correct it. A lot that has expired or may hold recalled
-    /// goods is packed only if a row names it.
+    /// goods is packed only if a row or the `shortfall` names it.
     fn packing_review(
         workspace: &Workspace,
         /// The input.

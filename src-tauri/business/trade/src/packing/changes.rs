@@ -1,12 +1,13 @@
 //! Builds the records of a packing: the plan or its amendment, missing lots, the packages and the sealed details.
 //!
 //! Records are only added here; `repack` first voids the packings that a sheet contradicts. Sealed details are the
-//! masses, sizes and marks, which validators cannot read. If stock is short, a new lot is made for the missing
-//! quantity.
+//! masses, sizes and marks, which validators cannot read. If stock is short, `shortfall` asks where the goods
+//! come from.
 
 use super::checks::{Packing, trimmed};
 use super::matching::{Matched, match_cartons};
 use super::rows::Cartons;
+use super::shortfall;
 use super::stock::{Doubt, Stock, demand, unnamed};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, StockDraw};
@@ -21,22 +22,18 @@ use formats::table::join_names;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
 use goods::supply_chain::links::product_of;
-use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::lots::origin;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::products::articles::PackedAs;
-use goods::supply_chain::recalls::blocking::CarriesRecalled;
-use goods::supply_chain::stock_books::items::lot_with_items;
-use goods::supply_chain::stock_books::stock::on_hand;
+use goods::supply_chain::recalls::blocking::{self, CarriesRecalled};
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
-use systems::{HasSubjectType, Payload, State, SubjectType};
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::names::{self, number_of};
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, Details};
@@ -48,8 +45,9 @@ pub(super) struct Planned {
     pub(super) shipment: Subject,
     pub(super) list: PackingList,
     pub(super) made: Vec<LotToMake>,
+    /// Only of a proposal.
     pub(super) draws: Vec<StockDraw>,
-    /// What the review says of the expired and suspected lots that were left out, and of recalled ones.
+    /// What the review says of the expired and suspected lots that were left out.
     pub(super) left_out: Vec<SigningEffect>,
     /// The lots of the packed products that have expired or may hold recalled goods, whether packed or not.
     pub(super) doubtful: BTreeMap<Subject, Doubt>,
@@ -193,72 +191,42 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> Result<
     }
 }
 
-/// The warning that a lot is made although an expired one is in stock.
-pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
-/// Likewise for a lot that may hold recalled goods.
-pub(super) const MADE_FOR_SUSPECTED: &str = "consequence.stock-suspected-short";
-/// Likewise for a lot that was made after the packing.
-pub(super) const MADE_FOR_YOUNGER: &str = "consequence.stock-younger-short";
-/// Likewise for a lot whose pieces are single items.
-pub(super) const MADE_FOR_ITEMS: &str = "consequence.stock-items-short";
-const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
-
-/// Names the first lot in stock that a packing could not take only because of its date, which may be the mistake.
-fn younger_lot(pending: &PendingView<'_>, product: &Subject, made_by: Time) -> Result<Option<SigningEffect>> {
-    for held in on_hand(pending.workspace, [product])? {
-        if matches!(pending.state(&held.lot)?.as_deref(), Some(State::Lot(lot)) if lot.at > made_by) {
-            let number = names::shown_number(pending, &held.lot)?;
-            return Ok(Some(effect_message(MADE_FOR_YOUNGER, []).with_value("lot", number)));
-        }
-    }
-    Ok(None)
-}
-
-/// Warns of the lots in stock that are not picked. The wording differs if a new lot must be made in their place.
+/// Warns of the expired and suspected lots in stock that are not picked.
 fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
-    for (product, needed) in demand(cartons) {
-        let is_short = needed.millionths_in(needed.unit) > stock.held(product);
-        let code = if is_short { MADE_FOR_EXPIRED } else { EXPIRED_LEFT };
+    for (product, _) in demand(cartons) {
         for (lot, day) in stock.expired(product) {
-            warnings.push(expiry::effect(pending, code, lot, day)?);
+            warnings.push(expiry::effect(pending, "consequence.stock-expired-left", lot, day)?);
         }
-        let code = if is_short {
-            MADE_FOR_SUSPECTED
-        } else {
-            "consequence.stock-suspected-left"
-        };
         for number in stock.suspected(product) {
-            warnings.push(effect_message(code, []).with_value("lot", number));
-        }
-        if is_short {
-            let with_items = lot_with_items(pending, product)?.filter(|_| !stock.has_items(product));
-            warnings.extend(lot_warnings(pending, MADE_FOR_ITEMS, with_items.as_ref())?);
-            warnings.extend(lot_warnings(
-                pending,
-                "consequence.stock-recalled-short",
-                stock.recalled(product),
-            )?);
+            warnings.push(effect_message("consequence.stock-suspected-left", []).with_value("lot", number));
         }
     }
     Ok(warnings)
 }
 
 /// What the cartons need of each product, and what is in stock. `reserved` is `stock` less what rows take by name.
-fn stock_draws(stock: &Stock, reserved: &Stock, cartons: &[Cartons]) -> Vec<StockDraw> {
+fn stock_draws(
+    workspace: &Workspace,
+    [stock, reserved]: [&Stock; 2],
+    cartons: &[Cartons],
+    made_by: Time,
+) -> Result<Vec<StockDraw>> {
     let picked = BTreeMap::from_iter(demand(cartons));
     let contents = cartons.iter().flat_map(|range| &range.contents);
     let mut draws = Vec::new();
-    for product in BTreeSet::from_iter(contents.map(|(product, _)| product)) {
+    for (product, unit) in BTreeMap::from_iter(contents.map(|(product, each)| (product, each.unit))) {
         let held = stock.held(product);
         let unnamed = picked.get(product).map_or(0, |all| all.millionths_in(all.unit));
         draws.push(StockDraw {
             product: product.clone(),
             held,
             needed: unnamed.saturating_add(held - reserved.held(product)),
+            held_back: reserved.held_back(workspace, product, unit, made_by)?,
+            is_unstocked: shortfall::is_unstocked(workspace, product)?,
         });
     }
-    draws
+    Ok(draws)
 }
 
 /// Says which single items must go into the cartons.
@@ -267,20 +235,6 @@ pub(super) fn items_taken(packages: &[Package]) -> Option<SigningEffect> {
     let items = contents.filter(|content| content.subject.is_a(SubjectType::Item));
     let numbers = join_names(items.map(|content| number_of(&content.subject)));
     (!numbers.is_empty()).then(|| effect_message("consequence.stock-items-taken", []).with_value("lots", numbers))
-}
-
-/// One warning for each carton number.
-fn lot_warnings<'a>(
-    pending: &PendingView<'_>,
-    code: &str,
-    lots: impl IntoIterator<Item = &'a Subject>,
-) -> Result<Vec<SigningEffect>> {
-    let mut numbers = BTreeSet::new();
-    for lot in lots {
-        numbers.insert(carton_number(pending, lot)?);
-    }
-    let warning = |number: String| effect_message(code, []).with_value("lot", number);
-    Ok(numbers.into_iter().map(warning).collect())
 }
 
 /// Lets rows name recalled lots if the shipment has left or is allowed to carry them.
@@ -317,6 +271,37 @@ fn refuse_recalled(target: &Target, cartons: &[Cartons]) -> Result<()> {
     Ok(())
 }
 
+/// Makes the stock cover the cartons as the input's answer says, and adds the records of the lots that this takes.
+fn cover(
+    workspace: &Workspace,
+    (target, stock): (&mut Target, &mut Stock),
+    (input, cartons): (&PackingInput, &[Cartons]),
+    (place, at, made_by): (&Place, &EventTime, Time),
+    planned: &mut Planned,
+) -> Result<()> {
+    let answer = input.shortfall.clone().unwrap_or_default();
+    let stated = trimmed(input.origin.as_ref());
+    let demand = demand(cartons);
+    if !target.is_proposal {
+        shortfall::settle(workspace, stock, &demand, (&answer, stated.as_ref()), made_by)?;
+    }
+    let prefix = number_of(&planned.shipment);
+    let mut origin_of = |product: &Subject| -> Result<String> {
+        if target.is_proposal {
+            return Ok(String::new());
+        }
+        let origin = answer.origin(workspace, product, stated.as_ref())?;
+        origin.ok_or_else(|| ErrorCode::PackingOrigin.at("origin").with("value", number_of(product)))
+    };
+    for (lot, made) in stock.cover(workspace, demand, (&prefix, &mut origin_of, at.time))? {
+        planned.changes.extend(lot_records(workspace, &made, place, at)?);
+        (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
+        planned.made.push(made);
+    }
+    planned.changes.extend(answer.standing_record(workspace)?);
+    Ok(())
+}
+
 /// Adds the records that pack these cartons, and returns their packages.
 pub(super) fn pack(
     workspace: &Workspace,
@@ -327,7 +312,7 @@ pub(super) fn pack(
 ) -> Result<Vec<Package>> {
     let freed = target.former.as_ref().map_or(&[][..], |former| &former.packages);
     let Matched { mut kept, added, .. } = match_cartons(freed, &target.catalogue, cartons);
-    let cartons = &added;
+    let cartons = added.as_slice();
     let (place, usual) = usual_event(workspace, target, start)?;
     let mut at = input.at.clone().unwrap_or(usual);
     // Until departure, changed cartons may take lots that are younger than the first packing.
@@ -350,27 +335,17 @@ pub(super) fn pack(
     // Rows that name a lot are served first, so that picking cannot use up their lots.
     let unreserved = stock.clone();
     stock.reserve(&pending, cartons)?;
-    planned.draws = stock_draws(&unreserved, &stock, cartons);
-    planned.left_out = lots_left_out(&pending, &stock, cartons)?;
-    let prefix = number_of(&planned.shipment);
-    let mut origin_of = |product: &Subject| -> Result<String> {
-        let origin = match trimmed(input.origin.as_ref()) {
-            None => origin::of_product(&pending, product)?,
-            stated => stated,
-        };
-        match origin {
-            Some(country) => Ok(country),
-            None if target.is_proposal => Ok(String::new()),
-            None => Err(ErrorCode::PackingOrigin.at("origin").with("value", number_of(product))),
-        }
-    };
-    // Make lots for what is still short, then fill the cartons.
-    for (lot, made) in stock.cover(workspace, demand(cartons), (&prefix, &mut origin_of, at.time))? {
-        planned.changes.extend(lot_records(workspace, &made, &place, &at)?);
-        (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
-        planned.left_out.extend(younger_lot(&pending, &made.product, made_by)?);
-        planned.made.push(made);
+    if target.is_proposal {
+        planned.draws = stock_draws(workspace, [&unreserved, &stock], cartons, made_by)?;
     }
+    cover(
+        workspace,
+        (&mut *target, &mut stock),
+        (input, cartons),
+        (&place, &at, made_by),
+        planned,
+    )?;
+    planned.left_out = lots_left_out(&pending, &stock, cartons)?;
     kept.extend(cartons.iter().flat_map(|range| stock.pack(range)));
     let packages: Vec<Package> = kept.into_values().collect();
     let contents = packages.iter().flat_map(|package| &package.contents);
@@ -380,13 +355,17 @@ pub(super) fn pack(
     }
     // Goods cannot be packed before they were made.
     at.time = stock.youngest().map_or(at.time, |made| made.max(at.time));
-    planned.changes.push(public(Payload::Packed(Packed {
+    let mut changes = vec![public(Payload::Packed(Packed {
         shipment: planned.shipment.clone(),
         packages: packages.clone(),
         place,
         at,
         reserved: None,
-    })));
+    }))];
+    if stock.has_released_blocked() {
+        changes = blocking::admitting(workspace, &planned.shipment, changes)?;
+    }
+    planned.changes.extend(changes);
     Ok(packages)
 }
 

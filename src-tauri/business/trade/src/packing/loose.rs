@@ -6,7 +6,7 @@ use super::changes::{self, Planned};
 use super::checks;
 use super::draft::decimal;
 use super::target::{HasLeft, Target};
-use super::types::{LotToMake, PackingInput, PackingRow};
+use super::types::{LotToMake, PackingInput, PackingRow, ShortfallAnswer};
 use crate::shipments::catalogue::plus;
 use crate::shipments::goods_issue::IssueLine;
 use crate::shipments::steps::country_place;
@@ -30,6 +30,7 @@ pub(crate) struct Loose<'a> {
     pub(crate) lines: &'a [IssueLine],
     /// The country of origin of the lots that are made because stock is short.
     pub(crate) origin: Option<String>,
+    pub(crate) shortfall: Option<ShortfallAnswer>,
     pub(crate) at: EventTime,
     /// The end of the day on which they left.
     pub(crate) made_by: Time,
@@ -46,7 +47,7 @@ pub(crate) struct LoosePacking {
 }
 
 /// Chooses lots for the goods by planning a packing with one carton for each line. With `is_proposal` nothing will be
-/// signed, so a new lot needs no origin.
+/// signed, so a shortfall needs no answer.
 fn allocate(
     workspace: &Workspace,
     shipment: &Subject,
@@ -65,6 +66,7 @@ fn allocate(
     target.is_proposal = is_proposal;
     let mut input = PackingInput {
         origin: goods.origin,
+        shortfall: goods.shortfall,
         at: Some(goods.at),
         ..PackingInput::of(shipment.clone())
     };
@@ -123,7 +125,7 @@ pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goo
     })
 }
 
-/// The lots that [`pack`] would take, by the numbers on their cartons. A lot that it would make has none.
+/// The lots that [`pack`] would take, by the numbers on their cartons. What the stock lacks has none.
 pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueLine>> {
     // Allocation needs a shipment and a place. These placeholders are never signed.
     let unplanned = own_subject(workspace, SubjectType::Shipment, "proposal")?;

@@ -2,8 +2,7 @@
 //! shipment afterwards.
 //!
 //! The input is a sheet of carton ranges. `draft` prefills it, `preview` checks it on each edit, and `review` turns it
-//! into records. Where stock is short, a new lot is made for the missing quantity, so that packing never waits for the
-//! books.
+//! into records. Where stock is short, `shortfall` asks where the goods come from.
 
 pub mod calls;
 mod changes;
@@ -18,6 +17,7 @@ mod open_rows;
 mod repack;
 pub(crate) mod roles;
 mod rows;
+mod shortfall;
 pub mod stated;
 mod stock;
 mod target;
@@ -50,6 +50,7 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<shipments::details::PackingDetails>(),
     Declaration::of::<shipments::details::InheritedMarks>(),
     Declaration::of::<UsualPacking>(),
+    Declaration::of::<shortfall::KeepsNoStock>(),
 ];
 
 /// The prefilled input for shipping an order, or for packing or correcting a shipment.
@@ -91,58 +92,39 @@ pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPre
     Ok(PackingPreview { list, problems })
 }
 
-/// A packing that is signed without a review.
-pub struct Unreviewed {
-    pub changes: Vec<Change>,
+/// What a packing would take from the stock.
+pub struct StockCheck {
+    /// Empty if it packs nothing.
     pub draws: Vec<StockDraw>,
     /// The doubtful lots that its rows name.
     pub doubtful: BTreeMap<Subject, Doubt>,
-    /// The recalled lots that it takes.
+    /// The recalled lots that its rows name.
     pub recalled: BTreeSet<Subject>,
-    /// The numbers of the lots that could not be taken because they were made after the packing. A new lot stands in.
-    pub younger: Vec<String>,
-    /// The numbers of the lots that could not be taken because their pieces are single items. A new lot stands in.
-    pub with_items: Vec<String>,
 }
 
-/// The records for an input; none if it changes nothing. [`draft`] gives an input to start from. An error about a row
-/// has the field `rows.INDEX.MEMBER`.
-pub fn unreviewed(workspace: &Workspace, input: &PackingInput) -> Result<Unreviewed> {
+/// Compares an input with the stock, whether or not that covers it.
+pub fn check_stock(workspace: &Workspace, input: &PackingInput) -> Result<StockCheck> {
     let (mut target, packing) = read_valid(workspace, input)?;
+    target.is_proposal = true;
     let planned = changes::plan(workspace, &mut target, input, &packing)?;
-    let lots = |code: &str| {
-        let warnings = planned.left_out.iter().filter(|warning| warning.code == code);
-        Vec::from_iter(warnings.filter_map(|warning| warning.values.get("lot").cloned()))
-    };
-    let younger = lots(changes::MADE_FOR_YOUNGER);
-    let with_items = lots(changes::MADE_FOR_ITEMS);
-    // Expired or suspected goods might leave under the number of a new lot. No review warns of that here, so refuse it.
-    for warning in planned.left_out {
-        if warning.code == changes::MADE_FOR_EXPIRED {
-            let mut refusal = ErrorCode::StockExpired.at("rows");
-            refusal.values = warning.values;
-            return Err(refusal);
-        }
-        if warning.code == changes::MADE_FOR_SUSPECTED
-            && let Some(lot) = warning.values.get("lot")
-        {
-            return Err(ErrorCode::PackingRecalled.at("rows").with("value", lot));
-        }
-    }
     let mut taken = BTreeSet::<Subject>::new();
     for (payload, _) in &planned.changes {
         taken.extend(uses(payload).iter().map(|used| used.goods.clone()));
     }
     let mut doubtful = planned.doubtful;
     doubtful.retain(|lot, _| taken.contains(lot));
-    Ok(Unreviewed {
-        changes: planned.changes,
+    Ok(StockCheck {
         draws: planned.draws,
         doubtful,
         recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
-        younger,
-        with_items,
     })
+}
+
+/// The records for an input that is signed without a review; none if it changes nothing. [`draft`] gives an input to
+/// start from. An error about a row has the field `rows.INDEX.MEMBER`.
+pub fn unreviewed(workspace: &Workspace, input: &PackingInput) -> Result<Vec<Change>> {
+    let (mut target, packing) = read_valid(workspace, input)?;
+    Ok(changes::plan(workspace, &mut target, input, &packing)?.changes)
 }
 
 /// The review of the records for an input.

@@ -1,11 +1,12 @@
 //! Allocates our own and received lots to cartons, as the rows name them or else in picking order, and makes a lot
-//! for what is short.
+//! for unrecorded goods.
 //!
 //! A packing calls `load`, then `reserve` for the rows that name a lot, `cover` for what is short, and `pack` for each
 //! range of cartons. Picking order is the order in which a product's lots are used up. A lot's carton number is the lot
 //! number that is printed on its cartons, which is what users type.
 
 mod for_consumers;
+mod held_back;
 mod items;
 mod recalled;
 
@@ -84,7 +85,7 @@ pub struct Stock {
     /// What is set aside for rows that name a lot, by product and number. A lot may have come in several shipments.
     named: BTreeMap<(Subject, String), VecDeque<StockLot>>,
     /// By product, the lots that are left out because their last inspection failed.
-    failed: BTreeMap<Subject, Vec<Subject>>,
+    failed: BTreeMap<Subject, Vec<StockLot>>,
     /// By product, the expired lots with their expiry dates. They are packed only if a row names them.
     expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
     /// By product, the lots that may hold recalled goods, with their carton numbers. A row must name these too.
@@ -97,6 +98,7 @@ pub struct Stock {
     made_later: BTreeSet<Subject>,
     /// When the youngest of the lots that were taken was made.
     youngest: Option<Time>,
+    has_released_blocked: bool,
 }
 
 /// The product under which a stock is packed: the lot's product if the catalogue has it, or else our matching article.
@@ -125,6 +127,14 @@ pub fn is_made_for(lot: &Subject, shipment: &Subject) -> bool {
     number
         .rsplit_once('-')
         .is_some_and(|(start, serial)| start == prefix && serial.parse::<u32>().is_ok())
+}
+
+/// The shipment for which a lot was made, to judge by its number. There may be no such shipment.
+pub(super) fn stood_in_for(lot: &Subject) -> Option<Subject> {
+    let number = number_of(lot);
+    let (start, _) = number.rsplit_once('-')?;
+    let shipment = SubjectType::Shipment.subject(&lot.owner()?, start).ok()?;
+    is_made_for(lot, &shipment).then_some(shipment)
 }
 
 /// Whether the lots that match a row's number are different goods, since two firms may use the same lot number.
@@ -210,7 +220,7 @@ impl Stock {
                 }
                 // An empty lot is of no use. A recalled one is kept above, so that naming it gets the right refusal.
                 _ if held.left <= 0 => {}
-                Some(Obstacle::FailedInspection) => stock.failed.entry(product).or_default().push(held.lot),
+                Some(Obstacle::FailedInspection) => stock.failed.entry(product).or_default().push(held),
                 Some(Obstacle::Expired(day)) => stock.expired.entry(product).or_default().push((held, day)),
                 Some(Obstacle::Suspected) => {
                     let number = carton_number(&pending, &held.lot)?;
@@ -333,6 +343,11 @@ impl Stock {
         lots.map(|lot| lot.left).fold(0, i64::saturating_add)
     }
 
+    /// The millionths by which the free stock falls short of what is needed.
+    pub(super) fn lacks(&self, product: &Subject, needed: &Quantity) -> i64 {
+        (needed.millionths_in(needed.unit) - self.held(product)).max(0)
+    }
+
     /// When the youngest lot that was packed was made.
     pub(super) const fn youngest(&self) -> Option<Time> {
         self.youngest
@@ -373,8 +388,8 @@ impl Stock {
                 // No usable lot has this number. Say why: it is recalled, failed its inspection, or is not in stock.
                 let Some(first) = lots.first() else {
                     recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
-                    for lot in self.failed.get(product).into_iter().flatten() {
-                        if is_named(lot, &named.number)? {
+                    for failed in self.failed.get(product).into_iter().flatten() {
+                        if is_named(&failed.lot, &named.number)? {
                             return Err(refusal(ErrorCode::PackingLotFailed));
                         }
                     }
@@ -407,8 +422,8 @@ impl Stock {
     }
 
     /// Adds a lot for each product of which more is needed than there is, numbered `SHIPMENT-1`, `SHIPMENT-2` and so
-    /// on. `origin` gives a product's country of origin. Fails for another firm's product, of which we cannot make a
-    /// lot.
+    /// on. `origin` gives a product's country of origin. The caller must have the user's word that the goods
+    /// are from no lot in the books.
     pub fn cover(
         &mut self,
         workspace: &Workspace,
@@ -421,15 +436,11 @@ impl Stock {
         let mut serial = 0;
         let pending = workspace.pending();
         for (product, needed) in demand {
-            let held = self.held(product);
+            let short = self.lacks(product, &needed);
             let lots = self.free.entry(product.clone()).or_default();
-            let short = needed.millionths_in(needed.unit) - held;
             let unit = needed.unit;
-            if short <= 0 {
+            if short == 0 {
                 continue;
-            }
-            if product.owner() != Some(us) {
-                return Err(ErrorCode::PackingNotOurs.at("rows").with("value", number_of(product)));
             }
             let (number, lot) = loop {
                 serial += 1;

@@ -75,7 +75,7 @@ pub(super) struct Target {
     pub(super) orders: Vec<OrderView>,
     /// Whether the orders or the consignee differ from the existing shipment's, which takes a new shipment.
     pub(super) is_moved: bool,
-    /// Whether lots are only proposed and nothing is signed, so that a new lot needs no origin yet.
+    /// Whether lots are only proposed and nothing is signed, so that a shortfall needs no answer yet.
     pub(super) is_proposal: bool,
     pub(super) consignee: PartyRef,
     /// Knows the products of the orders and the goods that are packed.

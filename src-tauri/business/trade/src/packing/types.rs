@@ -5,6 +5,7 @@ use base::error::UserError;
 use formats::decimal::Decimal;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{EventTime, LocalText, Mode, Place, Quantity, Unit};
 use ts_rs::TS;
@@ -123,6 +124,10 @@ pub struct PackingInput {
     pub marks: Option<String>,
     /// Country of origin of lots that are made because stock is short; none: the product's. One of the two is required then.
     pub origin: Option<String>,
+    /// Where the goods come from that the stock lacks. Without it, a shortfall is refused with that question.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub shortfall: Option<ShortfallAnswer>,
     /// When it was packed; none: now, or when the packing that it replaces was.
     pub at: Option<EventTime>,
 }
@@ -144,6 +149,7 @@ impl PackingInput {
             pallets: None,
             marks: None,
             origin: None,
+            shortfall: None,
             at: None,
         }
     }
@@ -207,7 +213,7 @@ pub struct PackingReview {
     pub shipment: Subject,
     /// Its packing list after signing.
     pub list: PackingList,
-    /// The lots that are made because stock is short.
+    /// The lots that are made for unrecorded goods.
     pub made: Vec<LotToMake>,
 }
 
@@ -224,9 +230,84 @@ pub struct LotToMake {
     pub origin: String,
 }
 
+/// Why a lot that is in the books is not picked, the gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum HeldBecause {
+    Recalled,
+    /// It may hold recalled goods.
+    Suspected,
+    Expired,
+    /// Its last inspection failed.
+    Failed,
+    /// It was made after the packing.
+    Younger,
+    /// Its pieces are single items.
+    Items,
+}
+
+/// A lot that is held back from picking.
+#[derive(Clone, Debug, Serialize)]
+pub struct HeldLot {
+    /// The number on its cartons.
+    pub lot: String,
+    /// In the product's unit; none for a lot that was never a candidate.
+    pub quantity: Option<Quantity>,
+    pub reason: HeldBecause,
+}
+
+/// What the stock lacks of a product. The errors `stock.short` and `stock.short-held` list these in `shortfall`.
+#[derive(Serialize)]
+pub(super) struct ShortGoods {
+    pub(super) product: Subject,
+    pub(super) quantity: Quantity,
+    /// The lots about which nobody has answered yet.
+    pub(super) held: Vec<HeldLot>,
+    pub(super) needs_origin: bool,
+}
+
+/// Says where the goods come from that the stock lacks.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ShortfallAnswer {
+    /// An answer for each lot that the error `stock.short-held` names, until the goods are explained.
+    pub lots: Option<Vec<LotAnswer>>,
+    /// Allows a new lot for the goods that are from no lot in the books.
+    pub rest: Option<Unrecorded>,
+    /// By product, the country of origin of its new lot. It goes before any other.
+    #[ts(optional, type = "Record<string, string>")]
+    pub origins: Option<BTreeMap<Subject, String>>,
+}
+
+/// Says whether goods are from a lot that is recalled, expired or otherwise held back.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct LotAnswer {
+    /// The product that is short.
+    pub product: Subject,
+    /// The number of the lot.
+    pub lot: String,
+    /// If so, the lot is packed as far as it reaches. Of a recalled lot this also says that the goods have left.
+    pub is_source: bool,
+}
+
+/// Why goods are in no lot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum Unrecorded {
+    /// Nobody has recorded these goods.
+    NewLot,
+    /// The firm keeps no stock. It is not asked again about a product until it records a lot of it.
+    NoStock,
+}
+
 /// A product's free stock (`held`) and what a packing takes of it (`needed`), in millionths of its unit.
 pub struct StockDraw {
     pub product: Subject,
     pub held: i64,
     pub needed: i64,
+    pub held_back: Vec<HeldLot>,
+    /// The firm's answer that it keeps no stock covers the product.
+    pub is_unstocked: bool,
 }

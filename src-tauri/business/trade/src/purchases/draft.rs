@@ -264,6 +264,7 @@ fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft
         day: today(workspace).to_string(),
         origin: proposed_origin(workspace, purchase)?,
         lacks_packages: true,
+        is_counted_short: None,
         lines: articles
             .map(|article| blank_row(article, Some(article.open())))
             .collect(),
@@ -282,13 +283,21 @@ fn of_shipment(
     blank: GoodsReceiptDraft,
 ) -> Result<GoodsReceiptDraft> {
     let delivery = Delivery::load(workspace, purchase, shipment)?;
+    let is_counted_short = delivery.arrived().is_none() && warnings::is_counted_short(workspace, shipment)?;
+    let mut lines = rows(workspace, &delivery)?;
+    if is_counted_short {
+        for line in &mut lines {
+            line.received = Quantity::from_millionths(0, line.received.unit);
+        }
+    }
     Ok(GoodsReceiptDraft {
         shipment: Some(shipment.clone()),
         status: status(workspace, &delivery)?,
         record: purchase.counts.get(shipment).map(|count| count.record.to_string()),
         day: delivery.arrived().map_or(blank.day, |at| booking_day(at).to_string()),
         lacks_packages: shipment_state(workspace, shipment)?.packages == 0,
-        lines: rows(workspace, &delivery)?,
+        is_counted_short: is_counted_short.then_some(true),
+        lines,
         differences: warnings::differences(workspace, &delivery)?,
         origin: delivery.entry.origin.or(blank.origin),
         note: delivery.entry.note,

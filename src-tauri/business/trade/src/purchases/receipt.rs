@@ -176,7 +176,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     }
     warnings::explain_shortages(&mut plan, &delivery, &entry);
     warnings::explain_doubts(&mut plan, &delivery, &entry);
-    warnings::explain_ignored_shortage(&mut plan, &delivery, &entry)?;
+    warnings::check_against_count(&mut plan, &delivery, &entry, input.despite_count == Some(true))?;
     if entry.at.as_ref() != delivery.arrived() {
         clear_dates(&mut plan, &delivery, &mut entry)?;
     }

@@ -52,6 +52,8 @@ pub struct GoodsReceiptInput {
     pub lines: Vec<GoodsReceiptLine>,
     /// The rejected goods were damaged in transit, at our risk. They are blocked, but the supplier owes no others.
     pub transit_damage: Option<bool>,
+    /// Confirms a receipt of all that was sent, or of nothing, although a count has found packages missing.
+    pub despite_count: Option<bool>,
     /// The supplier reads it too.
     pub note: Option<String>,
     /// From the draft. Refuses the receipt if the purchase has got another since.
@@ -123,6 +125,10 @@ pub struct GoodsReceiptDraft {
     pub origin: Option<String>,
     /// Whether the shipment lacks its number of packages.
     pub lacks_packages: bool,
+    /// Present if a count has found packages missing. Nobody knows what they held, so the lines propose nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_counted_short: Option<bool>,
     /// By product and lot.
     pub lines: Vec<GoodsReceiptRow>,
     /// Its note.

@@ -213,22 +213,36 @@ pub(super) fn explain_doubts(plan: &mut Plan, delivery: &Delivery<'_>, entry: &E
     }
 }
 
-/// Warns of a receipt of all that was sent, although packages of the shipment were counted as missing.
-pub(super) fn explain_ignored_shortage(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) -> Result<()> {
+/// Whether packages of a shipment were counted as missing, and nobody has resolved that.
+pub(super) fn is_counted_short(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+    Ok(match workspace.pending().view(shipment)? {
+        Some(View::Shipment(view)) => view.exceptions.iter().any(|open| open.code == ExceptionCode::Shortage),
+        _ => false,
+    })
+}
+
+/// After a short count, a first receipt of everything or of nothing needs the user's word. A later one gets a warning.
+pub(super) fn check_against_count(
+    plan: &mut Plan,
+    delivery: &Delivery<'_>,
+    entry: &Entry,
+    is_confirmed: bool,
+) -> Result<()> {
+    if !is_counted_short(plan.before(), &delivery.shipment)? {
+        return Ok(());
+    }
     let mut sent = 0_i64;
     let mut received = 0_i64;
     for article in &delivery.purchase.articles {
         sent += delivery.lots_of(article).map(|lot| lot.sent).sum::<i64>();
         received += total(&entry.lines, article).received;
     }
-    let Some(View::Shipment(shipment)) = plan.before().pending().view(&delivery.shipment)? else {
-        return Ok(());
-    };
-    let is_short = shipment
-        .exceptions
-        .iter()
-        .any(|open| open.code == ExceptionCode::Shortage);
-    if is_short && sent > 0 && received >= sent {
+    let is_all = sent > 0 && received >= sent;
+    if (is_all || received == 0) && delivery.arrived().is_none() && !is_confirmed {
+        let question = ErrorCode::PurchaseCountedShort.at("despite_count");
+        return Err(question.with("value", number_of(&delivery.shipment)));
+    }
+    if is_all {
         explain(plan, "consequence.purchase-counted-short", &delivery.shipment);
     }
     Ok(())

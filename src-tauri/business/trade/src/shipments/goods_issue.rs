@@ -55,7 +55,7 @@ pub struct IssueLine {
     pub product: Subject,
     /// How much.
     pub quantity: Quantity,
-    /// The number of the lot; none: those that expire first, then the oldest, then a new one.
+    /// The number of the lot; none: those that expire first, then the oldest.
     #[ts(optional = nullable)]
     pub lot: Option<String>,
 }

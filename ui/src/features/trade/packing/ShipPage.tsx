@@ -4,7 +4,14 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { asUserError } from "../../../api/errors";
-import type { PackingDraft, PackingInput, PackingList, PackingReview, UserError } from "../../../api/generated";
+import type {
+  PackingDraft,
+  PackingInput,
+  PackingList,
+  PackingReview,
+  ShortfallAnswer,
+  UserError,
+} from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Action } from "../../../components/ActionBar";
@@ -35,7 +42,7 @@ import { CartonGrid, OrderBalance } from "./CartonGrid";
 import { useProposedNumber } from "./number";
 import { useChosenOrders } from "./orders";
 import { NetWeightWarning, PackingTotals, RangeTable } from "./PackingTable";
-import { Shortfall } from "./Shortfall";
+import { Shortfall, type ShortfallQuestion, shortfallOf } from "./Shortfall";
 import { PackingSummary } from "./Summary";
 import * as V from "./values";
 
@@ -196,8 +203,6 @@ function ListPreview({ list }: { list: PackingList }) {
 interface Reviewed {
   input: PackingInput;
   reviewed: PackingReview;
-  /** Whether the user has agreed to the lots that it makes. */
-  mayMake?: boolean;
 }
 
 /** The open review. It closes when a colleague's change enters the form, because signing it would undo that. */
@@ -240,21 +245,31 @@ function ShipForm(props: ShipFormProps) {
   const { values, change: set, draft, find, problems, list, isNew, chosen, ...state } = useShipInput(props, isSigning);
   const [shown, setShown] = useReview(values);
   const formRef = useStepFocus(shown ? null : form.kind);
-  const submit = async () => {
+  const [question, setQuestion] = useState<ShortfallQuestion>();
+  const review = async (shortfall?: ShortfallAnswer) => {
+    setQuestion(undefined);
     // Assembled anew, since the time of packing is that of the review.
-    const { input, problems: unread, locate } = V.assemble(proposal.input.subject, values, find, keepsTime(proposal));
+    const {
+      problems: unread,
+      locate,
+      ...typed
+    } = V.assemble(proposal.input.subject, values, find, keepsTime(proposal));
+    const input = { ...typed.input, shortfall };
     await state.submit(async () => {
       try {
         if (unread.length === 0) setShown({ input, reviewed: await call({ call: "packing-review", input, corrects }) });
         return [];
       } catch (problem) {
-        return [locate(asUserError(problem))];
+        const asked = shortfallOf(asUserError(problem), shortfall);
+        setQuestion(asked);
+        return asked ? [] : [locate(asUserError(problem))];
       }
     });
     focusFirstInvalid(formRef.current);
   };
-  useShortcuts({ "ctrl+enter": submit }, !shown);
-  if (shown && (shown.mayMake || shown.reviewed.made.length === 0)) {
+  const submit = () => review();
+  useShortcuts({ "ctrl+enter": submit }, !shown && !question);
+  if (shown) {
     return (
       <ReviewScreen
         isInSummary={isUnmetRequirement}
@@ -282,13 +297,7 @@ function ShipForm(props: ShipFormProps) {
       </MoreFields>
       {list && <ListPreview list={list} />}
       <Obstacle problem={problem} record={corrects?.record ?? ""} reason={corrects?.reason ?? ""} />
-      {shown && (
-        <Shortfall
-          reviewed={shown.reviewed}
-          onAgree={() => setShown({ ...shown, mayMake: true })}
-          onBack={() => setShown(null)}
-        />
-      )}
+      {question && <Shortfall question={question} onAnswer={review} onBack={() => setQuestion(undefined)} />}
       <FormFooter
         busy={state.busy}
         draft={draft}

@@ -26,12 +26,12 @@ function Lots({ reviewed }: Pick<SummaryProps, "reviewed">) {
   return (
     <>
       {made[0] && (
-        <Banner
-          tone="late"
-          id="lots-made"
-          title={t("packing.lots-made", { value: made.length, country: f.country(made[0].origin) })}
-        >
-          {made.map((lot) => f.pair(lot.number, `${shortId(lot.product)} ${f.quantity(lot.quantity)}`)).join(" · ")}
+        <Banner tone="late" id="lots-made" title={t("packing.lots-made", { value: made.length })}>
+          {made
+            .map((lot) =>
+              f.pair(lot.number, `${shortId(lot.product)} ${f.quantity(lot.quantity)}, ${f.country(lot.origin)}`),
+            )
+            .join(" · ")}
         </Banner>
       )}
       {packs && used.size > 0 && (

@@ -222,20 +222,34 @@ describe("several orders and missing stock", () => {
       ],
       "packing-draft": ({ orders }) => (orders ? both : DRAFT),
       "packing-preview": () => ({ list, problems: [] }),
-      "packing-review": () => ({ review, shipment: `shipment:${ME}:SH-1`, list, made }),
+      "packing-review": ({ input }) => {
+        if (input.shortfall?.rest) return { review, shipment: `shipment:${ME}:SH-1`, list, made };
+        const { product, quantity } = made[0] ?? {};
+        const held = ["R-1", "R-2"].map((lot) => ({ lot, quantity, reason: "recalled" }));
+        const goods = [{ product, quantity, held: held.slice(input.shortfall?.lots?.length), needs_origin: false }];
+        throw { code: "stock.short-held", field: "shortfall", values: { shortfall: JSON.stringify({ goods }) } };
+      },
     });
     await waitFor(() => expect(screen.getByTestId("field-rows.2.order")).toHaveValue("SO-2"));
     expect(await screen.findByTestId("net-differs")).toHaveTextContent(/TEA.*1,025.*492/);
     fireEvent.click(screen.getByTestId("review"));
-    expect(await screen.findByTestId("shortfall")).toHaveTextContent(/A-1.*40/);
+    expect(await screen.findByTestId("shortfall")).toHaveTextContent(/A-1.*40.*R-1.*is recalled/);
     expect(screen.queryByTestId("sign")).toBeNull();
     expect(requestsOf(transport, "packing-review")[0]?.input).toMatchObject({
       orders: [ORDER, second],
       marks: "SO-1, SO-2",
       rows: [{ order: "SO-1", quantity: "1200" }, { order: "SO-1" }, { order: "SO-2", quantity: "50" }],
     });
-    fireEvent.click(screen.getByTestId("make-missing"));
+    fireEvent.click(screen.getByTestId("from-lot-R-1"));
+    fireEvent.click(await screen.findByTestId("make-missing"));
     await screen.findByTestId("sign");
+    expect(requestsOf(transport, "packing-review").at(-1)?.input.shortfall).toMatchObject({
+      lots: [
+        { lot: "R-1", is_source: true },
+        { lot: "R-2", is_source: false },
+      ],
+      rest: "new-lot",
+    });
     expect(screen.getByTestId("net-differs")).toBeVisible();
   });
 

@@ -159,6 +159,17 @@ function HeadFields({ receipt, values, problems, set }: HeadFieldsProps) {
   );
 }
 
+/** After a short count nothing is proposed, since nobody knows what the missing packages held. */
+function CountedShort({ values, set }: Pick<HeadFieldsProps, "values" | "set">) {
+  const { t } = useLocale();
+  const asSent = values.lots.map((row) => ({ ...row, received: amountText(row.known.expected ?? row.known.received) }));
+  return (
+    <Banner tone="late" title={t("goods-receipt.counted-short")} id="counted-short">
+      <SecondaryButton onClick={() => set({ lots: asSent })}>{t("goods-receipt.as-sent")}</SecondaryButton>
+    </Banner>
+  );
+}
+
 function Summary({ detail, values }: { detail: Detail; values: ReceiptValues }) {
   const { t, f } = useLocale();
   const { input, rows } = assemble(detail.row.subject, values);
@@ -249,6 +260,7 @@ function ReceiptForm({ page, detail, start, latest, choose }: ReceiptFormProps) 
       />
       <OtherShipments receipt={receipt} choose={choose} />
       <Differences receipt={receipt} />
+      {receipt.is_counted_short && <CountedShort values={values} set={set} />}
       <LotInputs
         detail={detail}
         lots={values.lots}
@@ -257,6 +269,14 @@ function ReceiptForm({ page, detail, start, latest, choose }: ReceiptFormProps) 
       />
       <HeadFields {...{ receipt, values, problems, set }} />
       <ErrorBanner error={refusal ?? draft.failed} />
+      {(refusal?.field === "despite_count" || values.despite_count) && (
+        <Checkbox
+          label={t("goods-receipt.despite-count")}
+          checked={values.despite_count ?? false}
+          onChange={(event) => set({ despite_count: event.currentTarget.checked })}
+          data-testid="despite-count"
+        />
+      )}
       {refusal?.code === RECEIVED_MEANWHILE && (
         <SecondaryButton onClick={() => set({ version: latest.version })}>{t("goods-receipt.go-on")}</SecondaryButton>
       )}

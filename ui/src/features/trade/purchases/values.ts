@@ -27,6 +27,7 @@ export type ReceiptValues = {
   note: string;
   without_lots?: boolean;
   transit_damage?: boolean;
+  despite_count?: boolean;
 };
 
 /** Texts for a product as the purchase names it, from a prepared record or a draft by product. */
@@ -103,6 +104,7 @@ export function assemble(order: string, values: ReceiptValues) {
     packages: packages ? Number(packages) : undefined,
     without_lots: values.without_lots,
     transit_damage: values.transit_damage,
+    despite_count: values.despite_count,
     note: values.note,
     lines,
   };

@@ -3,7 +3,7 @@
 import { Button, Group, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { asUserError } from "../../../api/errors";
-import type { GoodsIssue, IssueLine, Review, UnshippedGoods, UserError } from "../../../api/generated";
+import type { GoodsIssue, IssueLine, Review, ShortfallAnswer, UnshippedGoods, UserError } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, Paragraph, QuietButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
@@ -14,6 +14,7 @@ import { decimalToTrimmedInput, parseAmount } from "../../../shared/form/numbers
 import { joinParts, shortId, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { SearchSelect } from "../../../shared/inputs/SearchSelect";
+import { Shortfall, shortfallOf } from "../packing/Shortfall";
 
 /** A line with its quantity as it is typed. */
 type LotRow = IssueLine & { text: string };
@@ -87,13 +88,22 @@ export function GoodsQuestion({ goods, onAnswer, onClose }: QuestionProps) {
   const { day, lines, ...issue } = useIssue(goods);
   const [origin, setOrigin] = useState<string>();
   const [error, setError] = useState<UserError>();
+  const [shortfall, setShortfall] = useState<ShortfallAnswer>();
   const [isBusy, setBusy] = useState(false);
   const answer = (given: GoodsIssue) => {
     setBusy(true);
+    setError(undefined);
+    setShortfall(given.shortfall);
     onAnswer(given)
       .catch((problem) => setError(asUserError(problem)))
       .finally(() => setBusy(false));
   };
+  const hasLeft = { has_left: true, day, lines, origin };
+  const question = error && shortfallOf(error, shortfall);
+  if (question) {
+    const onShortfall = (shortfall: ShortfallAnswer) => answer({ ...hasLeft, shortfall });
+    return <Shortfall question={question} onAnswer={onShortfall} onBack={() => setError(undefined)} />;
+  }
   return (
     <Dialog opened size="lg" title={t("goods-issue.question", { number: shortId(goods.subject) })} onClose={onClose}>
       <Paragraph>{t("goods-issue.why", { goods: f.list(goods.lines.map((line) => goodsText(f, line))) })}</Paragraph>
@@ -120,11 +130,7 @@ export function GoodsQuestion({ goods, onAnswer, onClose }: QuestionProps) {
       )}
       <ErrorBanner error={error} />
       <Group gap="xs" mt="md">
-        <Button
-          disabled={isBusy || !issue.isValid}
-          onClick={() => answer({ has_left: true, day, lines, origin })}
-          data-testid="issue-yes"
-        >
+        <Button disabled={isBusy || !issue.isValid} onClick={() => answer(hasLeft)} data-testid="issue-yes">
           {t("goods-issue.yes")}
         </Button>
         <Button variant="default" disabled={isBusy} onClick={() => answer({ has_left: false })} data-testid="issue-no">

@@ -50,6 +50,21 @@ it("asks once for each order that is closed, and sends all answers", async () =>
   });
 });
 
+it("asks where the goods come from that the stock lacks", async () => {
+  const user = userEvent.setup();
+  const { product, quantity } = line(10, null);
+  const shortfall = JSON.stringify({ goods: [{ product, quantity, held: [], needs_origin: false }] });
+  const transport = renderPage(READY_SESSION, routeUrl(["orders", "goods-issue"], { subject: M.ORDER }), {
+    "unshipped-goods": () => unshipped(M.ORDER),
+    "goods-issue-lots": () => [line(10, null)],
+    "goods-issue-review": ({ goods }) => (goods.shortfall ? REVIEW : refusal("stock.short", { shortfall })),
+  });
+  await user.click(await screen.findByTestId("issue-yes"));
+  await user.click(await screen.findByTestId("keep-no-stock"));
+  await screen.findByTestId("review-screen");
+  expect(requestsOf(transport, "goods-issue-review").at(-1)?.goods.shortfall?.rest).toBe("no-stock");
+});
+
 it("names the lots of a stored sale, and keeps them after a refusal", async () => {
   const user = userEvent.setup();
   const transport = renderPage(READY_SESSION, routeUrl(["orders", "goods-issue"], { subject: M.ORDER }), {

@@ -81,7 +81,8 @@ impl Factory {
         let row = |n: usize| json!({ "product": self.product(n), "cartons": cartons, "per_carton": each.to_string(), "gross_grams": 1_350 * each });
         let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
         let mut input = json!({ "subject": self.subject("order", order), "number": format!("S-{order}"), "legs": [leg],
-            "containers": [], "origin": "CN", "rows": (0..products).map(row).collect::<Vec<_>>() });
+            "containers": [], "origin": "CN", "shortfall": { "rest": "new-lot" },
+            "rows": (0..products).map(row).collect::<Vec<_>>() });
         input.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         self.sign(&self.call(json!({ "call": "packing-review", "input": input }))["review"]);
         self.subject("shipment", &format!("S-{order}"))

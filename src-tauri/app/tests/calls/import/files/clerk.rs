@@ -20,13 +20,12 @@ fn add_missing_facts(preview: &Value, options: &mut Value) {
             _ if question["answer"].is_string() => {}
             "origin" => options["defaults"]["origin"] = json!("CN"),
             "stock-list" => options["answers"]["stock-list:all"] = json!("keep"),
+            "stock-short" => options["answers"]["stock-short:all"] = json!("new-lot"),
+            "further-lots" => options["answers"][question["id"].as_str().unwrap()] = json!("yes"),
+            "no-unit" => options["answers"]["no-unit:all"] = json!("pcs"),
             "other-columns" => options["answers"][question["id"].as_str().unwrap()] = json!("ignore"),
             _ => {}
         }
-    }
-    let lacks_origin = |problem: &Value| problem["code"] == "packing.origin";
-    if list(&preview["report"]["refused"]).iter().any(lacks_origin) {
-        options["defaults"]["origin"] = json!("CN");
     }
     let asks_for_due = |problem: &Value| problem["field"] == "due" && problem["code"] == "import.question-open";
     if list(&preview["report"]["refused"]).iter().any(asks_for_due) {
@@ -35,7 +34,8 @@ fn add_missing_facts(preview: &Value, options: &mut Value) {
 }
 
 /// The reply to an `import-preview` once the clerk has given an Incoterm, a mode, an origin and a delivery date where
-/// they are asked for, and has said that the unread columns do not matter and that a list of lots is no count.
+/// they are asked for, and has said that the unread columns do not matter, that a list of lots is no count, that
+/// new products are counted in pieces and that goods which the stock lacks were not recorded.
 pub(crate) fn completed_preview(app: &App, mut request: Value) -> Value {
     loop {
         let preview = call_ok(app, request.clone());
@@ -47,8 +47,10 @@ pub(crate) fn completed_preview(app: &App, mut request: Value) -> Value {
     }
 }
 
-/// The questions of a report, without the one that the clerk answers about the unread columns.
+/// The questions of a report, without those that the clerk answers about unread columns and units.
 pub(crate) fn own_questions(report: &Value) -> Vec<Value> {
     let all = report["questions"].as_array().into_iter().flatten();
-    all.filter(|one| one["topic"] != "other-columns").cloned().collect()
+    all.filter(|one| one["topic"] != "other-columns" && one["topic"] != "no-unit")
+        .cloned()
+        .collect()
 }

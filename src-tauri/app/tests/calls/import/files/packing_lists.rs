@@ -54,10 +54,7 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
     let workspace = app.workspace().unwrap();
     let shipment = own(app, "shipment", number);
     let input = packing::draft(&workspace, &shipment).unwrap().input;
-    assert!(
-        packing::unreviewed(&workspace, &input).unwrap().changes.is_empty(),
-        "{number}"
-    );
+    assert!(packing::unreviewed(&workspace, &input).unwrap().is_empty(), "{number}");
     trade::shipments::packing_list(&workspace, &shipment).unwrap()
 }
 

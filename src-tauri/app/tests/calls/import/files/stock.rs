@@ -101,7 +101,7 @@ fn an_expired_lot_is_packed_only_if_a_row_names_it() {
     let folder = TestFolder::new();
     let app = with_lot(&folder, "A,L-2,100,2025-01-15,2025-02-15");
     let unnamed = look(&app, "packing", PACKING, json!({}));
-    assert_eq!(unnamed["report"]["refused"][0]["code"], "stock.expired");
+    assert_eq!(unnamed["report"]["questions"][0]["topic"], "lot-expired");
     let named = "Shipment No,Item No,Lot No,Cartons,Qty\nS-1,L-2,A,1,80\n";
     assert_warned(&run(&app, "packing", named, json!({})), "import.expired-packed");
     assert_eq!(stock(&app, "2025-03-15"), "A 20");
@@ -113,8 +113,8 @@ fn no_lot_is_made_in_silence_beside_a_younger_one() {
     let app = with_lot(&folder, "A,L-2,100,2025-03-20,");
     let report = |options| look(&app, "packing", PACKING, options)["report"].take();
     assert_eq!(report(json!({}))["tally"], json!({ "waiting": 1 }));
-    let refused = report(json!({ "answers": { "younger-lot:a": "no" } }));
-    assert_eq!(refused["refused"][0]["code"], "import.younger-lot");
+    let refused = report(json!({ "answers": { "lot-younger:a (l-2, s-1)": "this-lot" } }));
+    assert_eq!(refused["refused"][0]["code"], "packing.lot-younger");
 }
 
 #[test]

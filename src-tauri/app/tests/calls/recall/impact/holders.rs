@@ -121,7 +121,10 @@ fn shipping_takes_single_items_before_it_makes_a_lot() {
     input["legs"] = json!([{ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" }]);
     input["rows"] = json!([{ "cartons": 1, "per_carton": "1", "product": product }]);
     input["origin"] = json!("CN");
-    let made = |firm: &Firm| firm.machine.call(json!({ "call": "packing-review", "input": input }))["made"].take();
+    let request = |firm: &Firm| {
+        crate::testing::answer_shortfall(firm.machine.app(), json!({ "call": "packing-review", "input": input }))
+    };
+    let made = |firm: &Firm| firm.machine.call(request(firm))["made"].take();
     let listed = |firm: &Firm| firm.machine.call(json!({ "call": "stock-list" }))["products"].take();
     assert_eq!(made(&firm), json!([]));
     assert_eq!(listed(&firm)[0]["items"], json!([pieces(1)]));

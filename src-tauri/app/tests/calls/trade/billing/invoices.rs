@@ -381,6 +381,7 @@ fn shares_ignore_an_earlier_price_and_further_cartons_replace_the_invoice() {
         let mut input = draft["input"].take();
         input["number"] = json!("S2");
         input["origin"] = json!("CN");
+        input["shortfall"] = json!({ "rest": "new-lot" });
         input["legs"] =
             json!([{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }]);
         input["rows"] = json!([{ "product": firm.subject("product", "A"), "cartons": cartons, "per_carton": "100", "gross_grams": 600 }]);

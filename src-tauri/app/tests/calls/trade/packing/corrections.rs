@@ -53,7 +53,8 @@ impl Factory {
         let mut draft = self.call(json!({ "call": "packing-draft", "subject": self.own("shipment", "S") }));
         edit(&mut draft["input"]);
         let corrects = json!({ "record": draft["packing"] });
-        let review = self.call(json!({ "call": "packing-review", "input": draft["input"], "corrects": corrects }));
+        let request = json!({ "call": "packing-review", "input": draft["input"], "corrects": corrects });
+        let review = self.call(crate::testing::answer_shortfall(&self.app, request));
         self.sign_review(&review["review"]);
         assert_eq!(
             self.call(json!({ "call": "packing-list", "shipment": review["shipment"] })),
@@ -332,7 +333,7 @@ fn a_packing_before_the_recall_takes_the_lot_only_by_name() {
     factory.lot("BAD", "P1", 50, 1);
     factory.recall("lot", "BAD");
     let review = factory.ship_as("S", factory.order("SO-1", &[10]));
-    assert!(review.to_string().contains("consequence.stock-recalled-short"));
+    assert_eq!(review["made"][0]["number"], "S-1");
     assert_eq!(factory.left("BAD"), 50);
 
     let mut input = factory.order("SO-2", &[20]);

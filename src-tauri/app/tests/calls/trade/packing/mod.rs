@@ -6,7 +6,7 @@ mod sheets;
 
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{pieces, place};
-use crate::testing::{TestFolder, app_with_firm, call_ok, test_profile};
+use crate::testing::{TestFolder, answer_shortfall, app_with_firm, call_ok, test_profile};
 use app::App;
 use serde_json::{Value, json};
 use systems::SubjectType;
@@ -113,9 +113,17 @@ impl Factory {
         self.sign(json!([record("supply-chain.recalled", recall)]), json!([]));
     }
 
+    /// The review of an input. What the stock lacks is from no lot in the books.
+    fn review(&self, input: &Value) -> Result<Value, Value> {
+        self.app.call(answer_shortfall(
+            &self.app,
+            json!({ "call": "packing-review", "input": input }),
+        ))
+    }
+
     /// Reviews and signs an input, and checks that the review showed the list that results.
     fn ship(&self, input: &Value) -> Value {
-        let review = self.call(json!({ "call": "packing-review", "input": input }));
+        let review = self.review(input).unwrap();
         self.sign_review(&review["review"]);
         let list = self.call(json!({ "call": "packing-list", "shipment": review["shipment"] }));
         assert_eq!(list, review["list"]);
@@ -124,10 +132,7 @@ impl Factory {
 
     /// The code and field of the error for an input.
     fn refusal(&self, input: &Value) -> Value {
-        let error = self
-            .app
-            .call(json!({ "call": "packing-review", "input": input }))
-            .unwrap_err();
+        let error = self.review(input).unwrap_err();
         json!([error["code"], error["field"]])
     }
 
@@ -148,14 +153,11 @@ fn an_expired_lot_is_packed_only_if_it_is_named() {
     input["legs"] = sea_route();
     input["rows"][0]["per_carton"] = json!("10");
     let packed = |input: &Value| {
-        let review = factory.call(json!({ "call": "packing-review", "input": input }));
+        let review = factory.review(input).unwrap();
         let mut records = review["review"]["records"].as_array().unwrap().iter();
         let packing = records.find(|record| record["payload"]["kind"] == "logistics.packed.1");
         let takes_old = packing.unwrap()["payload"].to_string().contains(":OLD");
-        (
-            takes_old,
-            review.to_string().contains("consequence.stock-expired-short"),
-        )
+        (takes_old, review.to_string().contains("consequence.stock-expired-left"))
     };
     assert_eq!(packed(&input), (false, true));
     input["rows"][0]["lot"] = json!("OLD");

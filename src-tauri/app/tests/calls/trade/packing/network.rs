@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 fn ship(seller: &Machine, input: &Value) -> Value {
     let mut call = json!({ "call": "packing-review", "input": input });
     call["input"]["origin"] = json!("CN");
+    call["input"]["shortfall"] = json!({ "rest": "new-lot" });
     let review = seller.wait_until(&call, "the packing", |reply| reply["review"]["problems"] == json!([]));
     seller.call(json!({ "call": "sign", "review": review["review"]["review"], "draft": null }));
     seller.wait_until_sent();

@@ -51,6 +51,7 @@ fn cartons_keep_their_price_from_quotation_to_credit_note() {
     assert_eq!(packing["rows"][0]["per_carton"], "12");
     packing["number"] = json!("S1");
     packing["origin"] = json!("CN");
+    packing["shortfall"] = json!({ "rest": "new-lot" });
     packing["legs"] = json!([{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }]);
     packing["rows"][0]["quantity"] = json!("84");
     export.sign(json!({ "call": "packing-review", "input": packing }));

@@ -26,7 +26,7 @@ fn ship(export: &Export, number: &str, orders: &[&String], counts: &[i64]) -> St
     });
     let input = json!({ "subject": orders[0], "orders": orders, "number": number, "bill_of_lading": format!("BL-{number}"),
         "legs": [{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }],
-        "containers": [], "origin": "CN", "rows": Vec::from_iter(rows) });
+        "containers": [], "origin": "CN", "shortfall": { "rest": "new-lot" }, "rows": Vec::from_iter(rows) });
     export.sign(json!({ "call": "packing-review", "input": input }));
     export.firm.subject("shipment", number)
 }

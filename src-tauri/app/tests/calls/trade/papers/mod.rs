@@ -179,6 +179,7 @@ impl Export {
         let containers = [("CSQU3054383", "CN884411"), ("MSCU6639870", "CN884412")];
         let containers = containers.map(|(number, seal)| json!({ "number": number, "kind": "40HQ", "seal": seal }));
         let input = json!({ "subject": self.subject("order"), "number": "SH-2026-0004", "origin": "CN",
+            "shortfall": { "rest": "new-lot" },
             "legs": [{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }],
             "conveyance": "COSCO SHIPPING ARIES 031W", "bill_of_lading": bill_of_lading,
             "containers": containers[..self.pallets()], "marks": "M&S\nB-4711/26\nHAMBURG\nC/NO. 1-UP",

@@ -55,6 +55,7 @@ fn sell(export: &Export, number: &str, customer: &str, count: i64, rate: Option<
 fn ship(export: &Export, number: &str, order: &str, to: &Value) -> String {
     let row = json!({ "product": export.firm.subject("product", "P"), "cartons": 1, "per_carton": "100" });
     let input = json!({ "subject": order, "number": number, "containers": [], "rows": [row], "origin": "DE",
+        "shortfall": { "rest": "new-lot" },
         "legs": [{ "from": place("Hamburg", "DEHAM"), "to": to, "mode": "truck" }] });
     export.sign(json!({ "call": "packing-review", "input": input }));
     export.firm.subject("shipment", number)

@@ -25,7 +25,7 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::recalls;
 use workspace::query::view_types::View;
-use workspace::records::details::{self, Details, Merge};
+use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::subjects::parse_payload;
 
 /// An event dated at least this long before a recall is allowed: it is history entered late, which the trace needs.
@@ -52,6 +52,20 @@ impl Details for CarriesRecalled {
     const MERGE: Merge = Merge::Latest;
 }
 
+/// Lifts the block on a shipment's recalled goods for these changes alone. The goods have left already, and the recall
+/// must learn where they went.
+pub fn admitting(workspace: &Workspace, shipment: &Subject, mut changes: Vec<Change>) -> Result<Vec<Change>> {
+    changes.insert(0, details::change(workspace, shipment, &CarriesRecalled(true))?);
+    changes.push(details::change(workspace, shipment, &CarriesRecalled(false))?);
+    Ok(changes)
+}
+
+/// Whether a record is the one with which [`admitting`] begins.
+fn is_admission(record: &Record, shipment: &Subject) -> bool {
+    record.commits().iter().any(|field| field.name == CarriesRecalled::NAME)
+        && matches!(parse_payload(record), Some(Payload::SupplyChainAnnotated(note)) if note.about == *shipment)
+}
+
 /// The refusal of a record that would move recalled goods on. `earlier` are the records signed together with it.
 pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
     match payload {
@@ -68,6 +82,9 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
             // A packing after departure only records what has left, which the recall needs to know.
             let state = workspace.pending().state(&packed.shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.has_departed()) {
+                return Ok(None);
+            }
+            if earlier.iter().any(|record| is_admission(record, &packed.shipment)) {
                 return Ok(None);
             }
             blocked_cargo(workspace, &packed.shipment, &packed.packages, packed.at.time, earlier)

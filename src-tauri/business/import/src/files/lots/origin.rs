@@ -25,11 +25,11 @@ pub(super) struct OriginClues<'a> {
     pub(super) made_in: Option<&'a str>,
 }
 
-fn ask_unknown(row: &mut RowParser<'_>, product: &Product, made_in: Option<&str>) -> Option<String> {
+pub(super) fn ask_unknown(row: &mut RowParser<'_>, article: &str, made_in: Option<&str>) -> Option<String> {
     let proposals = Vec::from_iter(made_in);
-    let country = row.ask_for_text("origin", UNKNOWN, &product.number, &proposals, countries::parse_cell);
+    let country = row.ask_for_text("origin", UNKNOWN, article, &proposals, countries::parse_cell);
     if country.is_none() {
-        row.push_error(Remark::open_question("origin", UNKNOWN, &product.number, ""));
+        row.push_error(Remark::open_question("origin", UNKNOWN, article, ""));
     }
     country
 }
@@ -60,7 +60,7 @@ pub(super) fn read(
                 None => None,
             }
         }
-        Origin::Unknown => ask_unknown(row, product, clues.made_in),
+        Origin::Unknown => ask_unknown(row, &product.number, clues.made_in),
     };
     Ok(country.map(|country| LotOrigin { country, confirmed }))
 }

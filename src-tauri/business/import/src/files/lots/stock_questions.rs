@@ -2,14 +2,15 @@
 //! already be in that count, and must not be booked twice. A packing list may take lots that are expired, suspected or
 //! recalled, or more than is in stock.
 
+use super::shortfall;
 use crate::files::documents::Document;
 use crate::files::documents::context::Context;
 use crate::files::documents::signing::changes_of;
+use crate::files::rows::group::RowGroup;
 use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::NaiveDate;
 use formats::answers::Question;
-use formats::decimal::Decimal;
 use formats::fields::SheetKind;
 use formats::table;
 use goods::supply_chain::booking::booking_day;
@@ -19,12 +20,13 @@ use goods::supply_chain::lot_identity::carton_number;
 use node::model::ReadModel;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use trade::packing::types::{PackingInput, StockDraw};
-use trade::packing::{self, Doubt, Unreviewed};
+use trade::packing::types::{PackingInput, ShortfallAnswer};
+use trade::packing::{self, Doubt, StockCheck};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::read_model;
 use workspace::reads::if_on_this_device;
+use workspace::signing::late_entry;
 
 /// The answer to a question of yes or no. While it is open, the row waits.
 fn ask(row: &mut RowParser<'_>, topic: &'static str, value: &str) -> Option<bool> {
@@ -93,7 +95,7 @@ fn warn_of_stock(
     workspace: &Workspace,
     row: &mut RowParser<'_>,
     input: &PackingInput,
-    packing: &Unreviewed,
+    packing: &StockCheck,
 ) -> Result<()> {
     let pending = workspace.pending();
     let mut warnings = BTreeMap::<&'static str, BTreeSet<String>>::new();
@@ -109,9 +111,6 @@ fn warn_of_stock(
             .entry("import.recalled-packed")
             .or_default()
             .insert(carton_number(&pending, lot)?);
-    }
-    for lot in &packing.with_items {
-        warnings.entry("import.items-left").or_default().insert(lot.clone());
     }
     // The file's other packings take stock too, so the quantity of this one decides nothing.
     let gone = without_lot::totals(workspace, |product| {
@@ -129,42 +128,36 @@ fn warn_of_stock(
     Ok(())
 }
 
-/// Notes each product whose stock does not cover this packing list after the file's earlier lists have drawn on it.
-fn note_shortfalls(context: &mut Context<'_>, input: &PackingInput, draws: &[StockDraw]) {
-    for draw in draws {
-        let needed = context.stock_needed.entry(draw.product.clone()).or_default();
-        *needed = needed.saturating_add(draw.needed);
-        let short = (*needed - draw.held).min(draw.needed);
-        if short > 0 {
-            let quantity = Decimal::from_minor(short, 6);
-            let line = format!(
-                "{quantity} × {} ({})",
-                number_of(&draw.product),
-                number_of(&input.subject)
-            );
-            context.note("import.stock-short", line);
-        }
+/// Compares a packing with the stock. A later count that may have included it decides what was there, so that is asked
+/// first. None while that question is open, or if the packing has a fault, which the check of the document reports.
+fn check_stock(workspace: &Workspace, row: &mut RowParser<'_>, input: &PackingInput) -> Result<Option<StockCheck>> {
+    let check = |in_count| {
+        late_entry::answering(workspace, in_count, |workspace| {
+            let found = packing::check_stock(workspace, input).ok();
+            Ok((found, late_entry::unanswered(workspace)))
+        })
+    };
+    let (found, counts) = check(None)?;
+    let Some(day) = counts.into_iter().flatten().map(|count| count.day).min() else {
+        return Ok(found);
+    };
+    match ask(row, "in-count", &day) {
+        None => Ok(None),
+        answer => Ok(check(answer)?.0),
     }
 }
 
-/// Warns of what a packing may take, and asks before a lot is made although younger ones are there.
+/// Warns of what a packing may take, and asks about what the stock lacks.
 pub(in crate::files) fn check_packing(
     context: &mut Context<'_>,
-    row: &mut RowParser<'_>,
+    group: &mut RowGroup<'_>,
     input: &PackingInput,
-) -> Result<()> {
-    // The check of the document reports why it cannot be built.
-    let Ok(packing) = packing::unreviewed(context.workspace, input) else {
-        return Ok(());
+) -> Result<Option<ShortfallAnswer>> {
+    let Some(packing) = check_stock(context.workspace, group.first(), input)? else {
+        return Ok(None);
     };
-    if !packing.changes.is_empty() {
-        warn_of_stock(context.workspace, row, input, &packing)?;
+    if !packing.draws.is_empty() {
+        warn_of_stock(context.workspace, group.first(), input, &packing)?;
     }
-    note_shortfalls(context, input, &packing.draws);
-    for lot in packing.younger {
-        if ask(row, "younger-lot", &lot) == Some(false) {
-            row.add_error("", &lot, "import.younger-lot");
-        }
-    }
-    Ok(())
+    shortfall::ask(context, group, input, &packing.draws).map(Some)
 }

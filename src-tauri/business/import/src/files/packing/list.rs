@@ -125,9 +125,11 @@ fn build(
         Ok(input)
     };
     let planned = numbered(context.workspace)?;
-    stock_questions::check_packing(context, group.first(), &planned)?;
+    let shortfall = stock_questions::check_packing(context, group, &planned)?;
     Ok(Box::new(move |workspace| {
-        Ok(packing::unreviewed(workspace, &numbered(workspace)?)?.changes)
+        let mut input = numbered(workspace)?;
+        input.shortfall.clone_from(&shortfall);
+        packing::unreviewed(workspace, &input)
     }))
 }
 

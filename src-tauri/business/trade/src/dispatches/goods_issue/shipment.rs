@@ -10,7 +10,7 @@ use crate::shipments::goods_issue::{IssueLine, IssuedFor, is_issue_number, next_
 use crate::shipments::orders_of;
 use crate::shipments::steps::{delivery, now, plain_plan, route};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};
+use goods::supply_chain::recalls::blocking::{admitting, recalled_at};
 use ledger::{Subject, Time};
 use systems::logistics::records::{Departed, Leg, Packed, ShipmentPlanned, count_packages};
 use systems::shared::goods::{EventTime, PartyRef};
@@ -50,6 +50,7 @@ pub(super) fn propose_lots(workspace: &Workspace, lines: &[IssueLine], day: &str
     let goods = Loose {
         lines,
         origin: None,
+        shortfall: None,
         at,
         made_by,
         taken: Vec::new(),
@@ -75,15 +76,13 @@ fn journey(workspace: &Workspace, customer: &PartyRef, leg: &Leg, packed: &Packe
     Ok(movements)
 }
 
-/// Lifts the block on recalled goods for these changes alone. The goods have left already, and the recall must learn
-/// where a named lot went.
-fn admitting_recalled(workspace: &Workspace, packed: &Packed, mut changes: Vec<Change>) -> Result<Vec<Change>> {
+/// Lifts the block on recalled goods, if the packing takes any.
+fn admitting_recalled(workspace: &Workspace, packed: &Packed, changes: Vec<Change>) -> Result<Vec<Change>> {
     let contents = packed.packages.iter().flat_map(|package| &package.contents);
-    if !recalled_at(workspace, contents.map(|content| &content.subject), packed.at.time)?.is_empty() {
-        changes.insert(0, details::change(workspace, &packed.shipment, &CarriesRecalled(true))?);
-        changes.push(details::change(workspace, &packed.shipment, &CarriesRecalled(false))?);
+    if recalled_at(workspace, contents.map(|content| &content.subject), packed.at.time)?.is_empty() {
+        return Ok(changes);
     }
-    Ok(changes)
+    admitting(workspace, &packed.shipment, changes)
 }
 
 /// Adds the records of a goods issue, and returns the warnings about its lots.
@@ -123,6 +122,7 @@ pub(super) fn book(
     let goods = Loose {
         lines,
         origin: answer.origin.clone(),
+        shortfall: answer.shortfall.clone(),
         at,
         made_by,
         taken: earlier.flatten().collect(),

@@ -1,5 +1,6 @@
 //! The question whether sold goods have left, and its answer.
 
+use crate::packing::types::ShortfallAnswer;
 use crate::shipments::goods_issue::IssueLine;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -18,6 +19,8 @@ pub struct GoodsIssue {
     pub lines: Option<Vec<IssueLine>>,
     /// Country of origin of lots that are made because stock is short; none: the product's.
     pub origin: Option<String>,
+    /// Where the goods come from that the stock lacks. Without it, a shortfall is refused with that question.
+    pub shortfall: Option<ShortfallAnswer>,
 }
 
 /// The goods of a sale that we keep in stock and that no shipment holds.

@@ -65,14 +65,6 @@ impl Stock {
         }
     }
 
-    /// The lots of a product that are left out because they are recalled.
-    pub(crate) fn recalled(&self, product: &Subject) -> Vec<&Subject> {
-        let lots = self.recalled.get(product).into_iter().flatten();
-        lots.filter(|entry| entry.held.left > 0)
-            .map(|entry| &entry.held.lot)
-            .collect()
-    }
-
     /// Deducts what voided packages gave back to a recalled lot of ours. `prefer_freed` lists that amount as free.
     pub(super) fn deduct_recalled(&mut self, product: &Subject, lot: &Subject, mut amount: i64) {
         for entry in self.recalled.get_mut(product).into_iter().flatten() {

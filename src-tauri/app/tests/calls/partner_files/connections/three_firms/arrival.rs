@@ -71,9 +71,18 @@ fn a_goods_receipt_of_everything_is_doubted_after_a_short_count() {
         count(buyer, 9);
         let order = rows(buyer, "orders")[0]["subject"].take();
         let product = open(buyer, &order)["view"]["lines"][0]["product"].take();
+        let draft = buyer.call(json!({ "call": "goods-receipt-draft", "order": order }));
+        assert_eq!(draft["lines"][0]["received"], pieces(0), "{tie:?}");
+        assert_eq!(draft["lines"][0]["expected"], pieces(100), "{tie:?}");
+        for unexplained in [100, 0] {
+            let lines = json!([{ "product": product, "received": pieces(unexplained) }]);
+            let request = json!({ "call": "review-goods-receipt", "input": { "order": order, "lines": lines } });
+            assert_eq!(buyer.app().call(request).unwrap_err()["code"], "purchase.counted-short");
+        }
         for (received, is_doubted) in [(100, true), (90, false)] {
             let lines = json!([{ "product": product, "received": pieces(received) }]);
-            let input = json!({ "order": order, "shipment": shipments(buyer)[0], "lines": lines });
+            let input =
+                json!({ "order": order, "shipment": shipments(buyer)[0], "lines": lines, "despite_count": is_doubted });
             let review = buyer.call(json!({ "call": "review-goods-receipt", "input": input }));
             let has_doubt = review.to_string().contains("consequence.purchase-counted-short");
             assert_eq!(has_doubt, is_doubted, "{tie:?} {received}");
