@@ -149,6 +149,20 @@ fn a_firm_that_keeps_no_stock_answers_once_until_it_records_a_lot() {
     );
 }
 
+#[test]
+fn stock_without_a_number_may_hold_any_recalled_lot_of_its_product() {
+    for maker in ["", "Cixi Kettles"] {
+        let folder = TestFolder::new();
+        let app = firm_with(&folder, &[]);
+        let file = format!("Item No,Lot No,Qty,Manufacturer,Origin\nKET,,100,,CN\nKET,L1,10,{maker},CN\n");
+        assert_accepted(&run(&app, "lots", &file, json!({})), 2);
+        recall(&app, "L1");
+        let waiting = pack(&app, &["SO-1,KET"], json!({}));
+        let asked = open_questions(&waiting);
+        assert!(asked.contains(&"lot-suspected:stock-ket (ket, so-1)"), "{waiting}");
+    }
+}
+
 /// The question with which a request is refused.
 #[track_caller]
 fn question(app: &App, request: &Value) -> Value {

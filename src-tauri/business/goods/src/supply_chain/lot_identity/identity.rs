@@ -2,6 +2,7 @@
 //!
 //! They certainly do if supplier, product and carton number agree, or if both come from one lot of the supplier's own
 //! ledger. They may if supplier and product agree, and they share a possible number or one came without a number.
+//! Stock that was entered with neither number nor supplier may hold any lot of its product.
 //! Each delivery is a lot of its own: cartons marked `L7` may be stored as the lots `L7` and `L7/2`.
 
 use super::numbers::{self, LotNumber, split_suffix};
@@ -33,6 +34,8 @@ pub(crate) struct Identity {
     pub(crate) possible: BTreeSet<String>,
     /// Whether the goods came without a lot number.
     pub(crate) is_unnumbered: bool,
+    /// Whether nobody has said who made these unnumbered goods. `supplier` is then our own firm.
+    pub(crate) lacks_supplier: bool,
 }
 
 impl Identity {
@@ -58,12 +61,17 @@ impl Identity {
             stored_by_supplier: None,
             possible: numbers.former.into_iter().collect(),
             is_unnumbered: false,
+            lacks_supplier: false,
         };
         if !is_ours {
             identity.stored_by_supplier = Some(number_of(lot));
         } else if let Some(maker) = LotRecords::read(pending, lot)?.and_then(|records| records.maker) {
             identity.supplier = names::resolve(workspace, &maker)?;
             identity.add_purchase(pending, lot, product)?;
+        } else if identity.possible.is_empty() {
+            // A lot that was given a number afterwards has a former one, and is no longer unknown.
+            identity.is_unnumbered = supplier_lots::stated(pending, lot)?.is_some_and(|numbers| numbers.is_empty());
+            identity.lacks_supplier = identity.is_unnumbered;
         }
         Ok(Some(identity))
     }
@@ -146,6 +154,9 @@ impl Identity {
 
     /// Whether `other` may hold goods of this lot. Case and punctuation are ignored, because they are easily mistyped.
     pub(crate) fn may_be_in(&self, other: &Self) -> bool {
+        if other.lacks_supplier && self.product == other.product {
+            return true;
+        }
         let is_shared = |ours: &String| other.numbers().any(|theirs| number_key(theirs) == number_key(ours));
         self.has_same_supplier_and_product(other) && (other.is_unnumbered || self.numbers().any(is_shared))
     }

@@ -132,7 +132,7 @@ impl<'a> LotIndex<'a> {
         Ok(next.map_or_else(|| lot.clone(), |next| next.subject))
     }
 
-    /// The supplier's lots that share a number with these goods, or came without one.
+    /// The supplier's lots that share a number with these goods, or came without one, and our stock of unknown source.
     fn candidates(&self, identity: &Identity) -> Result<BTreeSet<Subject>> {
         let supplier = names::id_of(&identity.supplier);
         let product = identity.product.as_ref().map(Subject::to_string);
@@ -140,6 +140,11 @@ impl<'a> LotIndex<'a> {
         let is_of_product = |one: &Related| product.is_none() || one.data == product;
         let mut found = self.related(UNNUMBERED, &supplier)?;
         found.retain(is_of_product);
+        let us = PartyRef::Party(self.pending.workspace.party());
+        if identity.supplier != us {
+            let of_unknown_source = self.related(UNNUMBERED, &names::id_of(&us))?.into_iter();
+            found.extend(of_unknown_source.filter(|one| one.data == product));
+        }
         for key in identity.keys() {
             let numbered = self.related(IDENTITY, &format!("{supplier} {key}"))?.into_iter();
             // A lot of the supplier's own ledger is the same goods, whichever product we entered it as.

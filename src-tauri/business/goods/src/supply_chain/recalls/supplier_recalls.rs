@@ -44,6 +44,7 @@ fn stated_identity(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject
         stored_by_supplier: Some(number_of(lot)),
         possible: stated.iter().flat_map(|stated| stated.former.clone()).collect(),
         is_unnumbered: false,
+        lacks_supplier: false,
     })
 }
 
