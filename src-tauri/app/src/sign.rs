@@ -2,8 +2,10 @@
 
 use crate::dispatch;
 use crate::lifecycle::app::App;
+use crate::lifecycle::key_change;
 use base::error::Result;
 use recall::cases::mail;
+use systems::KindId;
 use workspace::calls;
 use workspace::records::checked_openings;
 use workspace::records::submit::reporting_stored_records;
@@ -28,11 +30,18 @@ calls!(
         let workspace = app.workspace()?;
         let despite_sanctions = despite_sanctions == Some(true);
         let call = |request| dispatch::repeat(app, request);
-        let _kept = checked_openings::keep(&workspace);
+        let names_kit = review::own_kinds(&workspace, &review).contains(&KindId::RecoveryNamed);
+        let kept = checked_openings::keep(&workspace);
         let signed = reporting_stored_records(&workspace, |workspace| {
             review::sign_repeatably(workspace, &review, draft.as_deref(), despite_sanctions, call)
         })?;
         mail::on_signed(&workspace, &signed);
+        if names_kit {
+            // Some operating systems cannot replace open files.
+            drop(kept);
+            drop(workspace);
+            key_change::complete(app);
+        }
         Ok(signed)
     }
 );

@@ -4,17 +4,31 @@ use crate::{CliContext, file_error};
 use app::{ErrorCode, Result, UserError};
 use node::{KeyLock, KeyState, Keystore};
 use std::io::{IsTerminal as _, Write as _};
+use std::path::Path;
 use workspace::protection::{STORED_PASSPHRASE_FILE, stored_passphrase};
 
 const PASSPHRASE_ENV: &str = "SEALROAD_PASSPHRASE";
 
 /// The passphrase from `--passphrase-file`, else from the environment.
 pub(crate) fn supplied(context: &CliContext) -> Result<Option<String>> {
-    let Some(path) = &context.passphrase_file else {
-        return Ok(std::env::var(PASSPHRASE_ENV).ok());
-    };
-    let text = base::files::read_text(path)?;
-    Ok(Some(text.trim_end_matches(['\r', '\n']).to_owned()))
+    match &context.passphrase_file {
+        Some(path) => read(path).map(Some),
+        None => Ok(std::env::var(PASSPHRASE_ENV).ok()),
+    }
+}
+
+fn read(file: &Path) -> Result<String> {
+    let text = base::files::read_text(file)?;
+    Ok(text.trim_end_matches(['\r', '\n']).to_owned())
+}
+
+/// The passphrase that is to replace the present one.
+pub(crate) fn obtain_next(context: &CliContext, file: Option<&Path>) -> Result<String> {
+    match file {
+        Some(file) => read(file),
+        None if std::io::stdin().is_terminal() => choose(context),
+        None => Err(ErrorCode::PassphraseNext.into()),
+    }
 }
 
 /// The passphrase that unlocks the folder. If one is still stored beside the keys, it is the one that will replace it.

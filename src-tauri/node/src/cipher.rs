@@ -1,13 +1,14 @@
 //! Opens every database, with the key of its folder if it is encrypted (decision 0091).
 //!
-//! A file is read as it is found, so that a folder works at every point of its encryption. A new file is encrypted if
-//! its folder has a [`KeyNote`].
+//! A file is read as it is found: plain, under the folder's key or under a former one. So a folder works at every point
+//! of its encryption. A new file is encrypted if its folder has a [`KeyNote`].
 
 use crate::error::{NodeError, Result};
 use crate::fs;
 use crate::key_note::KeyNote;
 use crate::keystore::Keystore;
 use crate::membership::Invitation;
+use crate::storage_key::StorageKey;
 use ledger::Hash;
 use parking_lot::Mutex;
 use percent_encoding::{NON_ALPHANUMERIC, percent_encode};
@@ -44,18 +45,31 @@ impl PageKey {
     }
 }
 
-/// The page keys that this process has unlocked, by their public storage keys. A folder's backups share its key.
-static UNLOCKED: Mutex<BTreeMap<Hash, PageKey>> = Mutex::new(BTreeMap::new());
+/// The storage keys that this process has unlocked, by their public keys.
+static UNLOCKED: Mutex<BTreeMap<Hash, StorageKey>> = Mutex::new(BTreeMap::new());
 
 /// The SQLite VFS below the cipher, if it is not the system's. The power-loss tests record all writes with their own.
 pub static FILE_SYSTEM: OnceLock<&str> = OnceLock::new();
 
-pub(crate) fn remember(public: Hash, key: PageKey) {
-    UNLOCKED.lock().insert(public, key);
+pub(crate) fn remember(key: &StorageKey) {
+    let mut unlocked = UNLOCKED.lock();
+    // A damaged note gives a key without those before it.
+    let knows_more = |known: &StorageKey| key.lineage().count() > known.lineage().count();
+    if unlocked.get(&key.public).is_none_or(knows_more) {
+        unlocked.insert(key.public, key.clone());
+    }
 }
 
-fn unlocked(public: &Hash) -> Result<PageKey> {
+pub(crate) fn unlocked(public: &Hash) -> Result<StorageKey> {
     UNLOCKED.lock().get(public).cloned().ok_or(NodeError::Locked)
+}
+
+/// The key with which a data folder or backup encrypts what it writes; none if it is plain.
+pub(crate) fn current_key(folder: &Path) -> Result<Option<StorageKey>> {
+    if !KeyNote::exists(folder) {
+        return Ok(None);
+    }
+    unlocked(&public_key(folder).ok_or(NodeError::Locked)?).map(Some)
 }
 
 /// Whether a data folder or backup is encrypted.
@@ -82,7 +96,7 @@ pub(crate) fn public_key(folder: &Path) -> Option<Hash> {
 }
 
 /// The data folder or backup to which a file belongs.
-fn home_of(file: &Path) -> &Path {
+pub(crate) fn home_of(file: &Path) -> &Path {
     let is_staging = |folder: &&Path| STAGING_FOLDERS.iter().any(|name| folder.ends_with(name));
     let is_home =
         |folder: &&Path| !is_staging(folder) || KeyNote::exists(folder) || folder.join("keys.sealed").exists();
@@ -104,32 +118,53 @@ fn uri(file: &Path, query: &str) -> Zeroizing<String> {
 
 /// SQLite looks, since closing a file of our own would end this process's locks on it. As an immutable file it is read
 /// without its logs, which a connection with the wrong key would ruin.
+fn opens_with(file: &Path, key: Option<&PageKey>) -> bool {
+    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
+    let read = Connection::open_with_flags(&*uri(file, "immutable=1"), flags).and_then(|connection| {
+        if let Some(PageKey(key)) = key {
+            connection.pragma_update(None, "key", key.as_str())?;
+        }
+        connection.pragma_query_value(None, "schema_version", |row| row.get::<_, i64>(0))
+    });
+    !read.is_err_and(|error| error.sqlite_error_code() == Some(ErrorCode::NotADatabase))
+}
+
 pub(crate) fn content(file: &Path) -> Content {
     if !std::fs::metadata(file).is_ok_and(|data| data.len() > 0) {
-        return Content::Empty;
-    }
-    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
-    let read = Connection::open_with_flags(&*uri(file, "immutable=1"), flags)
-        .and_then(|connection| connection.pragma_query_value(None, "schema_version", |row| row.get::<_, i64>(0)));
-    match read {
-        Err(error) if error.sqlite_error_code() == Some(ErrorCode::NotADatabase) => Content::Other,
-        _ => Content::Plain,
+        Content::Empty
+    } else if opens_with(file, None) {
+        Content::Plain
+    } else {
+        Content::Other
     }
 }
 
-/// The key with which a file is written anew. The votes hold only what peers were sent, and must outlast a rollback.
-pub(crate) fn key_for_new(file: &Path) -> Result<Option<PageKey>> {
+/// The key before `current` under which an encrypted file still is.
+pub(crate) fn former_key_of<'a>(file: &Path, current: &'a StorageKey) -> Option<&'a StorageKey> {
+    if current.is_first() {
+        return None;
+    }
+    let found = current.lineage().find(|key| opens_with(file, Some(&key.pages())));
+    found.filter(|key| key.public != current.public)
+}
+
+/// The votes hold only what peers were sent, and must outlast a rollback.
+pub(crate) fn stays_plain(file: &Path) -> bool {
     let home = home_of(file);
     let is_shared_validator = || {
         let invitation = Invitation::load(home).ok().flatten();
         invitation.is_some_and(|invitation| invitation.is_one_of_several_validators(home))
     };
-    let stays_plain = file.ends_with(crate::folder::VOTES_FILE)
-        || (VALIDATORS_PLAIN_FILES.iter().any(|name| file.ends_with(name)) && is_shared_validator());
-    if stays_plain || !KeyNote::exists(home) {
+    file.ends_with(crate::folder::VOTES_FILE)
+        || (VALIDATORS_PLAIN_FILES.iter().any(|name| file.ends_with(name)) && is_shared_validator())
+}
+
+/// The key with which a file is written anew.
+pub(crate) fn key_for_new(file: &Path) -> Result<Option<PageKey>> {
+    if stays_plain(file) {
         return Ok(None);
     }
-    unlocked(&public_key(home).ok_or(NodeError::Locked)?).map(Some)
+    Ok(current_key(home_of(file))?.map(|key| key.pages()))
 }
 
 fn key_of(file: &Path) -> Result<Option<PageKey>> {
@@ -139,7 +174,10 @@ fn key_of(file: &Path) -> Result<Option<PageKey>> {
     match content(file) {
         Content::Empty => key_for_new(file),
         Content::Plain => Ok(None),
-        Content::Other => unlocked(&public).map(Some),
+        Content::Other => {
+            let current = unlocked(&public)?;
+            Ok(Some(former_key_of(file, &current).unwrap_or(&current).pages()))
+        }
     }
 }
 

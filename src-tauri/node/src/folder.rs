@@ -171,6 +171,12 @@ impl DataFolder {
         })
     }
 
+    /// Whether the folder at this path is open, in this process or another.
+    pub(crate) fn is_held(path: &Path) -> bool {
+        let file = OpenOptions::new().write(true).open(path.join(LOCK_FILE));
+        file.is_ok_and(|file| file.try_lock().is_err())
+    }
+
     /// The address and token announced by the instance that currently holds the folder.
     #[must_use]
     pub fn running_instance(path: &Path) -> Option<(String, String)> {

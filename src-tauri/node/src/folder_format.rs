@@ -16,7 +16,7 @@ pub(crate) const FORMAT_FILE: &str = "format.json";
 /// The formats that this program writes. Raise `files` when an earlier version would misread a file that is no
 /// database, or a value in `desk.db`. `votes.db` is missing on purpose: it outlasts a rollback, so every later format
 /// of it must stay readable to earlier versions.
-pub(crate) const FORMATS: [(&str, i64); 4] = [("desk.db", 1), ("files", 3), ("ledger.db", 11), ("mailbox.db", 1)];
+pub(crate) const FORMATS: [(&str, i64); 4] = [("desk.db", 1), ("files", 4), ("ledger.db", 11), ("mailbox.db", 1)];
 /// Backups before updates that are kept.
 const KEPT: usize = 3;
 
@@ -50,7 +50,11 @@ impl FolderFormat {
     }
 
     pub fn write(&self, folder: &Path) -> Result<()> {
-        write_atomic(&folder.join(FORMAT_FILE), &serde_json::to_vec(self).unwrap_or_default())
+        write_atomic(&folder.join(FORMAT_FILE), &self.to_bytes())
+    }
+
+    pub fn to_bytes(&self) -> Vec<u8> {
+        serde_json::to_vec(self).unwrap_or_default()
     }
 
     /// Whether the program that wrote a folder reads encrypted databases.

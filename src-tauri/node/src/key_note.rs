@@ -2,10 +2,11 @@
 
 use crate::error::Result;
 use crate::folder::write_atomic;
+use crate::storage_key::FormerKey;
 use ledger::Hash;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 pub(crate) const KEY_NOTE_FILE: &str = "storage.json";
@@ -17,6 +18,12 @@ pub(crate) struct KeyNote {
     pub key: Hash,
     /// The storage key, sealed to each recovery kit that opens it.
     pub kits: BTreeMap<String, String>,
+    /// The storage keys before it, newest first. They open earlier backups.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former: Vec<FormerKey>,
+    /// The kits that the firm has replaced. A restored ledger may still name one, which must get no later key.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub replaced_kits: BTreeSet<String>,
     /// The language and colours of the lock screen.
     pub settings: Option<Value>,
 }
@@ -35,9 +42,10 @@ impl KeyNote {
         if Self::read(folder).as_ref() == Some(self) {
             return Ok(());
         }
-        write_atomic(
-            &folder.join(KEY_NOTE_FILE),
-            &serde_json::to_vec(self).unwrap_or_default(),
-        )
+        write_atomic(&folder.join(KEY_NOTE_FILE), &self.to_bytes())
+    }
+
+    pub(crate) fn to_bytes(&self) -> Vec<u8> {
+        serde_json::to_vec(self).unwrap_or_default()
     }
 }

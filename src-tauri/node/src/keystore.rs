@@ -4,7 +4,7 @@
 //! (draft-irtf-cfrg-xchacha-03) with the header as associated data. A passphrase is stretched with Argon2id (RFC 9106;
 //! 64 MiB, 3 passes, 1 lane: above its second recommended choice for one lane). Keys never leave this process.
 
-use crate::error::{NodeError, Result, warn_on_error};
+use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, write_atomic};
 use crate::folder_encryption::key_files_of_copies;
 use crate::kit_sealing::{KeySeed, seal_to_kit};
@@ -24,6 +24,10 @@ use zeroize::Zeroizing;
 pub const KEYSTORE_FILE: &str = "keys.sealed";
 /// The name of the storage key's seed, which never signs.
 const STORAGE_SEED: &str = "storage";
+/// With a number from 1, the names of the storage keys before it.
+const FORMER_STORAGE_PREFIX: &str = "storage:";
+/// With its salt, the name of the key of a former passphrase, until the folder's copies have the present one.
+const FORMER_LOCK_PREFIX: &str = "lock:";
 const FORMAT_TAG: &str = "sealroad-keys.1";
 const KEYCHAIN_SERVICE: &str = "Sealroad";
 const MIN_PASSPHRASE_CHARS: usize = 8;
@@ -82,15 +86,32 @@ struct SealedFile {
     /// The public storage key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     storage: Option<Hash>,
+    /// The salt of the lock under which the storage key was made.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    storage_lock: Option<String>,
 }
+
+/// Which passphrases have opened a storage key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StorageKeyOrigin {
+    /// Only the present one.
+    PresentPassphrase,
+    /// One that has been changed since.
+    FormerPassphrase,
+    /// Releases up to 0.5.0 kept the key through every change, and a recovery takes it from another key file.
+    Unknown,
+}
+
+type Seeds = BTreeMap<String, Zeroizing<[u8; 32]>>;
 
 /// An unlocked set of named keys.
 pub struct Keystore {
     path: PathBuf,
     header: SealedHeader,
     sealing: Zeroizing<[u8; 32]>,
-    seeds: BTreeMap<String, Zeroizing<[u8; 32]>>,
+    seeds: Seeds,
     keys: BTreeMap<String, SecretKey>,
+    storage_lock: Option<String>,
 }
 
 impl Keystore {
@@ -141,6 +162,7 @@ impl Keystore {
             sealing,
             seeds: BTreeMap::new(),
             keys: BTreeMap::new(),
+            storage_lock: None,
         };
         store.save()?;
         Ok(store)
@@ -172,6 +194,7 @@ impl Keystore {
             sealing,
             seeds,
             keys: BTreeMap::new(),
+            storage_lock: file.storage_lock,
         };
         // Deriving it is what lets this process open the databases.
         drop(store.storage_key());
@@ -181,7 +204,7 @@ impl Keystore {
     /// Restores the keys that were [taken](Self::take), for reopening the ledger.
     #[must_use]
     pub fn with_all_keys(mut self) -> Self {
-        let keys = self.seeds.iter().filter(|(name, _)| name.as_str() != STORAGE_SEED);
+        let keys = self.seeds.iter().filter(|(name, _)| is_signing_key(name));
         let keys = keys.map(|(name, seed)| (name.clone(), SecretKey::from_seed(seed)));
         self.keys = keys.collect();
         self
@@ -240,8 +263,9 @@ impl Keystore {
         Ok(public)
     }
 
-    /// Seals the keys under a new passphrase, also in the folder's own copies. An entry in the keychain stays, since
-    /// backups elsewhere need it.
+    /// Seals the keys under a new passphrase. The storage key is then due to be [replaced](Self::replace_storage_key),
+    /// and the folder's copies to be [resealed](Self::reseal_copies). An entry in the keychain stays, since backups
+    /// elsewhere need it.
     ///
     /// # Errors
     /// [`NodeError::PassphraseTooShort`], or the write fails.
@@ -258,39 +282,65 @@ impl Keystore {
             ..self.header.clone()
         };
         let sealing = sealing_key(&header, &KeyLock::Passphrase(passphrase))?;
-        for copy in key_files_of_copies(self.path.parent().unwrap_or(&self.path)) {
-            warn_on_error("seal a copy's keys anew", self.reseal_copy(&copy, &header, &sealing));
-        }
-        let before = (
-            std::mem::replace(&mut self.header, header),
-            std::mem::replace(&mut self.sealing, sealing),
-        );
-        let saved = self.save();
-        if saved.is_err() {
-            (self.header, self.sealing) = before;
-        }
-        saved
+        self.change(|keys| {
+            let former = former_lock_name(&keys.header.salt);
+            keys.seeds.insert(former, keys.sealing.clone());
+            keys.header = header;
+            keys.sealing = sealing;
+        })
     }
 
-    /// Puts another key file under a new lock, if it has the same lock as this one.
-    fn reseal_copy(&self, copy: &Path, header: &SealedHeader, sealing: &Zeroizing<[u8; 32]>) -> Result<()> {
-        let file = read_sealed_file(copy)?;
-        if file.header.salt != self.header.salt {
+    /// What would be saved, without the keys that are ready to sign.
+    fn stored_part(&self) -> Self {
+        Self {
+            path: self.path.clone(),
+            header: self.header.clone(),
+            sealing: self.sealing.clone(),
+            seeds: self.seeds.clone(),
+            keys: BTreeMap::new(),
+            storage_lock: self.storage_lock.clone(),
+        }
+    }
+
+    /// Makes a change that counts only once it is saved.
+    fn change(&mut self, change: impl FnOnce(&mut Self)) -> Result<()> {
+        let mut changed = self.stored_part();
+        change(&mut changed);
+        changed.save()?;
+        changed.keys = std::mem::take(&mut self.keys);
+        *self = changed;
+        Ok(())
+    }
+
+    /// Puts the key files of the folder's own copies under the present passphrase, if it has been changed.
+    ///
+    /// # Errors
+    /// If a file cannot be written. A later call goes on.
+    pub fn reseal_copies(&mut self) -> Result<()> {
+        if !self.seeds.keys().any(|name| name.starts_with(FORMER_LOCK_PREFIX)) {
             return Ok(());
         }
-        let resealed = Self {
-            path: copy.to_path_buf(),
-            header: SealedHeader {
-                party: file.header.party,
-                ..header.clone()
-            },
-            sealing: sealing.clone(),
-            seeds: unseal(&file, &self.sealing)?,
-            keys: BTreeMap::new(),
+        for copy in key_files_of_copies(self.path.parent().unwrap_or(&self.path)) {
+            self.reseal_copy(&copy)?;
+        }
+        self.change(|keys| keys.seeds.retain(|name, _| !name.starts_with(FORMER_LOCK_PREFIX)))
+    }
+
+    /// One that is damaged, or has a lock that this file never had, stays as it is.
+    fn reseal_copy(&self, copy: &Path) -> Result<()> {
+        let Ok(file) = read_sealed_file(copy) else {
+            return Ok(());
         };
-        resealed.save()?;
+        let sealing = self.seeds.get(&former_lock_name(&file.header.salt));
+        let Some(seeds) = sealing.and_then(|sealing| unseal(&file, sealing).ok()) else {
+            return Ok(());
+        };
+        let mut resealed = self.stored_part();
+        resealed.header.party = file.header.party;
+        resealed.seeds = seeds;
+        resealed.storage_lock = file.storage_lock;
         let name = copy.file_name().unwrap_or_default().to_string_lossy();
-        Manifest::replace_entry(copy.parent().unwrap_or(copy), &name, copy)
+        Manifest::replace_file(copy.parent().unwrap_or(copy), &name, &resealed.to_bytes()?)
     }
 
     /// Replaces the key file of a folder by `intact`, which the passphrase opens, if it is lost or damaged. One that is
@@ -312,17 +362,39 @@ impl Keystore {
     /// The storage key; none in the sample, and before the first unlocking of an earlier release's folder.
     #[must_use]
     pub fn storage_key(&self) -> Option<StorageKey> {
-        StorageKey::from_seed(self.seeds.get(STORAGE_SEED)?.clone())
+        let seeds = storage_seed_names().map_while(|name| self.seeds.get(&name).cloned());
+        StorageKey::from_lineage(seeds.collect())
     }
 
-    /// Saves the storage key in a file that has none.
-    pub fn set_storage_key(&mut self, key: &StorageKey) -> Result<()> {
-        self.seeds.insert(STORAGE_SEED.to_owned(), key.seed.clone());
-        let saved = self.save();
-        if saved.is_err() {
-            self.seeds.remove(STORAGE_SEED);
+    /// Which passphrases have opened the storage key.
+    #[must_use]
+    pub fn storage_key_origin(&self) -> StorageKeyOrigin {
+        match &self.storage_lock {
+            Some(salt) if *salt == self.header.salt => StorageKeyOrigin::PresentPassphrase,
+            Some(_) => StorageKeyOrigin::FormerPassphrase,
+            None => StorageKeyOrigin::Unknown,
         }
-        saved
+    }
+
+    /// Saves a storage key that was opened without this file.
+    pub fn adopt_storage_key(&mut self, key: &StorageKey) -> Result<()> {
+        self.save_storage_key(key, None)
+    }
+
+    /// Saves a new storage key, which opens all that the present one does, if there is one.
+    pub fn replace_storage_key(&mut self) -> Result<StorageKey> {
+        let key = StorageKey::generate(self.storage_key())?;
+        self.save_storage_key(&key, Some(self.header.salt.clone()))?;
+        Ok(key)
+    }
+
+    fn save_storage_key(&mut self, key: &StorageKey, storage_lock: Option<String>) -> Result<()> {
+        self.change(|keys| {
+            let seeds = key.lineage().map(|key| key.seed.clone());
+            keys.seeds.retain(|name, _| !is_storage_seed(name));
+            keys.seeds.extend(storage_seed_names().zip(seeds));
+            keys.storage_lock = storage_lock;
+        })
     }
 
     pub(crate) fn public_storage_key(folder: &Path) -> Option<Hash> {
@@ -432,6 +504,10 @@ impl Keystore {
     }
 
     fn save(&self) -> Result<()> {
+        write_atomic(&self.path, &self.to_bytes()?)
+    }
+
+    fn to_bytes(&self) -> Result<Vec<u8>> {
         let nonce = crate::random::<24>()?;
         let plain: BTreeMap<&String, String> = self
             .seeds
@@ -448,9 +524,28 @@ impl Keystore {
             nonce: hex::encode(nonce),
             sealed: hex::encode(sealed),
             storage: self.storage_key().map(|key| key.public),
+            storage_lock: self.storage_lock.clone(),
         };
-        write_atomic(&self.path, &serde_json::to_vec_pretty(&file).unwrap_or_default())
+        Ok(serde_json::to_vec_pretty(&file).unwrap_or_default())
     }
+}
+
+fn is_storage_seed(name: &str) -> bool {
+    name == STORAGE_SEED || name.starts_with(FORMER_STORAGE_PREFIX)
+}
+
+fn is_signing_key(name: &str) -> bool {
+    !is_storage_seed(name) && !name.starts_with(FORMER_LOCK_PREFIX)
+}
+
+/// The names of the seeds of a storage key and of those before it, newest first.
+fn storage_seed_names() -> impl Iterator<Item = String> {
+    let former = (1_u32..).map(|number| format!("{FORMER_STORAGE_PREFIX}{number}"));
+    std::iter::once(STORAGE_SEED.to_owned()).chain(former)
+}
+
+fn former_lock_name(salt: &str) -> String {
+    format!("{FORMER_LOCK_PREFIX}{salt}")
 }
 
 fn read_sealed_file(path: &Path) -> Result<SealedFile> {
@@ -468,7 +563,7 @@ fn read_sealed_file(path: &Path) -> Result<SealedFile> {
     Ok(file)
 }
 
-fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zeroizing<[u8; 32]>>> {
+fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<Seeds> {
     let damaged = || NodeError::damaged(KEYSTORE_FILE, "not in the form we write");
     let nonce: [u8; 24] = hex::decode(&file.nonce)
         .ok()

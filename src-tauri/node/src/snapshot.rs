@@ -10,6 +10,7 @@ use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
 use crate::key_note::KEY_NOTE_FILE;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
+use crate::store::blob_store::BlobStore;
 use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -45,7 +46,7 @@ const DRAFT_NAME: &str = "before-update.part";
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Manifest {
     time: Time,
-    /// SHA-256 by path, with `/` as separator.
+    /// SHA-256 by path, with `/` as separator. A document may have been encrypted anew since.
     pub files: BTreeMap<String, Hash>,
 }
 
@@ -57,15 +58,26 @@ impl Manifest {
         is_sound.then_some(manifest)
     }
 
-    /// Lists the content of `new` under `name`, if the folder has a list with that name.
-    pub(crate) fn replace_entry(folder: &Path, name: &str, new: &Path) -> Result<()> {
+    /// Lists what `hash` gives under `name`, or with `None` no such file, if the folder has a list with that name.
+    pub(crate) fn replace_entry(folder: &Path, name: &str, hash: impl Fn() -> Result<Option<Hash>>) -> Result<()> {
         for file in [MANIFEST_FILE, CONTENTS_FILE].map(|list| folder.join(list)) {
             if let Some(mut manifest) = Self::read(&file).filter(|manifest| manifest.files.contains_key(name)) {
-                manifest.files.insert(name.to_owned(), hash_file(new)?);
+                manifest.files.remove(name);
+                manifest.files.extend(hash()?.map(|hash| (name.to_owned(), hash)));
                 write_atomic(&file, &serde_json::to_vec(&manifest).unwrap_or_default())?;
             }
         }
         Ok(())
+    }
+
+    /// Replaces a small file of a copy. The list comes first, so that after a kill the file shows that work is left.
+    pub(crate) fn replace_file(folder: &Path, name: &str, bytes: &[u8]) -> Result<()> {
+        let file = folder.join(name);
+        if std::fs::read(&file).is_ok_and(|found| found == bytes) {
+            return Ok(());
+        }
+        Self::replace_entry(folder, name, || Ok(Some(Hash::of(bytes))))?;
+        write_atomic(&file, bytes)
     }
 
     pub(crate) fn write(file: &Path, files: BTreeMap<String, Hash>) -> Result<()> {
@@ -158,9 +170,19 @@ impl Snapshot {
         }
         let hashes = copy_verified(&self.path, &names, to)?;
         let mut pairs = self.manifest.files.iter().zip(&hashes);
-        let other = pairs.find(|((_, saved), found)| saved != found);
+        let other = pairs.find(|((name, saved), found)| saved != found && !is_intact_document(to, name));
         other.map_or(Ok(()), |((name, _), _)| Err(altered(name)))
     }
+}
+
+/// The hash of the document that a list names by this path.
+pub(crate) fn listed_document(name: &str) -> Option<Hash> {
+    name.strip_prefix("documents/")?.split_once('/')?.1.parse().ok()
+}
+
+/// Whether a listed file is a document with the content that its name says, under whatever storage key.
+pub(crate) fn is_intact_document(folder: &Path, name: &str) -> bool {
+    listed_document(name).is_some_and(|hash| matches!(BlobStore::in_folder(folder).is_intact(&hash), Ok(true)))
 }
 
 /// The backups before updates by their numbers, which unlike times never go back.

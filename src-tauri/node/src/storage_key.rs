@@ -9,15 +9,31 @@ use ledger::sealing::{self, RecipientSecret};
 use ledger::{Hash, PublicKey};
 use rand::SeedableRng as _;
 use rand::rngs::StdRng;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 use zeroize::Zeroizing;
 
+const PAGES_DOMAIN: &[u8] = b"sealroad-databases.1";
+const DOCUMENTS_DOMAIN: &[u8] = b"sealroad-documents.1";
+const AT_REST_DOMAIN: &[u8] = b"sealroad-at-rest.1";
+/// Its key encrypts one message, the former key, and so needs no nonce.
+const FORMER_KEY_DOMAIN: &[u8] = b"sealroad-former-key.1";
+
 /// The secret of a folder. It is kept in the key file, and sealed to the recovery kit. Once this process has had it, it
-/// can open the databases.
+/// can open the databases. It knows the keys that it has replaced, and none of them knows it.
 #[derive(Clone)]
 pub struct StorageKey {
     pub(crate) seed: Zeroizing<[u8; 32]>,
     /// Names it. Backups of releases up to 0.4.0 are sealed to this X25519 key.
     pub public: Hash,
+    former: Option<Arc<Self>>,
+}
+
+/// A replaced storage key, encrypted under the one that followed it.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct FormerKey {
+    pub key: Hash,
+    sealed: String,
 }
 
 impl std::fmt::Debug for StorageKey {
@@ -33,29 +49,76 @@ impl StorageKey {
         crate::cipher::public_key(folder) == Some(self.public)
     }
 
-    /// A new key.
-    ///
-    /// # Errors
-    /// If the operating system has no randomness.
-    pub fn generate() -> Result<Self> {
-        Self::from_seed(Zeroizing::new(crate::random()?)).ok_or_else(unusable)
+    /// A new key, which replaces `former`.
+    pub(crate) fn generate(former: Option<Self>) -> Result<Self> {
+        Self::following(former, Zeroizing::new(crate::random()?)).ok_or_else(unusable)
     }
 
-    /// The key of a seed. From then on this process opens its databases.
+    /// The first key of a folder, from its seed. From then on this process opens its databases.
     #[must_use]
     pub fn from_seed(seed: Zeroizing<[u8; 32]>) -> Option<Self> {
+        Self::following(None, seed)
+    }
+
+    pub(crate) fn following(former: Option<Self>, seed: Zeroizing<[u8; 32]>) -> Option<Self> {
         let public = Hash(backup_secret(&seed)?.public());
-        let pages = Zeroizing::new(Hash::of_parts(&[b"sealroad-databases.1", &*seed]).0);
-        cipher::remember(public, PageKey::new(&pages));
-        Some(Self { seed, public })
+        let former = former.map(Arc::new);
+        let key = Self { seed, public, former };
+        cipher::remember(&key);
+        Some(key)
+    }
+
+    /// The key of these seeds, of which the first is its own and each further one was replaced by the one before.
+    pub(crate) fn from_lineage(seeds: Vec<Zeroizing<[u8; 32]>>) -> Option<Self> {
+        seeds.into_iter().rev().fold(None, Self::following)
+    }
+
+    /// This key and those before it, newest first.
+    pub fn lineage(&self) -> impl Iterator<Item = &Self> {
+        std::iter::successors(Some(self), |key| key.former.as_deref())
+    }
+
+    /// This key or the former one of that name.
+    pub(crate) fn find(&self, public: Hash) -> Option<&Self> {
+        self.lineage().find(|key| key.public == public)
+    }
+
+    /// Whether the key of that name is one of those before it.
+    #[must_use]
+    pub fn has_replaced(&self, public: Hash) -> bool {
+        public != self.public && self.find(public).is_some()
+    }
+
+    pub(crate) const fn is_first(&self) -> bool {
+        self.former.is_none()
+    }
+
+    /// The keys before it, newest first, for those who get only its own seed.
+    pub(crate) fn sealed_former_keys(&self) -> Result<Vec<FormerKey>> {
+        let seal = |(later, former): (&Self, &Self)| {
+            let sealed = aead(FORMER_KEY_DOMAIN, &later.seed).encrypt(&XNonce::default(), former.seed.as_slice());
+            Ok(FormerKey {
+                key: former.public,
+                sealed: hex::encode(sealed.map_err(|_| unusable())?),
+            })
+        };
+        self.lineage().zip(self.lineage().skip(1)).map(seal).collect()
     }
 
     pub(crate) fn seal_to_kit(&self, kit: &PublicKey) -> Result<String> {
         seal_to_kit(&self.seed, kit)
     }
 
-    pub(crate) fn open_with_kit(sealed: &str, kit_seed: &[u8; 32]) -> Option<Self> {
-        Self::from_seed(KeySeed::open_with_kit(sealed, kit_seed)?.0)
+    pub(crate) fn open_with_kit(sealed: &str, kit_seed: &[u8; 32], former: &[FormerKey]) -> Option<Self> {
+        let mut former = former.iter();
+        let open_next = |later: &Zeroizing<[u8; 32]>| {
+            let sealed = hex::decode(&former.next()?.sealed).ok()?;
+            let opened = aead(FORMER_KEY_DOMAIN, later).decrypt(&XNonce::default(), sealed.as_slice());
+            let opened = Zeroizing::new(opened.ok()?);
+            <[u8; 32]>::try_from(opened.as_slice()).ok().map(Zeroizing::new)
+        };
+        let KeySeed(own) = KeySeed::open_with_kit(sealed, kit_seed)?;
+        Self::from_lineage(std::iter::successors(Some(own), open_next).collect())
     }
 
     /// Opens a key that was sealed to our public key.
@@ -63,22 +126,34 @@ impl StorageKey {
         open_key(sealed, &backup_secret(&self.seed)?)
     }
 
-    fn cipher(&self) -> XChaCha20Poly1305 {
-        let key = Zeroizing::new(Hash::of_parts(&[b"sealroad-at-rest.1", &*self.seed]).0);
-        XChaCha20Poly1305::new(&Key::from(*key))
+    pub(crate) fn pages(&self) -> PageKey {
+        PageKey::new(&derive(PAGES_DOMAIN, &self.seed))
     }
 
-    /// Opens a value that an earlier release encrypted by itself: the nonce and the ciphertext, in hex.
+    pub(crate) fn documents(&self) -> Zeroizing<[u8; 32]> {
+        derive(DOCUMENTS_DOMAIN, &self.seed)
+    }
+
+    /// Opens a value that an earlier release encrypted by itself, under the key of its time: the nonce and the
+    /// ciphertext, in hex.
     pub(crate) fn decrypt(&self, text: &str) -> Option<Vec<u8>> {
         let bytes = hex::decode(text).ok()?;
         let (nonce, encrypted) = bytes.split_first_chunk::<24>()?;
-        self.cipher().decrypt(&XNonce::from(*nonce), encrypted).ok()
+        let mut ciphers = self.lineage().map(|key| aead(AT_REST_DOMAIN, &key.seed));
+        ciphers.find_map(|cipher| cipher.decrypt(&XNonce::from(*nonce), encrypted).ok())
     }
 }
 
+fn derive(domain: &[u8], seed: &[u8; 32]) -> Zeroizing<[u8; 32]> {
+    Zeroizing::new(Hash::of_parts(&[domain, seed]).0)
+}
+
+fn aead(domain: &[u8], seed: &[u8; 32]) -> XChaCha20Poly1305 {
+    XChaCha20Poly1305::new(&Key::from(*derive(domain, seed)))
+}
+
 fn backup_secret(seed: &[u8; 32]) -> Option<RecipientSecret> {
-    let secret = Zeroizing::new(Hash::of_parts(&[b"sealroad-backups.1", seed]).0);
-    RecipientSecret::from_bytes(&secret).ok()
+    RecipientSecret::from_bytes(&derive(b"sealroad-backups.1", seed)).ok()
 }
 
 /// A sealed document that holds a key.

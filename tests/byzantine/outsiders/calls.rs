@@ -22,7 +22,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
     customs-receipts-import customs-rules customs-rules-change customs-rules-file \
     parcels-declare parcels-declare-saved parcels-customs-save parcels-customs-mark parcels-sent-from \
-    set-idle-time lock unlock-with-kit window-activity passphrase-change backups-in restore-notice-close \
+    set-idle-time lock unlock-with-kit window-activity passphrase-change key-change-close backups-in restore-notice-close \
     storage storage-test storage-connect storage-disconnect \
     website-status website-sync website-publish website-check website-recall \
     website-lost-recalls website-read-recalls last-numbers last-numbers-confirm former-keys-open \

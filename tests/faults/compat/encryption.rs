@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 use test_support::TempFolder;
 
-const RELEASES: [&str; 5] = [
+pub(super) const RELEASES: [&str; 5] = [
     "302a253.zip",
     "5fc36cd6.zip",
     "c9197422.zip",

@@ -10,6 +10,7 @@ mod fourth_release;
 mod frozen_sets;
 mod goods;
 mod imports;
+mod key_change;
 mod previous_docs;
 mod reading;
 mod rollback;

@@ -144,9 +144,11 @@ impl App {
     /// # Errors
     /// Why the daily backups fail.
     pub fn back_up_if_due(&self) -> Result<()> {
-        let Some(workspace) = self.workspace().ok().filter(|workspace| !workspace.is_locked()) else {
+        if !self.workspace().is_ok_and(|workspace| !workspace.is_locked()) {
             return Ok(());
-        };
+        }
+        with_large_stack(|| super::key_change::complete(self))?;
+        let workspace = self.workspace()?;
         with_large_stack(|| backup::daily::run_if_due(&workspace, workspace.clock.now()))??;
         backup::daily::load(&workspace.local_store).failed.map_or(Ok(()), Err)
     }

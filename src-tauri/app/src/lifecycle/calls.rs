@@ -139,7 +139,7 @@ calls!(
         session::switch_sample_party(app, &party)
     }
 
-    /// Open the lock and the keys. A folder of an earlier release is encrypted first, with the events
+    /// Open the lock and the keys. What is plain or under a replaced key is encrypted first, with the events
     /// `{"event":"encrypt","done":…,"of":…}` in bytes.
     fn unlock(
         app: &App,
@@ -242,7 +242,8 @@ calls!(
         session::notify_session_changed(app)
     }
 
-    /// Change the passphrase of this computer's keys, or give one to keys in the system keychain.
+    /// Change the passphrase of this computer's keys, or give one to keys in the system keychain. The data gets a new
+    /// storage key, with the events of `unlock`, and a backup follows. Open reviews end.
     fn passphrase_change(
         app: &App,
         /// The present passphrase; none for keys in the keychain.

@@ -2,8 +2,8 @@
 //! and served pages go on (decision 0091).
 
 use super::app::{App, Stage};
-use super::health;
 use super::types::{Protection, Session};
+use super::{health, key_change};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use membership::parties::phrase;
@@ -11,7 +11,6 @@ use node::{DataFolder, KeyLock, KeyState, Keystore};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
-use workspace::backup::daily;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::protection;
@@ -196,7 +195,7 @@ pub(super) fn set_idle_time(app: &App, minutes: u32) -> Result<()> {
     Ok(app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?)
 }
 
-/// Seals the keys under a new passphrase. Keys in the keychain have no current one.
+/// Seals the keys under a new passphrase, and gives the folder a new storage key. Keys in the keychain have no current one.
 pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: String) -> Result<()> {
     let workspace = app.workspace()?;
     require_own_ledger(&workspace)?;
@@ -211,7 +210,8 @@ pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: 
         .ok_or(ErrorCode::Locked)?
         .set_passphrase(passphrase)?;
     open(app);
-    warn_on_error("back up the new key file", daily::renew(&workspace));
+    drop(workspace);
+    key_change::complete(app);
     Ok(())
 }
 
@@ -250,7 +250,7 @@ pub(super) fn open_with_kit(app: &App, words: &str) -> Result<()> {
     }
     let workspace = app.workspace()?;
     // Only the ledger knows whether the kit has been replaced.
-    protection::follow_kit(&workspace)?;
+    protection::follow_secrets(&workspace)?;
     use_kit()?;
     if !workspace.is_locked() {
         let mut stage = app.stage.write();
@@ -269,20 +269,28 @@ impl App {
     /// If the passphrase is wrong.
     pub fn unlock_for_reading(&self, passphrase: &str) -> Result<()> {
         let mut keys = protection::open_keys(self.folder.path(), passphrase)?;
-        if node::has_plain_data(self.folder.path()) {
-            let mut stage = self.stage.write();
-            // Encrypting replaces the files, which must not be open.
-            if let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::Locked) {
-                workspace.close();
-            }
-            protection::unlock(&mut keys, &self.local_store, &self.listeners)?;
-            *stage = self.stage_on_disk()?;
-            if let Stage::Ready(workspace) = &*stage {
-                warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
-            }
+        if protection::has_work_left(&keys, self.folder.path()) {
+            self.encrypt_for_reading(&mut keys)?;
         }
         self.use_storage_key(keys.storage_key())?;
+        if let Ok(workspace) = self.workspace() {
+            warn_on_error("follow the recovery kit", protection::follow_secrets(&workspace));
+        }
+        if matches!(self.local_store.is_storage_key_exposed(), Ok(true)) {
+            self.encrypt_for_reading(&mut keys)?;
+        }
         open(self);
+        Ok(())
+    }
+
+    fn encrypt_for_reading(&self, keys: &mut Keystore) -> Result<()> {
+        let mut stage = self.stage.write();
+        // Encrypting replaces the files, which must not be open.
+        if let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::Locked) {
+            workspace.close();
+        }
+        protection::unlock(keys, &self.local_store, &self.listeners)?;
+        *stage = self.stage_on_disk()?;
         Ok(())
     }
 

@@ -55,8 +55,8 @@ impl LostDataPlan {
         let candidates = newest_first([self.backups.clone(), own].concat());
         let secret = BackupSecret::Passphrase(passphrase.to_owned());
         let intact = candidates.iter().find_map(|backup| {
-            let (key, file) = node::unlock_backup(backup, &secret)?;
-            file.filter(|_| key.is_of(folder.path()))
+            let unlocked = node::unlock_backup(backup, folder.path(), &secret)?;
+            unlocked.key_file.filter(|_| unlocked.key.is_of(folder.path()))
         });
         match intact {
             Some(intact) if Keystore::replace_damaged(folder, &intact)? => Ok(open()?),

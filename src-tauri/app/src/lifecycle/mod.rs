@@ -16,6 +16,7 @@ mod folder_access;
 mod folder_place;
 mod future_blocks;
 mod health;
+pub(crate) mod key_change;
 mod launch;
 pub(crate) mod lock;
 pub mod lost_data;

@@ -1,8 +1,9 @@
 //! Reopens a candidate validator as a full node once it is voted in, since the network may be waiting for its vote,
-//! and a full node that is no validator as a light node. Its thread also follows a restored main computer.
+//! and a full node that is no validator as a light node. Its thread also follows a restored main computer, and
+//! completes a change of the storage key.
 
 use super::app::{App, Stage};
-use super::{restored_main, session};
+use super::{key_change, restored_main, session};
 use crate::concurrent_edits;
 use base::background::BackgroundTask;
 use base::error::Result;
@@ -24,6 +25,7 @@ pub(super) fn start(app: App) -> Result<BackgroundTask> {
     BackgroundTask::spawn("promotion", move |shutdown| {
         while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             warn_on_error("follow the main computer", follow_restored_main(&app));
+            key_change::complete_when_idle(&app);
             let is_due = app
                 .stage
                 .try_read()

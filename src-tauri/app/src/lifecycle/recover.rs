@@ -13,7 +13,7 @@ use std::sync::Arc;
 use systems::Payload;
 use systems::parties::records::RootReplaced;
 use systems::parties::state::PartyState;
-use workspace::backup::{escrow, former_keys};
+use workspace::backup::{escrow, former_keys, key_change};
 use workspace::keys::{self, NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use workspace::open_ledger::Workspace;
 use workspace::signing::review;
@@ -56,7 +56,7 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review> {
     require_current_kit(&state, &key)?;
     let workspace = if workspace.is_locked() {
         run_logged("replace keystore", || {
-            reopen_with_new_keystore(app, &workspace, &entered, &key, recovery.passphrase)
+            reopen_with_new_keystore(app, workspace, &entered, &key, recovery.passphrase)
         })?
     } else {
         workspace
@@ -92,7 +92,7 @@ fn require_current_kit(state: &PartyState, key: &SecretKey) -> Result<()> {
 /// key are restored, since a new key could not decrypt earlier documents.
 fn reopen_with_new_keystore(
     app: &App,
-    locked: &Workspace,
+    locked: Arc<Workspace>,
     entered: &phrase::RecoveryPhrase,
     key: &SecretKey,
     passphrase: Option<String>,
@@ -118,7 +118,8 @@ fn reopen_with_new_keystore(
     Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;
     if let Some(storage_key) = app.local_store.storage_key() {
-        keys.set_storage_key(&storage_key)?;
+        keys.adopt_storage_key(&storage_key)?;
+        key_change::note(&app.local_store)?;
     }
     for (name, seed) in escrowed {
         keys.import_key(name, seed)?;
@@ -139,5 +140,7 @@ fn reopen_with_new_keystore(
         }
     }
     lock::open(app);
+    // The new storage key replaces the files, which must not be open.
+    drop(locked);
     session::open_or_read_only(app, &mut stage, keys.with_all_keys())
 }

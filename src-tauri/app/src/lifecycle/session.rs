@@ -5,7 +5,7 @@ use super::lock::{choose_key_lock, key_store_kind};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER, as_damage};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
-use super::{folder_access, folder_place, health, lock, restored_main, restored_validator};
+use super::{folder_access, folder_place, health, key_change, lock, restored_main, restored_validator};
 use crate::sample;
 use base::convert::{any_language, decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
@@ -16,7 +16,7 @@ use membership::alliance::setup::{self, JoinAs};
 use membership::alliance::{stamps, validators};
 use membership::colleagues;
 use membership::parties::{identifiers, mandates, phrase};
-use node::{BackupSecret, DataFolder, Invitation, KeyLock, Keystore};
+use node::{BackupSecret, DataFolder, Encryption, Invitation, KeyLock, Keystore};
 use parking_lot::RwLockWriteGuard;
 use std::path::Path;
 use std::sync::Arc;
@@ -175,6 +175,8 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
             open_or_read_only(app, &mut stage, keys)?;
         }
     }
+    // Only the open ledger tells that the kit has been replaced.
+    key_change::complete_if_awaited(app);
     notify_session_changed(app)
 }
 
@@ -357,7 +359,11 @@ pub(crate) fn current_session(app: &App) -> Result<Session> {
     let is_encrypted = if session.locked {
         node::is_encrypted(app.folder.path())
     } else {
-        app.local_store.is_all_encrypted()
+        let has_former_key = workspace
+            .keys()
+            .as_ref()
+            .is_some_and(protection::has_outlived_passphrase);
+        app.local_store.encryption() != Encryption::Incomplete && !has_former_key
     };
     session.unencrypted = (!session.sample && !is_encrypted).then_some(true);
     session.exposed_folder = folder_access::exposed_folder(app)?;

@@ -1,6 +1,6 @@
 //! `sealroad keys`: manages signing authority, the printed recovery kit, and recovery with it.
 
-use super::{keys_output, maintenance};
+use super::{key_change, keys_output, maintenance};
 use crate::alliance::applications;
 use crate::alliance::governance::{self, text_field};
 use crate::alliance::network::JsonFlag;
@@ -29,6 +29,12 @@ pub(crate) enum KeysCommand {
     Kit {
         #[command(subcommand)]
         command: KitCommand,
+    },
+    /// Change this computer's passphrase. The data and later backups get a new key, and a backup follows.
+    Passphrase {
+        /// The file with the new passphrase; without it, it is asked for at the terminal.
+        #[arg(long, value_name = "FILE")]
+        new_file: Option<PathBuf>,
     },
     /// Recover with the printed kit, whose words are read from standard input: a new root key is created here and
     /// replaces the old one.
@@ -142,6 +148,7 @@ pub(crate) fn run(context: &CliContext, command: KeysCommand) -> Result<u8> {
     match command {
         KeysCommand::Show(JsonFlag { json }) => show_keys(context, json),
         KeysCommand::Kit { command } => run_kit(context, &command),
+        KeysCommand::Passphrase { new_file } => key_change::change_passphrase(context, new_file.as_deref()),
         KeysCommand::Recover(recover) => run_recover(context, &recover),
         KeysCommand::Join {
             file,
@@ -207,6 +214,9 @@ fn show_keys(context: &CliContext, as_json: bool) -> Result<u8> {
         client::unlock_if_known(context, app)?;
     }
     let page = client.request("keys")?;
+    if !as_json {
+        key_change::print_notice(context, &client)?;
+    }
     print_output(&page, as_json, |page| keys_output::print_keys(context, page))
 }
 
@@ -231,6 +241,9 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8> {
             let key = page.pointer("/new_kit/key").ok_or(ErrorCode::KeysNoNewKit)?;
             let body = json!({ "key": key });
             let receipt = governance::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
+            if page["kit"].is_object() && receipt["status"] == "confirmed" {
+                key_change::await_notice(context, &client)?;
+            }
             governance::print_receipt(context, &receipt, *json)
         }
         KitCommand::Forget(JsonFlag { json }) => {
@@ -346,5 +359,8 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
         }
     }
     let receipt = governance::sign_review(&client, &review)?;
+    if needs_new_keys {
+        key_change::await_notice(context, &client)?;
+    }
     governance::print_receipt(context, &receipt, recover.why.json)
 }

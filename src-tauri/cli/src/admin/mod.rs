@@ -4,6 +4,7 @@ mod backup_target;
 pub(super) mod clock;
 pub(super) mod erasure;
 mod folder_copy;
+mod key_change;
 pub(super) mod keys;
 pub(super) mod keys_output;
 pub(super) mod last_numbers;

@@ -100,7 +100,7 @@ fn unlock_with_copies(context: &CliContext, to: Option<&Path>) -> Result<()> {
     for copy in copies.iter().filter(|copy| node::is_locked(copy)) {
         let text = passphrase.map_or_else(|| passphrase::obtain(context), Ok)?;
         // The rollback refuses the copy that it needs if that stays locked.
-        let _unlocks = node::unlock_backup(copy, &node::BackupSecret::Passphrase(text.clone()));
+        let _unlocks = node::unlock_backup(copy, &context.folder()?, &node::BackupSecret::Passphrase(text.clone()));
         passphrase = Some(text);
     }
     Ok(())

@@ -10,8 +10,9 @@ use crate::folder_format::FORMAT_FILE;
 use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
 use crate::key_note::KEY_NOTE_FILE;
+use crate::keystore::KEYSTORE_FILE;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
-use crate::snapshot::{CONTENTS_FILE, MANIFEST_FILE, Manifest, hash_file};
+use crate::snapshot::{CONTENTS_FILE, MANIFEST_FILE, Manifest, hash_file, is_intact_document, listed_document};
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::store::restores::note_restored;
@@ -110,7 +111,8 @@ pub fn altered_files(backup: &Path) -> Option<Vec<String>> {
     let Some(Manifest { mut files, .. }) = Manifest::read(&backup.join(list)) else {
         return Some(vec![list.to_owned()]);
     };
-    files.retain(|name, saved| !hash_file(&backup.join(name)).is_ok_and(|found| found == *saved));
+    let is_as_listed = |name: &str, saved: &Hash| hash_file(&backup.join(name)).is_ok_and(|found| found == *saved);
+    files.retain(|name, saved| !is_intact_document(backup, name) && !is_as_listed(name, saved));
     Some(files.into_keys().collect())
 }
 
@@ -135,8 +137,7 @@ pub fn check_backup(backup: &Path) -> Result<Vec<Loss>> {
         documents.extend(report.documents.keys());
     }
     for path in altered.into_iter().flatten() {
-        let in_documents = path.strip_prefix("documents/").and_then(|rest| rest.split_once('/'));
-        match in_documents.and_then(|(_, name)| name.parse().ok()) {
+        match listed_document(&path) {
             Some(hash) => documents.insert(hash),
             None => files.insert(path),
         };
@@ -192,9 +193,9 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
     if folder.join(LEDGER_FILE).exists() {
         return Err(NodeError::LedgerExists(folder.to_path_buf()));
     }
-    // One folder has one storage key, and a key file that is there is never replaced.
+    // A key file that is there is never replaced, so its storage key must open the backup.
     let has_keys = folder.join("keys.sealed").exists() || cipher::is_encrypted(folder);
-    if has_keys && cipher::is_encrypted(backup) && cipher::public_key(backup) != cipher::public_key(folder) {
+    if has_keys && cipher::is_encrypted(backup) && !has_key_of(folder, backup) {
         return Err(NodeError::KeysExist(folder.to_path_buf()));
     }
     let losses = check_backup(backup)?;
@@ -220,6 +221,11 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
     Ok(losses)
 }
 
+fn has_key_of(folder: &Path, backup: &Path) -> bool {
+    let keys = cipher::public_key(folder).zip(cipher::public_key(backup));
+    keys.is_some_and(|(own, wanted)| own == wanted || cipher::unlocked(&own).is_ok_and(|own| own.has_replaced(wanted)))
+}
+
 /// Copies the whole backup. The ledger and the invitation are staged until everything else is in place, because either
 /// is misleading without the other.
 fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Option<&LocalStore>) -> Result<()> {
@@ -232,8 +238,11 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
         .filter(|name| has_local_store || *name != LOCAL_STORE_FILE)
     {
         let to = if name == INVITATION_FILE { staged } else { folder };
-        if backup.join(name).exists() && !folder.join(name).exists() {
-            let bytes = std::fs::read(backup.join(name)).map_err(NodeError::io(format!("read {name}")))?;
+        // The backup's own key file may be older than its storage key.
+        let newer = Some(backup.join(STORAGE_KEYS_FILE)).filter(|file| name == KEYSTORE_FILE && file.exists());
+        let from = newer.unwrap_or_else(|| backup.join(name));
+        if from.exists() && !folder.join(name).exists() {
+            let bytes = std::fs::read(from).map_err(NodeError::io(format!("read {name}")))?;
             crate::folder::write_atomic(&to.join(name), &bytes)?;
         }
     }

@@ -131,7 +131,7 @@ impl EncryptedBackup {
     /// Whether this key opens it.
     #[must_use]
     pub fn is_for(&self, key: &StorageKey) -> bool {
-        self.header.readers.storage == key.public
+        key.find(self.header.readers.storage).is_some()
     }
 
     pub(super) fn into_readers(self) -> Readers {
@@ -143,7 +143,9 @@ impl EncryptedBackup {
     /// # Errors
     /// If the key is another, or reading or writing fails.
     pub fn decrypt(&self, key: &StorageKey, data: &Path) -> Result<WorkFolder> {
-        let key = key.open(&self.header.key).ok_or(NodeError::WrongPassphrase)?;
+        let own = key.find(self.header.readers.storage);
+        let key = own.and_then(|own| own.open(&self.header.key));
+        let key = key.ok_or(NodeError::WrongPassphrase)?;
         let work = WorkFolder::create(data)?;
         for stored in self.header.files.keys() {
             let Some(name) = stored.strip_suffix(SUFFIX) else {

@@ -7,12 +7,14 @@ use super::rollback_plan::{Plan, height, plan};
 use crate::cipher;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, LOG_SUFFIXES, ROLLBACK_DIRS, remove_database, rename_durably};
-use crate::folder_encryption::decrypt_folder;
+use crate::folder_encryption::revert_folder;
 use crate::folder_format::FolderFormat;
 use crate::fs;
 use crate::key_note::KeyNote;
+use crate::keystore::Keystore;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
 use crate::snapshot::{DATABASES, OTHER_DATA, Snapshot, sync_folder};
+use crate::store::local_store::LocalStore;
 use crate::store::{VOTES_FILE, VoteStore};
 use ledger::Hash;
 use serde::Serialize;
@@ -124,9 +126,7 @@ fn stage(folder: &Path, snapshot: &Snapshot) -> Result<()> {
     snapshot.copy_to(&draft)?;
     if let Some(note) = KeyNote::read(&snapshot.path) {
         note.write(&draft)?;
-        if !FolderFormat::reads_encrypted(&draft) {
-            decrypt_folder(&draft)?;
-        }
+        revert_to_own_key(&draft, &note)?;
     }
     // Peers send again what a restored desktop has lost, and a vote key no longer counts as unused.
     if draft.join(INVITATION_FILE).exists() || draft.join(VALIDATOR_FILE).exists() {
@@ -134,6 +134,19 @@ fn stage(folder: &Path, snapshot: &Snapshot) -> Result<()> {
     }
     std::fs::create_dir_all(&aside).map_err(NodeError::io_at("make", &aside))?;
     Snapshot::describe(folder, &aside)
+}
+
+/// A snapshot gets the later storage keys of its folder, which neither its key file nor its release knows.
+fn revert_to_own_key(draft: &Path, note: &KeyNote) -> Result<()> {
+    let own = Keystore::public_storage_key(draft).filter(|_| FolderFormat::reads_encrypted(draft));
+    let Some(own) = own else {
+        return revert_folder(draft, None);
+    };
+    if !note.former.iter().any(|former| former.key == own) {
+        return Ok(());
+    }
+    revert_folder(draft, Some(&cipher::unlocked(&own)?))?;
+    LocalStore::open_in(draft)?.write_key_note()
 }
 
 fn stage_votes(folder: &Path, network: &Hash, floor: u64) -> Result<()> {

@@ -1,15 +1,16 @@
 //! Content-addressed store for the files that records reference by SHA-256, complete or partially downloaded. All are
 //! sealed except product pictures, which are public to anyone who sees their listing.
 
+use crate::cipher;
+use crate::document_cipher::{self, DocumentFile, key_for_documents};
 use crate::error::{NodeError, Result};
-use crate::folder::{DataFolder, rename_durably};
+use crate::folder::{DataFolder, write_atomic};
+use crate::storage_key::StorageKey;
 use ledger::Hash;
 use ledger::sealing::{self, SealError};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
-use sha2::{Digest as _, Sha256};
-use std::fs::File;
-use std::io::{ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
+use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 use transport::MAX_CHUNK_BYTES;
 use zeroize::Zeroizing;
@@ -18,8 +19,6 @@ use zeroize::Zeroizing;
 const PARTIAL_DIR: &str = "coming";
 /// In pixels.
 const MAX_PICTURE_SIDE: usize = 5_000;
-/// Read buffer size, in bytes.
-const READ_BUFFER_BYTES: usize = 1 << 18;
 
 /// Seals a document's content to the X25519 keys of its readers (section 11 of `docs/protocol.md`).
 ///
@@ -67,20 +66,43 @@ impl BlobStore {
         self.0.join(&name[..2]).join(name)
     }
 
+    fn open(&self, hash: &Hash) -> std::io::Result<DocumentFile> {
+        DocumentFile::open(&self.path(hash), *hash)
+    }
+
+    fn storage_key(&self) -> Result<Option<StorageKey>> {
+        cipher::current_key(cipher::home_of(&self.0))
+    }
+
     /// Stores a document durably.
     pub fn put(&self, bytes: &[u8]) -> Result<Hash> {
         let hash = Hash::of(bytes);
-        let path = self.path(&hash);
-        if path.exists() {
-            return Ok(hash);
+        if !self.path(&hash).exists() {
+            self.write(&hash, bytes, self.storage_key()?.as_ref())?;
         }
-        let folder = path
-            .parent()
-            .map_or_else(|| self.0.clone(), std::path::Path::to_path_buf);
-        let failed = |action: &str| NodeError::io(format!("{action} document {hash}"));
-        std::fs::create_dir_all(&folder).map_err(failed("make the folder of"))?;
-        crate::folder::write_atomic(&path, bytes)?;
         Ok(hash)
+    }
+
+    fn write(&self, hash: &Hash, bytes: &[u8], storage_key: Option<&StorageKey>) -> Result<()> {
+        let path = self.path(hash);
+        let failed = |action: &str| NodeError::io(format!("{action} document {hash}"));
+        std::fs::create_dir_all(path.parent().unwrap_or(&self.0)).map_err(failed("make the folder of"))?;
+        let encrypted = key_for_documents(storage_key).map(|key| document_cipher::encrypt(key, hash, bytes));
+        let encrypted = encrypted.transpose().map_err(failed("encrypt"))?;
+        write_atomic(&path, encrypted.as_deref().unwrap_or(bytes))
+    }
+
+    /// Rewrites, one by one, the documents that are not kept as under this storage key. A damaged one is left to `fsck`.
+    pub(crate) fn convert(&self, storage_key: Option<&StorageKey>) -> Result<()> {
+        let key = key_for_documents(storage_key);
+        for hash in self.list()? {
+            if self.open(&hash).is_ok_and(|file| !file.is_under(key))
+                && let Ok(Some(bytes)) = self.get(&hash)
+            {
+                self.write(&hash, &bytes, storage_key)?;
+            }
+        }
+        Ok(())
     }
 
     /// A document, if we hold it.
@@ -88,10 +110,8 @@ impl BlobStore {
     /// # Errors
     /// If the read fails or the content does not match the hash.
     pub fn get(&self, hash: &Hash) -> Result<Option<Vec<u8>>> {
-        let bytes = match std::fs::read(self.path(hash)) {
-            Ok(bytes) => bytes,
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(NodeError::io(format!("read document {hash}"))(error)),
+        let Some(bytes) = self.read_chunk(hash, 0, u64::MAX)? else {
+            return Ok(None);
         };
         if Hash::of(&bytes) != *hash {
             return Err(NodeError::damaged(
@@ -112,21 +132,16 @@ impl BlobStore {
     /// The size of a complete document, in bytes.
     #[must_use]
     pub fn size(&self, hash: &Hash) -> Option<u64> {
-        std::fs::metadata(self.path(hash)).ok().map(|file| file.len())
+        self.open(hash).and_then(|file| file.size()).ok()
     }
 
     /// Reads at most `length` bytes from `offset` of a complete document; empty past its end, `None` if it is absent.
     pub fn read_chunk(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>> {
-        let failed = || NodeError::io(format!("read document {hash}"));
-        let mut file = match File::open(self.path(hash)) {
-            Ok(file) => file,
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(failed()(error)),
-        };
-        file.seek(SeekFrom::Start(offset)).map_err(failed())?;
-        let mut chunk = Vec::new();
-        file.take(length).read_to_end(&mut chunk).map_err(failed())?;
-        Ok(Some(chunk))
+        match self.open(hash).and_then(|file| file.read(offset, length)) {
+            Ok(chunk) => Ok(Some(chunk)),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(NodeError::io(format!("read document {hash}"))(error)),
+        }
     }
 
     /// Deletes a document, complete or partial, if it exists.
@@ -171,23 +186,22 @@ impl BlobStore {
     /// Completes a download if its content matches the hash; otherwise deletes it and returns false.
     ///
     /// # Errors
-    /// If it cannot be read or renamed.
+    /// If it cannot be read or stored.
     pub fn finish_download(&self, hash: &Hash) -> Result<bool> {
         let partial = self.partial_path(hash);
-        if hash_file(&partial)? != *hash {
-            self.delete_partial(hash)?;
-            return Ok(false);
+        let bytes = std::fs::read(&partial).map_err(NodeError::io_at("read", &partial))?;
+        let is_complete = Hash::of(&bytes) == *hash;
+        if is_complete {
+            self.write(hash, &bytes, self.storage_key()?.as_ref())?;
         }
-        let path = self.path(hash);
-        std::fs::create_dir_all(path.parent().unwrap_or(&self.0))
-            .map_err(NodeError::io(format!("make the folder of document {hash}")))?;
-        rename_durably(&partial, &path)?;
-        Ok(true)
+        self.delete_partial(hash)?;
+        Ok(is_complete)
     }
 
     /// Whether a complete document matches its hash.
     pub fn is_intact(&self, hash: &Hash) -> Result<bool> {
-        Ok(hash_file(&self.path(hash))? == *hash)
+        let bytes = self.open(hash).and_then(|file| file.read(0, u64::MAX));
+        Ok(Hash::of(&bytes.map_err(NodeError::io_at("read", &self.path(hash)))?) == *hash)
     }
 
     /// The hashes of all complete documents, sorted.
@@ -217,22 +231,6 @@ fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
 
 fn remove_if_exists(path: &Path, hash: &Hash) -> Result<()> {
     crate::fs::remove_file(path).map_err(NodeError::io(format!("delete document {hash}")))
-}
-
-/// SHA-256 of a file, read in chunks.
-fn hash_file(path: &Path) -> Result<Hash> {
-    let failed = || NodeError::io_at("read", path);
-    let mut file = File::open(path).map_err(failed())?;
-    let mut hasher = Sha256::new();
-    let mut chunk = vec![0; READ_BUFFER_BYTES];
-    loop {
-        let read = file.read(&mut chunk).map_err(failed())?;
-        match chunk.get(..read) {
-            Some(read) if !read.is_empty() => hasher.update(read),
-            _ => break,
-        }
-    }
-    Ok(Hash(hasher.finalize().into()))
 }
 
 #[cfg(test)]

@@ -88,6 +88,11 @@ impl LocalStore {
         }
     }
 
+    /// Opens the store of a staged copy of a folder.
+    pub(crate) fn open_in(staged: &Path) -> Result<Self> {
+        Ok(Self::with_connection(connect(staged)?, staged))
+    }
+
     /// The store of an encrypted folder until it is [opened](Self::while_closed). It has only the settings of the lock
     /// screen, and refuses writes.
     ///

@@ -2531,6 +2531,7 @@ to: string | null, }
  * The passphrase from before the recovery.
  */
 passphrase: string, }
+| { "call": "key-change-close", }
 | { "call": "keep-main-computer", }
 | { "call": "set-daily-backup", 
 /**
@@ -9097,13 +9098,17 @@ synchronised?: boolean,
  */
 replaced?: boolean, 
 /**
- * Present if the recovery kit has got a key that no backup holds yet.
+ * Present if there is a new key that no backup holds yet.
  */
 is_due?: boolean, 
 /**
  * How many files only the passphrase from before a recovery opens; absent if none.
  */
-closed_files?: number, };
+closed_files?: number, 
+/**
+ * Present from the replacement of a passphrase or recovery kit until `key-change-close`.
+ */
+key_change?: KeyChange, };
 
 export type DataElement = { 
 /**
@@ -14221,6 +14226,20 @@ row: Row,
 reason: UserError, };
 
 export type KeyAuthority = "root" | "granted" | "ended" | "waiting";
+
+export type KeyChange = { 
+/**
+ * When it was replaced.
+ */
+time: string, 
+/**
+ * The first 20 of those that are found among the daily backups and in the data folder.
+ */
+earlier: Array<string>, 
+/**
+ * How many are found.
+ */
+earlier_count: number, };
 
 export type KeyLine = { 
 /**
@@ -22780,6 +22799,7 @@ export type Replies = {
 "document-save": GeneratedFile,
 "daily-backup": DailyBackup,
 "former-keys-open": number,
+"key-change-close": DailyBackup,
 "keep-main-computer": DailyBackup,
 "set-daily-backup": DailyBackup,
 "saved-views": Array<SavedView>,

@@ -13,6 +13,7 @@ mod faults;
 mod firm_data;
 mod full_sample;
 mod home;
+mod key_change;
 mod list_filters;
 mod lists;
 mod migrate;

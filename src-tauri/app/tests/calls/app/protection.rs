@@ -61,8 +61,8 @@ pub(crate) fn new_kit(app: &App, folder: &TestFolder) -> String {
     words
 }
 
-fn back_up(app: &App) -> PathBuf {
-    let written = ask(app, "backup");
+fn back_up(app: &App, to: PathBuf) -> PathBuf {
+    let written = call_ok(app, json!({ "call": "backup", "to": to }));
     assert_eq!(written["losses"]["count"], 0);
     written["path"].as_str().unwrap().into()
 }
@@ -110,7 +110,9 @@ fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
     let app = app_with_firm(&folder);
     let first_kit = new_kit(&app, &folder);
     save_letterhead(&app);
-    let backup = back_up(&app);
+    let drive = TestFolder::new();
+    std::fs::create_dir_all(&drive.0).unwrap();
+    let backup = back_up(&app, drive.0.join("earlier"));
     assert!(!holds(&backup, "Test firm") && !holds(&backup, "SQLite"));
 
     ask(&app, "lock");
@@ -124,7 +126,7 @@ fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
     let second_kit = new_kit(&app, &folder);
-    back_up(&app);
+    back_up(&app, drive.0.join("later"));
     ask(&app, "lock");
     let replaced = json!({ "call": "unlock-with-kit", "words": first_kit });
     assert_eq!(call_error_code(&app, replaced), "protection.other-kit");

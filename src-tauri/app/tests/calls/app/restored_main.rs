@@ -12,7 +12,7 @@ fn ask(computer: &Machine, name: &str) -> Value {
     computer.call(json!({ "call": name }))
 }
 
-fn main_computer() -> Machine {
+pub(super) fn main_computer() -> Machine {
     let folder = TestFolder::new();
     let main = Machine::new(app_with_firm(&folder), folder);
     ship(&main, "S1");

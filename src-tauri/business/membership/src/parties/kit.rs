@@ -166,6 +166,9 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
             .with("value", fingerprint(&key))
             .with("expected", expected));
     }
+    if workspace.local_store.replaced_kits().contains(&key.to_string()) {
+        return Err(ErrorCode::ProtectionKitReplaced.at("words"));
+    }
     let mut info = kits.remove(&key).unwrap_or_default();
     info.tried = Some(workspace.clock.now().to_string());
     save(workspace, &key, &info)?;

@@ -1,7 +1,7 @@
 //! The calls of `backup`.
 
 use super::types::DailyBackup;
-use super::{daily, former_keys};
+use super::{daily, former_keys, key_change};
 use crate::calls;
 use crate::open_ledger::Workspace;
 use base::error::Result;
@@ -19,6 +19,12 @@ calls!(
         passphrase: String,
     ) -> Result<u32> {
         former_keys::open(workspace, passphrase)
+    }
+
+    /// Close the `key_change` of `daily-backup`.
+    fn key_change_close(workspace: &Workspace) -> Result<DailyBackup> {
+        key_change::close(&workspace.local_store)?;
+        daily::status(workspace)
     }
 
     /// Go on with this computer although `daily-backup` says `replaced`, as after a trial of restoring.

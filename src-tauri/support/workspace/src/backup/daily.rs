@@ -4,7 +4,7 @@
 use super::origin::Origin;
 use super::rotation::{self, Rotation};
 use super::types::{DailyBackup, WrittenBackup};
-use super::{BACKUP_FOLDER, drive, erasures, former_keys, losses, successor};
+use super::{BACKUP_FOLDER, drive, erasures, former_keys, key_change, losses, successor};
 use crate::open_ledger::Workspace;
 use crate::{keys, protection};
 use base::background::BackgroundTask;
@@ -23,7 +23,7 @@ const NAMESPACE: &str = "settings";
 const KEY: &str = "daily-backup";
 /// Key of the [`revision`] that the newest backup holds.
 const REVISION_KEY: &str = "daily-backup-revision";
-/// Present while the recovery kit opens more of the folder than of its backups.
+/// Present while the folder has a key, or the recovery kit opens one, that no backup holds.
 const DUE_KEY: &str = "backup-due";
 /// Present while the copies in the data folder hold a person who has been erased.
 const ERASED_KEY: &str = "backups-hold-erased";
@@ -69,6 +69,7 @@ pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
         is_due: is_due(&workspace.local_store)?.then_some(true),
         closed_files: Some(former_keys::closed_count(&workspace.local_store)?).filter(|count| *count > 0),
         losses: losses::load(&workspace.local_store)?,
+        key_change: key_change::notice(workspace, stored.folder.as_deref().map(Path::new))?,
         ..stored
     })
 }
@@ -82,6 +83,12 @@ pub fn ask_for_backup(workspace: &Workspace) -> Result<()> {
     workspace.local_store.put(NAMESPACE, DUE_KEY, &json!(true))?;
     workspace.listeners.emit_session_changed();
     Ok(())
+}
+
+/// Notes that no earlier backup can stand in for the next.
+pub(crate) fn note_new_storage_key(store: &LocalStore) -> Result<()> {
+    store.delete(NAMESPACE, REVISION_KEY)?;
+    Ok(store.put(NAMESPACE, DUE_KEY, &json!(true))?)
 }
 
 /// Notes that a backup holds what the kit has got.
@@ -159,17 +166,11 @@ pub fn run_on_closing(workspace: &Workspace, now: Time) -> Result<()> {
     run(workspace, now, true)
 }
 
-/// Writes a backup after the key file has changed, which no earlier one can stand in for.
-pub fn renew(workspace: &Workspace) -> Result<()> {
-    workspace.local_store.delete(NAMESPACE, REVISION_KEY)?;
-    run(workspace, workspace.clock.now(), true)
-}
-
 fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
     // Another computer of the firm may have named a new kit.
-    warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
+    warn_on_error("follow passphrase and kit", protection::follow_secrets(workspace));
     let mut status = load(&workspace.local_store);
     if protection::require_encrypted(workspace).is_err() || workspace.is_sample() {
         return Ok(());

@@ -117,14 +117,16 @@ pub(crate) fn update(workspace: &Workspace, kit: &PublicKey) -> Result<()> {
 /// Deletes what is sealed to the kits for which `is_obsolete` holds.
 pub fn prune(store: &LocalStore, is_obsolete: impl Fn(&str) -> bool) -> Result<()> {
     let former = KEYS.iter().map(|key| key.former_namespace);
-    for namespace in former.chain([NAMESPACE, KIT_SLOTS_SPACE]) {
+    for namespace in former.chain([NAMESPACE]) {
         for kit in store.newest_keys(namespace, u32::MAX)? {
             if is_obsolete(&kit) {
                 store.delete(namespace, &kit)?;
             }
         }
     }
-    Ok(())
+    let admitted = store.newest_keys(KIT_SLOTS_SPACE, u32::MAX)?;
+    let mut obsolete = admitted.iter().filter(|kit| is_obsolete(kit));
+    Ok(obsolete.try_for_each(|kit| store.dismiss_kit(kit))?)
 }
 
 /// The keys that the kit with this seed opens, with their names.

@@ -6,6 +6,7 @@ mod drive;
 pub mod erasures;
 pub mod escrow;
 pub mod former_keys;
+pub mod key_change;
 pub mod losses;
 mod origin;
 pub mod restore;
@@ -52,7 +53,8 @@ fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
 /// Writes a backup as the new folder `path`. The data folder's drive may be full.
 pub fn write_to(workspace: &Workspace, path: &Path) -> Result<WrittenBackup> {
     protection::require_encrypted(workspace)?;
-    warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
+    warn_on_error("follow passphrase and kit", protection::follow_secrets(workspace));
+    protection::require_current_key(workspace)?;
     let lacking = run_logged("backup", || Ok(workspace.node.backup(path)?))?;
     warn_on_error("note the backup", daily::note_backup(workspace));
     Ok(WrittenBackup {

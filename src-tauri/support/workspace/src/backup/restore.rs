@@ -34,10 +34,12 @@ pub fn restore(
         }
         return restore_from(backup);
     }
+    let unlock = |secret: &BackupSecret| node::unlock_backup(backup, folder.path(), secret);
     let is_in_keychain = Keystore::state_in(backup) == KeyState::Keychain;
-    let opens_here = is_in_keychain && node::unlock_backup(backup, &BackupSecret::Keychain).is_some();
+    let opens_here = is_in_keychain && unlock(&BackupSecret::Keychain).is_some();
     let secret = if opens_here { BackupSecret::Keychain } else { secret()? };
-    let (key, opened_by) = node::unlock_backup(backup, &secret).ok_or(ErrorCode::BackupWrongSecret)?;
+    let unlocked = unlock(&secret).ok_or(ErrorCode::BackupWrongSecret)?;
+    let key = unlocked.key;
     let decrypted = earlier_form.map(|encrypted| encrypted.decrypt(&key, folder.path()));
     let decrypted = decrypted.transpose().map_err(at_folder)?;
     let source = decrypted.as_ref().map_or(backup, WorkFolder::path);
@@ -49,13 +51,16 @@ pub fn restore(
     let lacking = restore_from(source)?;
     // What has opened the backup must open the restored folder too, even if it is newer than the backup.
     let is_other = |file: &PathBuf| *file != backup.join(KEYSTORE_FILE) || !key_file.exists();
-    if let Some(opened_by) = opened_by.filter(|file| !had_keys && is_other(file)) {
+    if let Some(opened_by) = unlocked.key_file.filter(|file| !had_keys && is_other(file)) {
         node::fs::remove_file(&key_file)
             .and_then(|()| node::fs::copy(&opened_by, &key_file))
             .map_err(|error| UserError::file(&key_file, &error))?;
     }
     let hand_over = |store: &LocalStore| {
-        store.use_storage_key(Some(key))?;
+        let own = key.lineage().find(|key| key.is_of(folder.path()));
+        store.use_storage_key(Some(own.unwrap_or(&key).clone()))?;
+        store.write_key_note()?;
+        store.bar_kits(unlocked.replaced_kits)?;
         if let BackupSecret::Kit(seed) = &secret {
             store.admit_kit(&SecretKey::from_seed(seed).public())?;
         }

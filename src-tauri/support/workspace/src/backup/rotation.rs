@@ -96,7 +96,8 @@ impl<'a> Rotation<'a> {
         let interrupted = self.list(&[DAY_FORM, CLOSING_FORM], DRAFT_SUFFIX)?;
         interrupted.iter().try_for_each(|draft| remove(draft))?;
         protection::require_encrypted(self.workspace)?;
-        protection::follow_kit(self.workspace)?;
+        protection::follow_secrets(self.workspace)?;
+        protection::require_current_key(self.workspace)?;
         run_logged("daily backup", || {
             let mut spare: Option<Vec<PathBuf>> = None;
             loop {

@@ -29,7 +29,7 @@ pub struct DailyBackup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub replaced: Option<bool>,
-    /// Present if the recovery kit has got a key that no backup holds yet.
+    /// Present if there is a new key that no backup holds yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_due: Option<bool>,
@@ -37,6 +37,21 @@ pub struct DailyBackup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub closed_files: Option<u32>,
+    /// Present from the replacement of a passphrase or recovery kit until `key-change-close`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub key_change: Option<KeyChange>,
+}
+
+/// The replacement of a passphrase or recovery kit. The former one still opens the backups from before it.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct KeyChange {
+    /// When it was replaced.
+    pub time: String,
+    /// The first 20 of those that are found among the daily backups and in the data folder.
+    pub earlier: Vec<String>,
+    /// How many are found.
+    pub earlier_count: u32,
 }
 
 /// Local data that is damaged or missing.

@@ -218,7 +218,7 @@ fn find(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>> {
 }
 
 /// Whether any import is being signed.
-pub(crate) fn is_importing(workspace: &Workspace) -> bool {
+pub fn is_importing(workspace: &Workspace) -> bool {
     let jobs = workspace.extension::<ImportJobs>();
     jobs.lock().iter().any(|(_, job)| job.is_running())
 }
