@@ -48,5 +48,22 @@ it("asks a folder with a stored passphrase at once for a new one, twice", async 
 it("says on Home that backups have no second place, and that the encryption has failed", async () => {
   renderApp({ ...OWN, height: 1, unencrypted: true }, "#/");
   expect(await screen.findByText(/has no backup outside its own folder/)).toBeVisible();
-  expect(screen.getByText("A part of your data is not encrypted yet")).toBeVisible();
+  expect(screen.getByText("A part of your data is not encrypted with its current key yet")).toBeVisible();
+});
+
+it("names the backups that a replaced passphrase or kit still opens, until that is closed", async () => {
+  const backups = { folder: "/usb", written: null, failed: null, losses: { count: 0, first: [] } };
+  const change = { time: "2027-01-05T10:00:00.000Z", earlier: ["/usb/monday.sealroad-backup"], earlier_count: 1 };
+  let isClosed = false;
+  renderApp({ ...OWN, height: 1 }, "#/", {
+    "daily-backup": () => (isClosed ? backups : { ...backups, key_change: change }),
+    "key-change-close": () => {
+      isClosed = true;
+      return backups;
+    },
+  });
+  expect(await screen.findByText("/usb/monday.sealroad-backup")).toBeVisible();
+  expect(screen.getByText("A new backup has been made.")).toBeVisible();
+  fireEvent.click(screen.getByTestId("key-change-close"));
+  await waitFor(() => expect(screen.queryByTestId("key-change-close")).toBeNull());
 });

@@ -10,6 +10,7 @@ import { ErrorBanner } from "../errors/CallStatus";
 import { useLocale } from "../format/format";
 import { useSession } from "../session/session";
 import { WhenUnlocked } from "../session/Unlock";
+import { KeyChangeNotice } from "./KeyChangeNotice";
 
 /** The warnings of a backup or a check. */
 export function KeyWarnings({ warnings = [] }: { warnings?: UserError[] }) {
@@ -85,6 +86,7 @@ export function KeyNotices() {
       )}
       {key_store === "keychain" && <Banner tone="late" title={t("errors.protection.keychain")} id="keychain" />}
       {data.closed_files !== undefined && <ClosedFiles total={data.closed_files} />}
+      <KeyChangeNotice />
       <DueBackup isDue={data.is_due === true} />
     </>
   );

@@ -4,17 +4,19 @@ import { Button, PasswordInput, Stack } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
-import { useCallMutation } from "../../../api/hooks";
-import { Banner, FormFoot, Paragraph, QuietButton, SecondaryButton, SubmitForm } from "../../../components/Blocks";
+import { useRefreshingMutation } from "../../../api/hooks";
+import { Banner, FormFoot, QuietButton, SecondaryButton, SubmitForm } from "../../../components/Blocks";
+import { KeyChangeNotice } from "../../../shared/backup/KeyChangeNotice";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { MIN_PASSPHRASE_LENGTH } from "../../../shared/inputs/controls";
+import { EncryptionProgress } from "../../../shared/session/Encrypting";
 import { useSession } from "../../../shared/session/session";
 
 function PassphraseForm(props: { hasCurrent: boolean; onDone(): void; onCancel(): void }) {
   const { t } = useTranslation();
   const [typed, setTyped] = useState({ current: "", new: "", repeat: "" });
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<"passphrase-change">(props.onDone);
+  const mutation = useRefreshingMutation<"passphrase-change">(props.onDone);
   const errors = {
     current: mutation.error?.field === "current" && errorMessage(t, mutation.error),
     new:
@@ -44,6 +46,7 @@ function PassphraseForm(props: { hasCurrent: boolean; onDone(): void; onCancel()
         {input("new")}
         {input("repeat")}
       </Stack>
+      <EncryptionProgress pending={mutation.isPending} />
       {!errors.current && <ErrorBanner error={mutation.error} />}
       <FormFoot>
         <Button type="submit" size="sm" loading={mutation.isPending} data-testid="passphrase-save">
@@ -67,11 +70,8 @@ export function ChangePassphrase() {
       <SecondaryButton my={8} size="sm" onClick={() => setStep("open")} data-testid="passphrase-change">
         {t(hasCurrent ? "protection.passphrase.change" : "protection.passphrase.set")}
       </SecondaryButton>
-      {step === "done" && (
-        <Banner tone="signed" title={t("protection.passphrase.changed")} id="passphrase-changed">
-          <Paragraph>{t("protection.passphrase.earlier")}</Paragraph>
-        </Banner>
-      )}
+      {step === "done" && <Banner tone="signed" title={t("protection.passphrase.changed")} id="passphrase-changed" />}
+      <KeyChangeNotice />
     </div>
   );
 }

@@ -9,6 +9,7 @@ import type { KeysPage, KitLine, UserError } from "../../../../api/generated";
 import { useCallMutation } from "../../../../api/hooks";
 import { call } from "../../../../api/host";
 import { Banner, Facts, Mono, Paragraph, SecondaryButton, Section, SubmitForm } from "../../../../components/Blocks";
+import { KeyChangeNotice } from "../../../../shared/backup/KeyChangeNotice";
 import { RecoveryPhraseInput } from "../../../../shared/backup/RecoveryPhraseInput";
 import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../../shared/form/open";
@@ -216,6 +217,7 @@ export function RecoveryKit({ page, canManage, isFirst }: RecoveryKitProps) {
           {t("keyring.kit-none-why")}
         </Banner>
       )}
+      <KeyChangeNotice />
       {page.kit && <RegisteredKit key={page.kit.key} kit={page.kit} canManage={canManage} />}
       {page.new_kit && canManage && (
         <UnregisteredKit
