@@ -39,7 +39,9 @@ pub(super) fn consignment(waybill: &Waybill) -> Result<String> {
     let goods = waybill
         .goods
         .iter()
-        .map(|goods| wrapped("identificationText", any_language(&goods.name), 512));
+        .map(|goods| any_language(&goods.name))
+        .chain(waybill.dangerous_goods.iter().map(String::as_str))
+        .map(|text| wrapped("identificationText", text, 512));
     let numbered = waybill.containers.iter().filter(|container| container.number.is_some());
     let only_container = numbered.clone().count() == 1;
     let loose_seals: &[String] = if only_container { &waybill.seals } else { &[] };

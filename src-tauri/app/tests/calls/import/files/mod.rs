@@ -7,6 +7,7 @@ mod cells;
 mod changed_documents;
 pub(crate) mod clerk;
 mod containers;
+mod dangerous_goods;
 pub(crate) mod documents;
 mod doubtful_rows;
 mod epcis;

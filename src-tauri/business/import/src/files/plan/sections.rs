@@ -247,6 +247,16 @@ impl RowParser<'_> {
         value.filter(|value| !value.is_empty())
     }
 
+    /// A job's entry for its transport papers: from the columns of UN number and class, or else as it is written.
+    fn parse_dangerous_cargo(&mut self) -> Option<String> {
+        let values = dangerous_goods::FIELDS.map(|field| self.parse_dangerous(field));
+        let entry = dangerous_goods::entry(values.each_ref().map(Option::as_deref));
+        entry.or_else(|| {
+            self.text("dangerous_goods")
+                .filter(|text| !dangerous_goods::denies(text))
+        })
+    }
+
     /// Fields that become commitments; dates and numbers as text, since a commitment's value holds no fractions.
     fn private_fields(&mut self) -> PrivateValues {
         let mut fields = PrivateValues::new();
@@ -254,6 +264,7 @@ impl RowParser<'_> {
             let value = match field.cell_type {
                 CellType::Text if field.name == "origin" => self.parse_origin(),
                 CellType::Text if dangerous_goods::FIELDS.contains(&field.name) => self.parse_dangerous(field.name),
+                CellType::Text if field.name == "dangerous_goods" => self.parse_dangerous_cargo(),
                 CellType::Text => self.text(field.name),
                 CellType::Code if field.name == "size" => self.parse_usual_size(),
                 CellType::Code => self.parse_code(field.name),

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::ShipmentPlanned;
+use trade::packing::dangerous_goods::SEPARATOR;
 use workspace::query::plan_fields::NO_VALUE;
 use workspace::records::compose::PrivateValues;
 
@@ -174,6 +175,11 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
                 all.extend(sum(&known, value).map(|sum| (field.clone(), sum.into())));
             }
             (_, Some(known)) if known == value => {}
+            ("dangerous_goods", known) => {
+                let entries = known.iter().flat_map(|known| known.split(SEPARATOR));
+                let entries = Vec::from_iter(BTreeSet::from_iter(entries.chain([value])));
+                all.insert(field.clone(), entries.join(SEPARATOR).into());
+            }
             // `add_cargo` joins the descriptions.
             ("goods", _) if line.cargo.is_some() => {}
             // Lines with different types of package leave the shipment without one.
