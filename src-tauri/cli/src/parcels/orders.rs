@@ -131,6 +131,9 @@ struct ShopSettings {
     /// The usual carrier.
     #[arg(long)]
     carrier: Option<String>,
+    /// The UN numbers that its carriers accept, such as 3480,3481. Other dangerous goods stop a parcel.
+    #[arg(long, value_name = "UN_NUMBERS")]
+    dangerous_goods: Option<String>,
     /// The mail or web address for consumers.
     #[arg(long)]
     contact: Option<String>,
@@ -307,6 +310,7 @@ pub(super) fn shop(context: &CliContext, args: &ShopArgs) -> Result<u8> {
             "contact",
             "return_address",
             "withdrawal_days",
+            "dangerous_goods",
         ];
         shops
             .iter()

@@ -18910,7 +18910,7 @@ gaps: Array<ParcelCustomsEntry>, };
 
 export type ParcelBorder = "export" | "import";
 
-export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "lot-unknown" | "cancelled" | "no-tracking" | "shared-tracking" | "mixed-box" | "part-of-box" | "declared-apart" | "joined-orders" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased" | "inside-eu" | "partly-inside-eu" | "arrived";
+export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "lot-unknown" | "cancelled" | "no-tracking" | "shared-tracking" | "mixed-box" | "dangerous-goods" | "part-of-box" | "declared-apart" | "joined-orders" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased" | "inside-eu" | "partly-inside-eu" | "arrived";
 
 export type ParcelConflict = { 
 /**
@@ -25715,7 +25715,11 @@ contact: string | null, return_address: string | null,
 /**
  * Without it, 14.
  */
-withdrawal_days: number | null, confirm_by?: ShopOrderKey, };
+withdrawal_days: number | null, confirm_by?: ShopOrderKey, 
+/**
+ * The UN numbers that its carriers accept, such as `3480, 3481`. Other dangerous goods stop a parcel.
+ */
+dangerous_goods?: string, };
 
 export type ShopAmounts = { 
 /**

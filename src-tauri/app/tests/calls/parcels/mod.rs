@@ -5,6 +5,7 @@ mod alliance;
 mod attention;
 mod batch;
 mod booking;
+mod dangerous_goods;
 mod declare;
 mod elsewhere;
 mod exports;

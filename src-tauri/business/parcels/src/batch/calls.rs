@@ -25,8 +25,8 @@ calls!(
     }
 
     /// Pack and sign a parcel for each paid, unshipped order, from the oldest lots. It takes no goods that have expired,
-    /// may be recalled or have left with their lot unknown, and leaves out an order until `parcel-refund-assign` has said
-    /// what its refund was for.
+    /// may be recalled or have left with their lot unknown. It leaves out an order until `parcel-refund-assign` has said
+    /// what its refund was for, and one with dangerous goods that its shop's `dangerous_goods` does not name.
     fn parcels_ship(
         workspace: &Workspace,
         /// The orders.

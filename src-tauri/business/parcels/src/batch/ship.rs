@@ -5,13 +5,14 @@
 
 use super::packing;
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
+use crate::declare::dangerous_goods::Inspector;
 use crate::declare::route::{mixes_warehouses, packing_country};
 use crate::orders::refunds;
 use crate::selection::{CHUNK, Exclusive, Run, problem, sign};
 use crate::tracking::history::has_original_arrived;
 use crate::unprinted;
 use base::error::{ErrorCode, Result};
-use customs::sanctions::warnings::firm_warnings;
+use customs::sanctions::guard::refusal_of;
 use formats::decimal::Decimal;
 use goods::supply_chain::inventory::without_lot;
 use goods::supply_chain::lots::origin::Origin;
@@ -36,7 +37,6 @@ use workspace::reads::if_on_this_device;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
-use workspace::signing::sanctions;
 
 /// A shipment's number has at most 60 characters, of which this many come from the order's number.
 const NUMBER_PREFIX: usize = 55;
@@ -115,14 +115,14 @@ fn listed<'a>(subjects: impl IntoIterator<Item = &'a Subject>) -> String {
 
 /// Why nothing is shipped for a shop, if it has an open sanctions hit.
 fn sanctions_reason(run: &Run<'_>, shop: &Subject) -> Result<Option<String>> {
-    let refusal = sanctions::require_no_hit(&firm_warnings(run.workspace, shop)?).err();
-    Ok(refusal.map(|error| error.message(run.language)))
+    Ok(refusal_of(run.workspace, shop)?.map(|error| error.message(run.language)))
 }
 
 /// The orders that need only stock. The others become problems.
 fn shippable(
     run: &mut Run<'_>,
     pending: &PendingView<'_>,
+    inspector: &mut Inspector<'_>,
     orders: &[Subject],
     report: &mut ShippedParcels,
 ) -> Result<Vec<ConsumerOrder>> {
@@ -137,6 +137,8 @@ fn shippable(
             run.skip(&order, key);
         } else if let Some(reason) = listed_shops.get(&order.shop) {
             run.problems.push(problem(&order, reason.clone()));
+        } else if let Err(reason) = inspector.of_order(&order, &[])? {
+            run.problems.push(problem(&order, reason));
         } else if let Some(question) = refunds::question(pending, &order)? {
             run.skip(&order, "parcel-batch.refund-open");
             report.refunds.get_or_insert_default().push(question);
@@ -166,7 +168,8 @@ impl Plan {
         let pending = workspace.pending();
         let time = workspace.clock.now();
         let mut report = ShippedParcels::default();
-        let orders = shippable(run, &pending, orders, &mut report)?;
+        let mut inspector = Inspector::new(&pending, run.language);
+        let orders = shippable(run, &pending, &mut inspector, orders, &mut report)?;
         let needed = demand(&orders);
         for product in needed.keys() {
             catalogue.add_product(&pending, product)?;
@@ -213,11 +216,34 @@ impl Plan {
             }
             plan.allocate(run, order, &origins);
         }
+        plan.inspect_lots(run, &mut inspector)?;
         plan.make_lots(run, &origins)?;
         plan.mention_items(run)?;
         plan.warn_of_mixed_warehouses(run)?;
         plan.report.concerns = goods::concerns::review::of_goods(workspace, &plan.goods_by_country());
         Ok(plan)
+    }
+
+    /// Leaves out the parcels whose lots may be dangerous goods, and warns of products that usually are.
+    fn inspect_lots(&mut self, run: &mut Run<'_>, inspector: &mut Inspector<'_>) -> Result<()> {
+        let mut suspicions = BTreeMap::new();
+        for product in demand(self.parcels.iter().map(|(order, _)| order)).into_keys() {
+            suspicions.extend(inspector.suspicion(product)?.map(|text| (product.clone(), text)));
+        }
+        for (order, contents) in std::mem::take(&mut self.parcels) {
+            if let Some(reason) = inspector.doubt_of_lots(contents.iter().map(|content| &content.subject))? {
+                run.problems.push(problem(&order, reason));
+                continue;
+            }
+            let texts = demand([&order])
+                .into_keys()
+                .filter_map(|product| suspicions.get(product));
+            self.report
+                .warnings
+                .extend(texts.map(|text| problem(&order, text.clone())));
+            self.parcels.push((order, contents));
+        }
+        Ok(())
     }
 
     /// Explains a shortage of a product whose stock includes single items.

@@ -15,6 +15,10 @@ const GRAMS: [&str; 5] = ["g", "gram", "grams", "gramm", "克"];
 const MAX_HEADER_CHARS: usize = 120;
 pub(super) const MAX_ITEMS: u32 = 99;
 
+/// The headers of columns that ask whether a parcel holds dangerous goods have one of these keywords.
+const HAZARD_KEYWORDS: &str = "dangerous|hazard|hazmat|restricted|dg|dgr|adr|un|batter|lithium|liquid|gefahr|akku|\
+    危险|危品|带电|含电|电池|液体|敏感|货物属性|货物类型";
+
 /// The words of a header, also split at capitals and digits, as in `ShipToAddress2`.
 fn split_words(header: &str) -> Vec<String> {
     let mut spaced = String::new();
@@ -29,6 +33,23 @@ fn split_words(header: &str) -> Vec<String> {
     tokenize(&spaced)
 }
 
+/// `joined` is the concatenation of `words`.
+fn has_keyword(words: &[String], joined: &str, keyword: &str) -> bool {
+    if keyword.is_ascii() && keyword.len() < MIN_PART_LETTERS {
+        words.iter().any(|own| own == keyword)
+    } else {
+        joined.contains(keyword)
+    }
+}
+
+/// Whether a column asks about dangerous goods, or about batteries or liquids as such.
+pub(super) fn asks_about_hazards(header: &str) -> bool {
+    let words = split_words(header);
+    let joined = words.concat();
+    let mut keywords = HAZARD_KEYWORDS.split('|');
+    keywords.any(|keyword| has_keyword(&words, &joined, keyword))
+}
+
 /// The field that the first matching line of [`RULES`] names, or [`NO_FIELD`]. A line matches if the text has one
 /// keyword from each of its further cells.
 fn rule_of(text: &str) -> Option<&'static str> {
@@ -37,13 +58,7 @@ fn rule_of(text: &str) -> Option<&'static str> {
     }
     let words = split_words(text);
     let joined = words.concat();
-    let has = |word: &str| {
-        if word.is_ascii() && word.len() < MIN_PART_LETTERS {
-            words.iter().any(|own| own == word)
-        } else {
-            joined.contains(word)
-        }
-    };
+    let has = |keyword: &str| has_keyword(&words, &joined, keyword);
     let rules = RULES.lines().filter_map(|line| line.split_once('\t'));
     let mut fitting = rules.filter(|(_, groups)| groups.split('\t').all(|group| group.split('|').any(has)));
     fitting.next().map(|(name, _)| name)

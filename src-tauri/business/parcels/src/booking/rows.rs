@@ -2,15 +2,18 @@
 //! item, or one row for the parcel, with the items in numbered columns or summed up.
 
 use super::address::Address;
+use super::headers::asks_about_hazards;
 use super::types::{BookingColumn, BookingField, BookingTemplate};
+use crate::declare::dangerous_goods::AcceptedGoods;
 use crate::declare::route::Route;
 use base::i18n::Language;
 use customs::trade_documents::{DeclarationDocument, DeclaredLine};
 use formats::countries;
+use formats::dangerous_goods::denies;
 use formats::decimal::Decimal;
 use formats::list_file::Cell;
 use print::format::LocaleFormat;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::money::minor_digits;
 use trade::consumers::types::{Consumer, ConsumerOrder};
 use workspace::query::names::number_of;
@@ -26,6 +29,7 @@ pub(super) struct BookedParcel<'a> {
     pub(super) ioss: Option<String>,
     /// By product number.
     pub(super) chinese_names: BTreeMap<String, String>,
+    pub(super) dangerous_goods: BTreeSet<AcceptedGoods>,
 }
 
 fn text(value: &str) -> Option<Cell> {
@@ -80,10 +84,31 @@ impl BookedParcel<'_> {
         };
         let Some(own) = own else { return Cell::Empty };
         // A fixed IOSS number is ignored: it would fill the cell for exactly those parcels that must not have one.
-        let has_default = column.field != Some(BookingField::Ioss);
+        let has_default = column.field != Some(BookingField::Ioss) && !self.is_denied_by(column);
         self.value(column, own)
             .or_else(|| text(&column.text).filter(|_| has_default))
             .unwrap_or(Cell::Empty)
+    }
+
+    /// Whether a column's fixed text would deny the parcel's dangerous goods. It is then left out.
+    pub(super) fn is_denied_by(&self, column: &BookingColumn) -> bool {
+        !self.dangerous_goods.is_empty() && denies(&column.text) && asks_about_hazards(&column.header)
+    }
+
+    /// Adds the UN numbers of these lines to their description, and those of sets, which have no line of their own.
+    fn describe(&self, description: Option<Cell>, lines: &[DeclaredLine]) -> Option<Cell> {
+        let has_line = |lines: &[DeclaredLine], goods: &AcceptedGoods| {
+            let mut descriptions = lines.iter().filter_map(|line| line.description.as_ref());
+            descriptions.any(|description| description.contains(&goods.un_number))
+        };
+        let mut description = description?.text();
+        for goods in &self.dangerous_goods {
+            let is_meant = has_line(lines, goods) || !has_line(&self.document.lines, goods);
+            if is_meant && !description.contains(&goods.un_number) {
+                description = format!("{description} ({})", goods.un_number);
+            }
+        }
+        text(&description)
     }
 
     /// The carrier's service code for the order's shipping method. Of several matching methods, the longest wins.
@@ -140,8 +165,11 @@ impl BookedParcel<'_> {
             F::Service => text(self.service()?),
             F::Note => text(&crate::packed::short_note(person)),
             F::Value => number(sum(&document.lines, |line| line.total)?),
-            F::Description => list(lines, |line| line.description.clone()),
-            F::DescriptionZh => list(lines, |line| self.chinese_names.get(line.item.as_ref()?).cloned()),
+            F::Description => self.describe(list(lines, |line| line.description.clone()), lines),
+            F::DescriptionZh => {
+                let names = list(lines, |line| self.chinese_names.get(line.item.as_ref()?).cloned());
+                self.describe(names, lines)
+            }
             F::Sku => list(lines, |line| line.merchant.clone()),
             F::Quantity => number(quantity?),
             F::UnitValue => number(each(sum(lines, |line| line.total)?)?.rounded(digits)),

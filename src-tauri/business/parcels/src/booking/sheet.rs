@@ -1,11 +1,12 @@
 //! Writes the booking sheet of a selection, and says what it leaves out or lacks. The user uploads the sheet to a
 //! carrier to buy labels, and a template describes that carrier's columns. Orders that travel in one box are booked
-//! under one of them, the lead. `force` overrides doubts about a label, but never a recall.
+//! under one of them, the lead. `force` overrides doubts about a label, but never a recall or dangerous goods.
 
 use super::address::Address;
 use super::rows::BookedParcel;
 use super::types::{BookingColumn, BookingField, BookingTemplate, ParcelBooking};
 use crate::declare::boxes::{self, ParcelBox};
+use crate::declare::dangerous_goods::{AcceptedGoods, Inspector};
 use crate::declare::postal::PostalReader;
 use crate::declare::route::Route;
 use crate::declare::types::{ParcelBorder, ParcelCustomsEntry};
@@ -24,6 +25,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use trade::consumers;
 use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage};
+use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
@@ -65,6 +67,7 @@ impl<'a> Reader<'a> {
         packed: &'p ParcelBox,
         person: &'p Consumer,
         template: &'p BookingTemplate,
+        dangerous_goods: BTreeSet<AcceptedGoods>,
     ) -> Result<BookedParcel<'p>> {
         let order = &packed.lead;
         let ioss = if template.has(BookingField::Ioss) {
@@ -87,6 +90,7 @@ impl<'a> Reader<'a> {
             route: Route::of(&self.pending, order)?,
             ioss,
             chinese_names: self.chinese_names(packed)?,
+            dangerous_goods,
         })
     }
 }
@@ -165,6 +169,10 @@ fn misfit(run: &Run<'_>, parcel: &BookedParcel<'_>, rows: &[Vec<Cell>]) -> Optio
     if let Some(most) = limit.filter(|most| parcel.document.lines.len() > *most) {
         return Some(run.text("booking.too-many-items", &[("most", &most.to_string())]));
     }
+    let is_stated = |goods: &&AcceptedGoods| rows.iter().flatten().any(|cell| cell.text().contains(&goods.un_number));
+    if let Some(goods) = parcel.dangerous_goods.iter().find(|goods| !is_stated(goods)) {
+        return Some(run.text("booking.no-un-number", &[("number", &goods.un_number)]));
+    }
     template
         .format
         .check(rows)
@@ -177,7 +185,9 @@ fn warnings(run: &Run<'_>, parcel: &BookedParcel<'_>, rows: &[Vec<Cell>]) -> Vec
     let currency = &parcel.order.sale.currency;
     let mut warnings = Vec::new();
     for (at, column) in columns.iter().enumerate() {
-        if is_required(column) && rows.iter().any(|row| row[at] == Cell::Empty) {
+        if parcel.is_denied_by(column) {
+            warnings.push(run.text("booking.denial-left-out", &[("column", &column.header)]));
+        } else if is_required(column) && rows.iter().any(|row| row[at] == Cell::Empty) {
             warnings.push(run.text("booking.empty", &[("column", &column.header)]));
         }
     }
@@ -228,6 +238,7 @@ pub(super) fn write(
     let mut reply = ParcelBooking::default();
     let mut all_rows = template.head_rows();
     let mut finder = Finder::new(workspace);
+    let mut inspector = Inspector::new(&reader.pending, run.language);
     let mut first_country = None;
     let mut leads = BTreeSet::new();
     let orders = run.read(&reader.pending, orders)?;
@@ -250,6 +261,13 @@ pub(super) fn write(
             run.problems.push(problem(order, reason));
             continue;
         }
+        let dangerous_goods = match inspector.of_box(&packed)? {
+            Ok(accepted) => accepted,
+            Err(reason) => {
+                run.problems.push(problem(order, reason));
+                continue;
+            }
+        };
         let is_undeliverable = !postcodes::is_possible(&person.postcode, &order.sale.country);
         let doubt = doubt(order).or(is_undeliverable.then_some("booking.postcode"));
         if let Some(key) = doubt.filter(|_| !force) {
@@ -257,7 +275,7 @@ pub(super) fn write(
             reply.forceable.push(order.order.clone());
             continue;
         }
-        let parcel = reader.read(&packed, person, template)?;
+        let parcel = reader.read(&packed, person, template, dangerous_goods)?;
         let mut rows = parcel.rows();
         let is_respelled = template.format.respell(&mut rows);
         if let Some(reason) = misfit(&run, &parcel, &rows) {
@@ -303,6 +321,10 @@ pub(super) fn sample(workspace: &Workspace, order: &Subject, template: &BookingT
     let Ok(person) = recipient(&packed.lead, &packed) else {
         return Ok(Vec::new());
     };
-    let rows = reader.read(&packed, person, template)?.rows();
+    let language = settings::language(&workspace.local_store)?;
+    let Ok(dangerous_goods) = Inspector::new(&reader.pending, language).of_box(&packed)? else {
+        return Ok(Vec::new());
+    };
+    let rows = reader.read(&packed, person, template, dangerous_goods)?.rows();
     Ok(rows.iter().take(1).flatten().map(Cell::text).collect())
 }

@@ -334,7 +334,7 @@ pub(super) fn describe_goods(
     document: &mut DeclarationDocument,
     packs: &Packs,
 ) -> Result<()> {
-    for (line, product) in document.lines.iter_mut().zip(&parcel.products) {
+    for ((line, product), un_number) in document.lines.iter_mut().zip(&parcel.products).zip(&parcel.un_numbers) {
         let owner = product_owner(product);
         let listed = &product.identifiers;
         let hs = product
@@ -346,7 +346,11 @@ pub(super) fn describe_goods(
             Some(hs) => hs.to_owned(),
             None => form.ask(&owner, "eu-code", "", Rule::Digits("610910"))?,
         });
-        line.description = Some(form.ask(&owner, "description", &product.description, Rule::Description(packs))?);
+        let description = form.ask(&owner, "description", &product.description, Rule::Description(packs))?;
+        line.description = Some(match un_number {
+            Some(number) => format!("{description} (UN {number})"),
+            None => description,
+        });
         if line.origin.is_none() {
             line.origin = Some(form.ask(&owner, "made-in", "", Rule::Country)?);
         }

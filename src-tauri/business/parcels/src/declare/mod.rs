@@ -6,6 +6,7 @@
 
 pub(crate) mod boxes;
 pub mod calls;
+pub(crate) mod dangerous_goods;
 mod declared;
 mod draft;
 mod entries;

@@ -18,6 +18,7 @@ use systems::State;
 use systems::shared::money::minor_digits;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, Shop};
+use trade::packing::dangerous_goods::{Statement, statement};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -28,6 +29,8 @@ pub(super) struct Parcel<'a> {
     pub(super) shop: Rc<Shop>,
     /// The product of each line.
     pub(super) products: Vec<Rc<RetailProduct>>,
+    /// The UN number of each line, if its product has one.
+    pub(super) un_numbers: Vec<Option<String>>,
     pub(super) document: DeclarationDocument,
     /// Whether one of its lots was entered in the EU.
     pub(super) has_eu_stock: bool,
@@ -60,6 +63,7 @@ pub(super) struct ParcelReader {
     shops: BTreeMap<Subject, Rc<Shop>>,
     products: BTreeMap<Subject, Rc<RetailProduct>>,
     gross_grams: BTreeMap<Subject, String>,
+    statements: BTreeMap<Subject, Statement>,
     warehouses: BTreeMap<Subject, Option<String>>,
     origins: BTreeMap<Subject, Option<String>>,
 }
@@ -97,6 +101,7 @@ impl ParcelReader {
         let sale = &order.sale;
         let (contents, has_eu_stock) = self.contents(&pending, packed)?;
         let mut products = Vec::new();
+        let mut un_numbers = Vec::new();
         let mut lines = Vec::new();
         for (at, ((subject, origin), parts)) in (1..).zip(contents) {
             let quantity: Decimal = parts.iter().map(|(_, part)| *part).sum();
@@ -120,6 +125,12 @@ impl ParcelReader {
                 ..line(form, &product, quantity)?
             });
             products.push(product);
+            un_numbers.push(
+                match cached(&mut self.statements, &subject, || statement(&pending, &subject))? {
+                    Statement::Dangerous { un_number, .. } => un_number,
+                    _ => None,
+                },
+            );
         }
         // A product's gross mass is optional and zero if unknown, so its net mass is the least that counts.
         let masses: Vec<Decimal> = lines.iter().filter_map(|line| line.net.max(line.gross)).collect();
@@ -154,6 +165,7 @@ impl ParcelReader {
             order,
             shop: self.shop(&pending, &order.shop)?,
             products,
+            un_numbers,
             document,
             has_eu_stock,
         })

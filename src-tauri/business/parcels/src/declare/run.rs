@@ -5,6 +5,7 @@
 //! same checks as the run that writes files.
 
 use super::boxes::{self, ParcelBox};
+use super::dangerous_goods::Inspector;
 use super::declared::{self, UNDECLARED_UNDER_WAY, checksum};
 use super::draft::{ALL_MESSAGES, Content, Draft, Export, Import, Purpose};
 use super::entries::{Form, Owner, Rule};
@@ -67,6 +68,7 @@ struct Run<'a> {
     us: NamedParty,
     header: Option<Arc<Header>>,
     parcels: ParcelReader,
+    inspector: Inspector<'a>,
     /// By order.
     routes: BTreeMap<Subject, Route>,
     order_numbers: export::OrderNumbers,
@@ -127,6 +129,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[Subject]>, mode: Mode,
     let boxes_per_number = count_by_tracking_number(&consignments);
     let (boxes, us) = our_firm(&form.pending)?;
     let mut run = Run {
+        inspector: Inspector::new(&form.pending, form.language),
         form,
         mode,
         purpose,
@@ -269,6 +272,10 @@ impl Run<'_> {
             self.exceptions.add_at_both_borders(order, Cause::Arrived);
         }
         if self.add_obstacle(packed, shares_number) {
+            return Ok(drafts);
+        }
+        if let Err(reason) = self.inspector.of_box(packed)? {
+            self.exceptions.add(order, Cause::DangerousGoods, None, &reason);
             return Ok(drafts);
         }
         self.output

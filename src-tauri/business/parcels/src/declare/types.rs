@@ -83,6 +83,7 @@ pub enum ParcelCause {
     NoTracking,
     SharedTracking,
     MixedBox,
+    DangerousGoods,
     PartOfBox,
     DeclaredApart,
     JoinedOrders,

@@ -7,7 +7,8 @@ mod printer;
 mod slip;
 pub mod types;
 
-use crate::declare::boxes::ParcelBox;
+use crate::declare::boxes::{self, ParcelBox};
+use crate::declare::dangerous_goods::{AcceptedGoods, Inspector};
 use crate::related;
 use crate::selection::problem;
 use crate::unprinted::obstacle;
@@ -49,6 +50,8 @@ struct Parcel {
     is_replacement: bool,
     /// The goods in the order's other parcels.
     apart: String,
+    /// Those of its whole box.
+    dangerous_goods: BTreeSet<AcceptedGoods>,
 }
 
 impl Parcel {
@@ -80,6 +83,7 @@ impl Parcel {
             goods,
             is_replacement,
             apart,
+            dangerous_goods: BTreeSet::new(),
         })
     }
 
@@ -116,6 +120,23 @@ fn products(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<Products> {
     Ok(products)
 }
 
+/// The parcels that dangerous goods do not stop, each with those that its papers must state.
+fn inspect(printer: &mut Printer<'_>, pending: &PendingView<'_>, parcels: Vec<Parcel>) -> Result<Vec<Parcel>> {
+    let mut inspector = Inspector::new(pending, printer.language);
+    let boxes = boxes::complete(pending, parcels.iter().map(|parcel| &parcel.single))?;
+    let mut passed = Vec::new();
+    for (parcel, packed) in parcels.into_iter().zip(boxes) {
+        match inspector.of_box(&packed?)? {
+            Ok(dangerous_goods) => passed.push(Parcel {
+                dangerous_goods,
+                ..parcel
+            }),
+            Err(reason) => printer.reply.problems.push(problem(&parcel.order, reason)),
+        }
+    }
+    Ok(passed)
+}
+
 fn print(
     workspace: &Workspace,
     orders: &[Subject],
@@ -141,6 +162,7 @@ fn print(
             Err(problem) => printer.reply.problems.push(problem),
         }
     }
+    let parcels = inspect(&mut printer, &pending, parcels)?;
     if parcels.is_empty() {
         return Ok(printer.reply);
     }

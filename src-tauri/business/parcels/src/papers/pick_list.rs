@@ -13,11 +13,17 @@ use workspace::query::names::number_of;
 /// Order numbers in one row, so that no row outgrows a page.
 const NUMBERS_PER_ROW: usize = 40;
 
-/// Lists the orders by shipping method and note, the rarest first.
+/// Lists the orders by their dangerous goods, and by shipping method and note, the rarest first.
 fn add_instructions(printer: &Printer<'_>, parcels: &[Parcel], sheet: &mut Sheet) {
     let mut groups = BTreeMap::<String, Vec<&str>>::new();
-    for Parcel { order, .. } in parcels {
-        if let Some(text) = crate::packed::instructions(order) {
+    let label = LocaleFormat::new(printer.language).message("dangerous-goods");
+    for Parcel {
+        order, dangerous_goods, ..
+    } in parcels
+    {
+        let hazards = dangerous_goods.iter();
+        let hazards = hazards.map(|goods| format!("{label}: {} ({})", goods.product, goods.entry));
+        for text in hazards.chain(crate::packed::instructions(order)) {
             groups.entry(text).or_default().push(&order.sale.number);
         }
     }

@@ -5,6 +5,7 @@
 use super::Parcel;
 use super::printer::{CodedSheet, Printer, barcode_room};
 use crate::declare::boxes::{self, ParcelBox};
+use crate::declare::dangerous_goods;
 use crate::declare::postal::PostalReader;
 use crate::selection::problem;
 use base::error::Result;
@@ -35,6 +36,9 @@ const PIECE: &str = "H87";
 const CERTIFICATION: &str = "I, the undersigned, whose name and address are given on the item, certify that the \
     particulars given in this declaration are correct and that this item does not contain any dangerous article or \
     articles prohibited by legislation or by postal or customs regulations.";
+/// Replaces [`CERTIFICATION`], and is followed by the entries of the goods.
+const DANGEROUS_GOODS_CERTIFICATION: &str = "I, the undersigned, whose name and address are given on the item, certify \
+    that the particulars given in this declaration are correct and that this item contains these dangerous goods:";
 
 struct PostalForm<'a> {
     parcel: &'a Parcel,
@@ -43,7 +47,7 @@ struct PostalForm<'a> {
 }
 
 /// Prints one form for each box that crosses a customs border: CN22 where it suffices, else CN23. Parcel post always
-/// needs CN23.
+/// needs CN23, and dangerous goods need its room.
 pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_post: bool) -> Result<()> {
     let workspace = printer.workspace;
     let format = LocaleFormat::new(Language::En);
@@ -87,7 +91,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     printer.reply.gaps = reader.gaps();
     let (cn22, cn23): (Vec<_>, Vec<_>) = forms
         .into_iter()
-        .partition(|form| !is_parcel_post && fits_cn22(&form.document));
+        .partition(|form| !is_parcel_post && form.parcel.dangerous_goods.is_empty() && fits_cn22(&form.document));
     for (name, paper, forms) in [("CN22", Paper::Label, cn22), ("CN23", Paper::Portrait, cn23)] {
         let extra_size = if paper == Paper::Label { 0 } else { 4 };
         let layout = Layout {
@@ -195,8 +199,13 @@ impl Layout<'_> {
             .shipped_at
             .map(|time| self.format.local_day(time))
             .unwrap_or_default();
-        let signature = Cell::new(self.small, CERTIFICATION)
-            .with_lines_of(self.field("Date and sender's signature", &format!(" \n{day}")));
+        let certification = if parcel.dangerous_goods.is_empty() {
+            Cell::new(self.small, CERTIFICATION)
+        } else {
+            Cell::new(self.small, DANGEROUS_GOODS_CERTIFICATION)
+                .with_line(self.plain, dangerous_goods::entries(&parcel.dangerous_goods))
+        };
+        let signature = certification.with_lines_of(self.field("Date and sender's signature", &format!(" \n{day}")));
         sheet.add_boxes(&[1.0], vec![signature]);
         CodedSheet {
             sheet,

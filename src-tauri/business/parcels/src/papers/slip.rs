@@ -2,6 +2,7 @@
 
 use super::printer::{CodedSheet, Printer, barcode_room, qr_room, table};
 use super::{Parcel, Products};
+use crate::declare::dangerous_goods;
 use crate::{language_of, page, seller_name};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
@@ -137,6 +138,12 @@ impl Slips<'_> {
         ];
         sheet.add_table(table(small, columns, self.rows(parcel)));
         let mut closing = Cell::default();
+        // A UN number and its proper shipping name are understood in every country.
+        if !parcel.dangerous_goods.is_empty() {
+            closing
+                .lines
+                .push((strong, dangerous_goods::entries(&parcel.dangerous_goods)));
+        }
         let heading = |text: &str| (strong, format!("{text} {}", parcel.order.paid_sale().number));
         if parcel.is_replacement {
             closing.lines.push(heading(&words.replacement));

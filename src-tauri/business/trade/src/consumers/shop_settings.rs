@@ -5,6 +5,7 @@
 use super::types::Shop;
 use crate::checks::{check_currency, check_text, out_of_bounds};
 use base::error::{ErrorCode, Result};
+use formats::dangerous_goods::un_numbers;
 use ledger::Subject;
 use node::RowQuery;
 use systems::parties::records::{PartnerNamed, Profile, Role};
@@ -141,6 +142,10 @@ fn check(shop: &Shop) -> Result<()> {
     shop.currency.as_deref().map_or(Ok(()), check_currency)?;
     if let Some(number) = shop.ioss.as_ref().filter(|number| !is_ioss_number(number)) {
         return Err(ErrorCode::ConsumerIoss.at("ioss").with("value", number));
+    }
+    check_text(shop.dangerous_goods.as_deref(), 300, "dangerous_goods")?;
+    if let Some(list) = shop.dangerous_goods.as_ref().filter(|list| un_numbers(list).is_none()) {
+        return Err(ErrorCode::DangerousGoodsValue.at("dangerous_goods").with("value", list));
     }
     // Consumers have at least 14 days to withdraw (Directive 2011/83/EU, Article 9).
     match shop.withdrawal_days {

@@ -27,6 +27,10 @@ pub struct Shop {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub confirm_by: Option<ShopOrderKey>,
+    /// The UN numbers that its carriers accept, such as `3480, 3481`. Other dangerous goods stop a parcel.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub dangerous_goods: Option<String>,
 }
 
 /// By what a WooCommerce shop finds the orders of a confirmation. It depends on the shop's plug-ins.

@@ -8,7 +8,7 @@
 
 use crate::shipments::types::PackingList;
 use base::error::{ErrorCode, Result};
-use formats::dangerous_goods::{FIELDS, NOT_DANGEROUS, is_usually_dangerous, normalise};
+use formats::dangerous_goods::{FIELDS, NOT_DANGEROUS, entry, is_usually_dangerous, normalise};
 use goods::supply_chain::links::product_of;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -20,46 +20,72 @@ use workspace::query::amendment::private_fields;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
+use workspace::query::timeline::DecodedRecord;
 use workspace::records::compose::PrivateValues;
+use workspace::records::private::readable_fields;
 use workspace::signing::types::{ReviewRecord, SigningEffect};
 
 /// Between the entries in the plan's field `dangerous_goods`.
 pub const SEPARATOR: &str = "; ";
 
 /// What a firm has stated of a product.
-enum Statement {
+#[derive(Clone)]
+pub enum Statement {
     Unknown,
+    /// There is a statement, but it has not reached this computer.
+    Unread,
     NotDangerous,
-    /// The entry for a transport document: `UN 1263, PAINT, 3, PG II`. A question mark stands for a missing part.
-    Dangerous(String),
+    Dangerous {
+        un_number: Option<String>,
+        /// For a transport document: `UN 1263, PAINT, 3, PG II`.
+        entry: String,
+    },
 }
 
-fn statement(pending: &PendingView<'_>, product: &Subject) -> Result<Statement> {
+pub fn statement(pending: &PendingView<'_>, product: &Subject) -> Result<Statement> {
     let Some(found) = pending.find(product)? else {
         return Ok(Statement::Unknown);
     };
     let stored = private_fields(pending.workspace, &found.records)?;
     let values = FIELDS.map(|field| stored.get(field).and_then(|value| value.as_str()));
-    // A field may hold the marker `NOT_DANGEROUS` in place of a value. A UN number or class elsewhere overrules it.
-    let [number, name, class, group] = values.map(|value| value.filter(|text| *text != NOT_DANGEROUS));
-    if number.is_none() && class.is_none() {
-        if values.contains(&Some(NOT_DANGEROUS)) {
-            return Ok(Statement::NotDangerous);
-        }
-        return Ok(Statement::Unknown);
+    if let Some(entry) = entry(values) {
+        let [un_number, ..] = values;
+        let un_number = un_number.filter(|number| *number != NOT_DANGEROUS).map(str::to_owned);
+        return Ok(Statement::Dangerous { un_number, entry });
     }
-    let number = number.unwrap_or("?");
-    let name = name.unwrap_or("?");
-    let class = class.unwrap_or("?");
-    let group = group.map(|group| format!(", PG {group}")).unwrap_or_default();
-    Ok(Statement::Dangerous(format!("UN {number}, {name}, {class}{group}")))
+    // Another firm's private fields are not meant for us.
+    if product.owner() == Some(pending.workspace.party()) && lacks_newest_fields(pending.workspace, &found.records)? {
+        return Ok(Statement::Unread);
+    }
+    if values.contains(&Some(NOT_DANGEROUS)) {
+        return Ok(Statement::NotDangerous);
+    }
+    Ok(Statement::Unknown)
+}
+
+/// Whether the newest version that states anything of dangerous goods cannot be read here.
+fn lacks_newest_fields(workspace: &Workspace, records: &[DecodedRecord]) -> Result<bool> {
+    let versions = records.iter().rev().filter(|record| record.payload.product().is_some());
+    for record in versions.map(|version| &version.stored.record) {
+        let mut fields = record.commits().iter();
+        if let Some(field) = fields.find(|field| FIELDS.contains(&field.name.as_str())) {
+            return Ok(!readable_fields(workspace, &record.id())?.contains_key(&field.name));
+        }
+    }
+    Ok(false)
+}
+
+/// Whether a product's HS code usually means dangerous goods.
+pub fn is_suspect(pending: &PendingView<'_>, product: &Subject) -> Result<bool> {
+    let state = pending.state(product)?;
+    Ok(matches!(state.as_deref(), Some(State::Product(state)) if state.hs.as_deref().is_some_and(is_usually_dangerous)))
 }
 
 /// The transport document's entries for the dangerous products of a packing list, without repeats.
 pub fn packed(pending: &PendingView<'_>, list: &PackingList) -> Result<Vec<String>> {
     let mut entries = BTreeSet::new();
     for line in &list.lines {
-        if let Statement::Dangerous(entry) = statement(pending, &line.product)? {
+        if let Statement::Dangerous { entry, .. } = statement(pending, &line.product)? {
             entries.insert(entry);
         }
     }
@@ -106,13 +132,14 @@ fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<Signi
     let pending = workspace.pending();
     let mut found = Vec::new();
     for product in &products {
-        let state = pending.state(product)?;
-        let is_suspect = matches!(state.as_deref(), Some(State::Product(state))
-            if state.hs.as_deref().is_some_and(is_usually_dangerous));
         let effect = match statement(&pending, product)? {
-            Statement::Dangerous(entry) => effect_message("consequence.dangerous-goods", []).with_value("entry", entry),
-            Statement::Unknown if is_suspect => effect_message("consequence.maybe-dangerous", []),
-            Statement::Unknown | Statement::NotDangerous => continue,
+            Statement::Dangerous { entry, .. } => {
+                effect_message("consequence.dangerous-goods", []).with_value("entry", entry)
+            }
+            Statement::Unknown | Statement::Unread if is_suspect(&pending, product)? => {
+                effect_message("consequence.maybe-dangerous", [])
+            }
+            Statement::Unknown | Statement::Unread | Statement::NotDangerous => continue,
         };
         found.push(effect.with_value("number", number_of(product)));
     }

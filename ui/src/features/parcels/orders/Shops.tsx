@@ -12,7 +12,16 @@ import { joinParts, useLocale } from "../../../shared/format/format";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { EXTENSIONS } from "./Actions";
 
-const FIELDS = ["name", "contact", "return_address", "withdrawal_days", "carrier", "ioss", "currency"] as const;
+const FIELDS = [
+  "name",
+  "contact",
+  "return_address",
+  "withdrawal_days",
+  "carrier",
+  "dangerous_goods",
+  "ioss",
+  "currency",
+] as const;
 
 function storedValue(name: string, text: string): string | number | null {
   if (!text) return name === "name" ? "" : null;
@@ -42,6 +51,7 @@ function ShopForm({ shop }: { shop: Shop }) {
             onChange={(event) => setTyped({ ...typed, [name]: event.currentTarget.value })}
             error={name === wrong && save.error && errorMessage(t, save.error)}
             data-testid={`shop-${name}`}
+            {...(name === "dangerous_goods" && { placeholder: "3480, 3481" })}
             {...(name === "withdrawal_days" && { type: "number", min: 14, max: 100, placeholder: "14" })}
           />
         ))}
