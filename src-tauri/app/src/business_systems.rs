@@ -137,7 +137,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         stated_recall: partner_files::links::stated_recall,
         parcel_lost_on: parcels::tracking::lost_on,
         hold_by_receipt: customs::cases::receipts::open_hold,
-        sanctions_hits: customs::sanctions::warnings::batch_warnings,
+        sanctions_hits: customs::sanctions::guard::warnings,
         recalled_by_suppliers: recall::cases::blocked::recalled_by_suppliers,
         suspected_lots: recall::cases::suspects::all,
         repeats_ours: partner_files::members::derive::repeats_ours,

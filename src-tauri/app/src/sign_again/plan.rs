@@ -11,6 +11,7 @@ use trade::marketplace::dates::OFFER_OVER;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::roles::guard::check_with_role;
+use workspace::signing::guards;
 
 /// Why records stay rejected, by their ids.
 pub(super) type Problems = BTreeMap<Hash, UserError>;
@@ -64,6 +65,8 @@ fn hold_back_parts(originals: &[Original], problems: &mut Problems) {
 /// Adds the problems that do not merely follow from an earlier one.
 fn check(workspace: &Workspace, replacements: &[Replacement<'_>], problems: &mut Problems) -> Result<()> {
     let records: Vec<Record> = replacements.iter().map(|new| new.record.clone()).collect();
+    let fields = Vec::from_iter(replacements.iter().map(|new| new.fields.clone()));
+    let mut refusals = guards::refusals(workspace, &records, &fields)?;
     let mut unsettled: BTreeSet<&Subject> = BTreeSet::new();
     for (at, (replacement, outcome)) in replacements
         .iter()
@@ -78,7 +81,9 @@ fn check(workspace: &Workspace, replacements: &[Replacement<'_>], problems: &mut
             Ok(()) => hooks::check(workspace, record, &records[..at])?
                 .filter(|problem| problem.code != OFFER_OVER && problem.code != ErrorCode::BillingNumberTaken),
         };
-        let Some(problem) = problem else { continue };
+        let Some(problem) = problem.or_else(|| refusals.remove(&at)) else {
+            continue;
+        };
         if !record
             .subjects()
             .iter()

@@ -110,8 +110,9 @@ fn preview(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) 
 
 fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
     let mut plan = Plan::new(workspace);
-    let intake = Intake::plan(&mut plan, file, choices)?;
-    Ok(intake.report)
+    let mut report = Intake::plan(&mut plan, file, choices)?.report;
+    report.warnings.extend(plan.refusal()?);
+    Ok(report)
 }
 
 /// An answer on Home has no preview, so a mistyped article number would add a product unnoticed.

@@ -10,7 +10,7 @@ use crate::records::texts;
 use crate::signing::late_entry::CountQuestion;
 use crate::{keys, shifted_clock};
 use base::background::BackgroundTask;
-use base::error::Result;
+use base::error::{Result, UserError};
 use ledger::{Party, PublicKey, SecretKey, Subject, Time};
 use node::{
     AttachmentIndex, Clock, CommitEvent, DataFolder, Keystore, LocalStore, Network, Node, PlannedRecords,
@@ -52,6 +52,8 @@ pub struct Workspace {
 pub(crate) struct CallContext {
     /// None if there is no caller to ask.
     pub count_question: Option<Arc<CountQuestion>>,
+    /// The refusals of guards that a person has overruled.
+    pub overruled: Vec<UserError>,
     /// The import to which submitted records belong.
     pub import: Option<Arc<Mutex<Recording>>>,
     /// Counts the records that the node has stored for this work.

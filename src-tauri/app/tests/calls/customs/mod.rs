@@ -4,6 +4,7 @@ mod alliance;
 mod cases;
 mod crowded;
 mod filings;
+mod guards;
 mod risk;
 mod sanctions;
 mod worklist;

@@ -228,6 +228,19 @@ fn a_light_desktop_screens_a_buyer_a_sealed_partner_and_the_names_in_a_declarati
     });
 }
 
+/// Imports a sheet that may name listed firms, as one that came before the lists.
+fn import_before_lists(firm: &Machine, kind: &str, text: &str) {
+    for list in firm.call(json!({ "call": "sanctions-screen", "names": [] }))["lists"]
+        .as_array()
+        .unwrap()
+    {
+        firm.call(json!({ "call": "sanctions-remove", "list": list["name"] }));
+    }
+    import_sheet(firm.app(), kind, text);
+    firm.call(import("sdn.csv", SDN));
+    firm.call(import("list.xml", EU));
+}
+
 fn import_sheet(app: &App, kind: &str, text: &str) {
     let seen = run::preview(app, "a.csv", text.as_bytes(), Some(kind));
     assert_eq!(run::import(app, &seen, json!([]))["report"]["refused"], json!([]));
@@ -263,17 +276,13 @@ fn sign_despite_hits(firm: &Machine, review: &Value) -> usize {
     warnings
 }
 
-fn sign_with_warnings(firm: &Machine, call: &str, input: &Value) -> usize {
-    sign_despite_hits(firm, &firm.call(json!({ "call": call, "input": input })))
-}
-
 #[test]
 fn every_firm_named_on_a_shipment_is_screened() {
     let firm = firm_with_lists();
     let import_with = |number: &str, column: &str, text: &str| {
         let row = format!("{number};Maker;Shop;CNSHG;DEHAM;sea;{text}");
         let sheet = format!("Shipment;Shipper;Consignee;From;To;Mode;{column}\n{row}\n");
-        import_sheet(firm.app(), "shipments", &sheet);
+        import_before_lists(&firm, "shipments", &sheet);
         entries_hit(&firm, Some(firm.subject("shipment", number)))
     };
     assert_eq!(import_with("S1", "Carrier", "Dandong Lanxiu Trade"), ["36"]);
@@ -298,7 +307,12 @@ fn every_firm_named_on_a_shipment_is_screened() {
         );
     }
     let shipments = ["S1", "S2"].map(|number| firm.subject("shipment", number));
-    let input = json!({ "shipments": shipments, "action": { "edit": { "eta": "2099-01-05T22:59:59.999Z" } } });
+    let delayed = json!({ "shipments": shipments, "action": { "edit": { "eta": "2099-01-05T22:59:59.999Z" } } });
+    assert_eq!(
+        firm.call(json!({ "call": "bulk-sign", "input": delayed }))["changed"],
+        2
+    );
+    let input = json!({ "shipments": shipments, "action": { "edit": { "carrier": "Dandong Lanxiu Trade" } } });
     let preview = firm.call(json!({ "call": "bulk-preview", "input": input }));
     assert_eq!(
         preview["sanctions"][0]["values"]["screened"], "Dandong Lanxiu Trade",
@@ -308,7 +322,7 @@ fn every_firm_named_on_a_shipment_is_screened() {
     let mut request = json!({ "call": "bulk-sign", "input": input });
     assert_eq!(call_error_code(firm.app(), request.clone()), "sanctions.open-hit");
     request["despite_sanctions"] = json!(true);
-    assert_eq!(firm.call(request)["changed"], 2);
+    assert_eq!(firm.call(request)["changed"], 1);
 }
 
 #[test]
@@ -324,8 +338,8 @@ fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
         "notify": { "name": "Juri Subrilow", "address": "Road 2" } });
     let review = firm.call(json!({ "call": "review", "payloads": [payload], "private": [{ "terms": terms }] }));
     assert_eq!(sign_despite_hits(&firm, &review), 2);
-    import_sheet(
-        firm.app(),
+    import_before_lists(
+        &firm,
         "packing",
         "Order No,Shipment No.,Item No.,CTNS,Qty,Country of origin\nO-1,S,P,1,5,CN\n",
     );
@@ -339,21 +353,21 @@ fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
 }
 
 #[test]
-fn a_deposit_invoice_and_payment_of_a_listed_buyer_are_warned_of() {
+fn an_invoice_to_a_listed_buyer_is_stopped_and_its_payments_are_warned_of() {
     let firm = firm_with_lists();
     let sheet = "Order No,Customer,SKU,Qty,Unit price,Incoterm,Delivery date\nO-1,Dandong Lanxiu Trade,P,5,$10,EXW,2099-01-01\n";
-    import_sheet(firm.app(), "orders", sheet);
+    import_before_lists(&firm, "orders", sheet);
     let order = firm.subject("order", "O-1");
     let invoice = firm.subject("invoice", "I-1");
-    let warnings = [
-        ("payment-review", json!({ "about": order, "amount": 1_000 })),
-        ("billing-review", json!({ "about": order, "number": "I-1" })),
-        ("payment-review", json!({ "about": invoice, "amount": 1_000 })),
-    ];
-    assert_eq!(
-        warnings.map(|(call, input)| sign_with_warnings(&firm, call, &input)),
-        [1, 1, 1]
-    );
+    let receive = |about: &str| {
+        let review = firm.call(json!({ "call": "payment-review", "input": { "about": about, "amount": 1_000 } }));
+        assert!(review.to_string().contains("consequence.sanctions-hit"), "{review}");
+        firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    };
+    receive(&order);
+    let review = firm.call(json!({ "call": "billing-review", "input": { "about": order, "number": "I-1" } }));
+    assert_eq!(sign_despite_hits(&firm, &review), 1);
+    receive(&invoice);
     assert_eq!(entries_hit(&firm, Some(invoice)), ["36"]);
 }
 

@@ -17,6 +17,7 @@ mod recalls;
 mod restores;
 mod returns;
 mod same_lot;
+mod sanctions;
 mod stock_places;
 mod stocktaking;
 mod trade;

@@ -37,8 +37,8 @@ pub use ceb::save_particulars;
 pub use eu_export::eu_data_elements;
 pub use rule_files::packs;
 
+use crate::sanctions::guard;
 use crate::sanctions::query::CLEARANCES_NAMESPACE;
-use crate::sanctions::warnings::sanctions_warnings;
 use base::error::Result;
 use base::i18n::translate;
 use systems::customs::records::FilingWithdrawn;
@@ -56,6 +56,7 @@ use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Declaration;
 use workspace::records::subjects::created_subjects;
+use workspace::signing::guards::{GuardedRecords, Refusal};
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
@@ -109,6 +110,10 @@ impl SigningHooks for Customs {
     fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         enclosed::derived_private_fields(workspace, payload)
     }
+
+    fn guard(&self, guarded: &GuardedRecords<'_>) -> Result<Vec<Refusal>> {
+        guard::refusals(guarded)
+    }
 }
 
 impl ReviewHooks for Customs {
@@ -121,10 +126,6 @@ impl ReviewHooks for Customs {
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::signing_effects(signing)
-    }
-
-    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        sanctions_warnings(signing)
     }
 }
 

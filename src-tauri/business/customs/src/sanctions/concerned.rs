@@ -1,34 +1,34 @@
-//! Warns in a review that a firm named on the document resembles an entry of a sanctions list.
+//! Which firms does a record concern, and does it decide on business with them?
 //!
-//! Such a resemblance is a hit, and is open until a user clears it as false. Records that begin or advance a deal are
-//! screened. Those that cancel or refuse one are not, so that a firm can always back out.
+//! Records that begin or advance a deal are screened. Those that cancel or refuse one are not, so that a firm can
+//! always back out. Of the screened ones, a *report* only says what has happened, and is never stopped.
 
 use super::named_firms::NamedFirms;
-use super::query::screen_firms;
-use super::types::{SanctionsHit, SanctionsScreening};
 use base::error::Result;
 use ledger::Subject;
-use std::collections::BTreeSet;
-use systems::Payload;
+use serde_json::Value;
 use systems::credit::records::LoanStep;
 use systems::logistics::plan::plan_of;
+use systems::logistics::records::ShipmentPlanned;
 use systems::marketplace::records::Change;
 use systems::shared::amendment::Lifecycle;
-use trade::billing::query::invoice::TRANSFER_FIELD;
-use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::SigningContext;
-use workspace::open_ledger::Workspace;
+use systems::shared::goods::PartyRef;
+use systems::view::Stage;
+use systems::{Payload, State};
+use trade::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use workspace::query::names::subject_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::sanctions;
-use workspace::signing::types::SigningEffect;
 
 /// The firms and documents to screen for a record that promises or moves goods or money. `None` for any other record,
 /// such as one that ends a deal, which is not screened.
 fn subjects_to_screen(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<Subject>> {
     let is_transfer = private.is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
-    let continues = |change: &Change| !matches!(change, Change::Cancel {});
+    let after_change = |order: &Subject, change: &Change| match change {
+        Change::Cancel {} | Change::Close {} => None,
+        Change::Partner(partner) => Some(vec![partner.clone()]),
+        _ => Some(vec![order.clone()]),
+    };
     Some(match payload {
         Payload::Ordered(record) => vec![Subject::party(&record.seller)],
         Payload::OrderEntered(record) => vec![subject_of(&record.buyer), subject_of(&record.seller)],
@@ -36,8 +36,8 @@ fn subjects_to_screen(payload: &Payload, private: Option<&PrivateValues>) -> Opt
         Payload::Quoted(record) => vec![record.order.clone()],
         Payload::OrderAccepted(record) => vec![record.order.clone()],
         Payload::OrderConfirmed(record) => vec![record.order.clone()],
-        Payload::ChangeOffered(record) if continues(&record.change) => vec![record.order.clone()],
-        Payload::ChangeAnswered(record) if record.agreed.as_ref().is_some_and(continues) => vec![record.order.clone()],
+        Payload::ChangeOffered(record) => after_change(&record.order, &record.change)?,
+        Payload::ChangeAnswered(record) => after_change(&record.order, record.agreed.as_ref()?)?,
         Payload::ReturnClosed(record) => vec![record.order.clone()],
         Payload::Invoiced(record) => record
             .buyer
@@ -115,42 +115,53 @@ pub fn add_concerned(
     subjects.iter().try_for_each(|subject| firms.add(pending, subject))
 }
 
-/// A warning for each name with an open hit.
-pub(crate) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    if subjects_to_screen(signing.payload, signing.private).is_none() {
-        return Ok(Vec::new());
-    }
-    let screening = screen_firms(signing.workspace, |firms, pending| {
-        add_concerned(firms, pending, signing.payload, signing.private)
-    })?;
-    Ok(open_hit_warnings(screening))
+/// Whether we pay a customer's money back. Money that is moved in our books, or that the bank took back, is no refund.
+fn is_refund(private: &PrivateValues) -> bool {
+    let amount = private.get(AMOUNT_FIELD).and_then(|money| money["amount"].as_i64());
+    let is_not_sent = |transfer: &Value| transfer["moved"] == Value::Bool(true) || transfer["returned"].is_string();
+    amount.is_some_and(|amount| amount < 0) && !private.get(TRANSFER_FIELD).is_some_and(is_not_sent)
 }
 
-/// Like [`sanctions_warnings`], for all records of a batch together.
-pub fn batch_warnings(workspace: &Workspace, changes: &[(Payload, PrivateValues)]) -> Result<Vec<SigningEffect>> {
-    let screening = screen_firms(workspace, |firms, pending| {
-        changes
-            .iter()
-            .try_for_each(|(payload, private)| add_concerned(firms, pending, payload, Some(private)))
-    })?;
-    Ok(open_hit_warnings(screening))
+/// Whether a record only says what has happened to us or to goods that have left.
+pub(super) fn is_report(pending: &PendingView<'_>, payload: &Payload, private: &PrivateValues) -> Result<bool> {
+    Ok(match payload {
+        Payload::Delivered(_) | Payload::FinanceRepaid(_) => true,
+        Payload::Departed(_) => payload.is_reported(),
+        Payload::CustodyStated(record) => record.to == PartyRef::Party(pending.workspace.party()),
+        Payload::Packed(record) => {
+            let state = pending.state(&record.shipment)?;
+            matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.has_departed())
+        }
+        Payload::PaymentConfirmed(_) => !is_refund(private),
+        Payload::MarketplaceAnnotated(_) => private.contains_key(TRANSFER_FIELD) && !is_refund(private),
+        Payload::LoanUpdated(record) => matches!(record.step, LoanStep::Received | LoanStep::RepaymentConfirmed),
+        _ => false,
+    })
 }
 
-/// Like [`sanctions_warnings`], for one firm.
-pub fn firm_warnings(workspace: &Workspace, firm: &Subject) -> Result<Vec<SigningEffect>> {
-    screen_firms(workspace, |firms, pending| firms.add(pending, firm)).map(open_hit_warnings)
-}
-
-/// One warning for each name, with its closest open hit.
-fn open_hit_warnings(screening: SanctionsScreening) -> Vec<SigningEffect> {
-    let warning = |hit: SanctionsHit| {
-        effect_message(sanctions::HIT, [])
-            .with_value("screened", hit.name)
-            .with_value("listed", hit.listed)
-            .with_value("list", hit.list)
+/// The firms that a shipment names already, if its new plan sends the same goods between the same firms and places.
+/// Such an amendment follows the journey, as a new ETA does, and decides only on the firms that it adds.
+pub(super) fn known_on_same_journey(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    new: &ShipmentPlanned,
+) -> Result<NamedFirms> {
+    let mut known = NamedFirms::default();
+    let Some(found) = pending.find(shipment)? else {
+        return Ok(known);
     };
-    let mut hits = screening.open_hits();
-    let mut seen = BTreeSet::new();
-    hits.retain(|hit| seen.insert(hit.name.clone()));
-    hits.into_iter().map(warning).collect()
+    let is_cancelled = matches!(&*found.entry.state, State::Shipment(state) if state.stage == Stage::Cancelled);
+    let is_same_journey = |old: &&ShipmentPlanned| {
+        old.consignor == new.consignor
+            && old.consignee == new.consignee
+            && old.cargo == new.cargo
+            && old.orders == new.orders
+            && old.legs.last().map(|leg| &leg.to) == new.legs.last().map(|leg| &leg.to)
+    };
+    let current = found.records.iter().rev().find_map(|record| plan_of(&record.payload));
+    if let Some(old) = current.filter(is_same_journey).filter(|_| !is_cancelled) {
+        known.add(pending, shipment)?;
+        known.add_plan(pending, old)?;
+    }
+    Ok(known)
 }

@@ -5,7 +5,9 @@
 
 pub mod background;
 pub mod calls;
+pub mod concerned;
 pub mod derive;
+pub mod guard;
 mod lists;
 mod named_firms;
 pub mod names;
@@ -13,7 +15,6 @@ pub mod query;
 pub mod read;
 pub(crate) mod shared;
 pub mod types;
-pub mod warnings;
 
 use base::convert::parse_language;
 use base::error::{ErrorCode, Result};

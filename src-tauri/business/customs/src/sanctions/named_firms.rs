@@ -54,6 +54,11 @@ impl NamedFirms {
             .extend(parties.into_iter().map(|who| names::subject_of(&who)));
     }
 
+    pub(super) fn remove(&mut self, known: &Self) {
+        self.parties.retain(|party| !known.parties.contains(party));
+        self.stated.retain(|text| !known.stated.contains(text));
+    }
+
     /// Adds parties that a view gives by their key.
     fn add_party_keys<'a>(&mut self, keys: impl IntoIterator<Item = &'a String>) {
         self.add_parties(keys.into_iter().filter_map(|key| parse_party(key)));

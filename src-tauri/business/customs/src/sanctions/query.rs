@@ -20,6 +20,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use systems::shared::goods::LocalText;
 use systems::view::{Row, RowFilter};
 use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
@@ -195,29 +196,34 @@ impl From<&str> for Screened {
     }
 }
 
+/// The hits of one firm, the closest first.
+fn hits_of(workspace: &Workspace, catalogue: &Catalogue, firm: &Screened) -> Result<Vec<SanctionsHit>> {
+    let cache = workspace.extension::<Mutex<Screener>>();
+    let mut screener = cache.lock();
+    if screener.revision != catalogue.revision {
+        *screener = Screener::load(workspace, catalogue)?;
+    }
+    let mut hits: Vec<SanctionsHit> = firm.names.iter().flat_map(|name| screener.hits(name)).collect();
+    // Of a firm's names in several languages, the most similar one stands for all.
+    hits.order_by_key(|hit| std::cmp::Reverse(hit.score));
+    let mut seen = BTreeSet::new();
+    hits.retain(|hit| seen.insert([hit.list.clone(), hit.reference.clone(), hit.entry.clone()]));
+    for hit in &mut hits {
+        let cleared = workspace.local_store.get(CLEARANCES_NAMESPACE, &hit.id)?;
+        // An unreadable clearance leaves the hit open, and is replaced by clearing it again.
+        hit.cleared = cleared.and_then(|cleared| base::json::from_value(cleared).ok());
+        hit.subject.clone_from(&firm.subject);
+    }
+    Ok(hits)
+}
+
 /// Screens the firms that `who` returns. Collecting them can be slow, so `who` is not called if there is no list.
 fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) -> Result<SanctionsScreening> {
     let catalogue = catalogue(workspace)?;
     let all = if catalogue.lists.is_empty() { Vec::new() } else { who()? };
-    let cache = workspace.extension::<Mutex<Screener>>();
     let mut hits = Vec::new();
     for firm in &all {
-        let mut screener = cache.lock();
-        if screener.revision != catalogue.revision {
-            *screener = Screener::load(workspace, &catalogue)?;
-        }
-        let mut own: Vec<SanctionsHit> = firm.names.iter().flat_map(|name| screener.hits(name)).collect();
-        // Of a firm's names in several languages, the most similar one stands for all.
-        own.order_by_key(|hit| std::cmp::Reverse(hit.score));
-        let mut seen = BTreeSet::new();
-        own.retain(|hit| seen.insert([hit.list.clone(), hit.reference.clone(), hit.entry.clone()]));
-        for mut hit in own {
-            let cleared = workspace.local_store.get(CLEARANCES_NAMESPACE, &hit.id)?;
-            // An unreadable clearance leaves the hit open, and is replaced by clearing it again.
-            hit.cleared = cleared.and_then(|cleared| base::json::from_value(cleared).ok());
-            hit.subject.clone_from(&firm.subject);
-            hits.push(hit);
-        }
+        hits.extend(hits_of(workspace, &catalogue, firm)?);
     }
     // Open hits first, and the closest of them first.
     hits.order_by_key(|hit| (hit.cleared.is_some(), std::cmp::Reverse(hit.score)));
@@ -363,6 +369,85 @@ pub fn screen_firms(
         all.extend(firms.stated.iter().map(|text| Screened::stated(text)));
         Ok(all)
     })
+}
+
+/// Screens the firms of many records, and reads each firm once.
+pub(super) struct BatchScreener<'a> {
+    workspace: &'a Workspace,
+    catalogue: Catalogue,
+    own_names: BTreeSet<String>,
+    /// The names of each party and partner that was met.
+    names: BTreeMap<Subject, Vec<String>>,
+}
+
+impl<'a> BatchScreener<'a> {
+    /// None if there is no list.
+    pub(super) fn new(workspace: &'a Workspace) -> Result<Option<Self>> {
+        let catalogue = catalogue(workspace)?;
+        if catalogue.lists.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(Self {
+            workspace,
+            catalogue,
+            own_names: own_names(workspace)?,
+            names: BTreeMap::new(),
+        }))
+    }
+
+    /// Gives a partner a name that the ledger does not have yet.
+    pub(super) fn name_partner(&mut self, partner: Subject, name: &LocalText) {
+        self.names.insert(partner, name.texts().map(str::to_owned).collect());
+    }
+
+    /// The open hits of these firms, except our own.
+    pub(super) fn open_hits(&mut self, firms: &NamedFirms) -> Result<Vec<SanctionsHit>> {
+        let us = Subject::party(&self.workspace.party());
+        let mut all = Vec::new();
+        for party in firms.parties.iter().filter(|party| **party != us) {
+            if !self.names.contains_key(party) {
+                let row = names::row(self.workspace, party)?;
+                self.name_partner(party.clone(), &row.name);
+            }
+            all.push(Screened {
+                subject: Some(party.clone()),
+                names: self.names[party].clone(),
+            });
+        }
+        for text in &firms.stated {
+            let key = spelling_key(text);
+            let mut known = all
+                .iter()
+                .filter(|firm| firm.subject.is_some())
+                .flat_map(|firm| &firm.names);
+            // A text that spells the name of one of these firms would only repeat its hits.
+            if !self.own_names.contains(&key) && known.all(|name| spelling_key(name) != key) {
+                all.push(Screened::stated(text));
+            }
+        }
+        let mut hits = Vec::new();
+        for firm in &all {
+            hits.extend(hits_of(self.workspace, &self.catalogue, firm)?);
+        }
+        hits.retain(|hit| hit.cleared.is_none());
+        Ok(hits)
+    }
+}
+
+/// What a screening depends on besides the names: while it stays equal, so do the open hits.
+#[derive(Clone, PartialEq, Eq)]
+pub struct ScreeningBasis {
+    revision: String,
+    cleared: Vec<String>,
+}
+
+impl ScreeningBasis {
+    pub fn now(workspace: &Workspace) -> Result<Self> {
+        Ok(Self {
+            revision: catalogue(workspace)?.revision,
+            cleared: workspace.local_store.newest_keys(CLEARANCES_NAMESPACE, u32::MAX)?,
+        })
+    }
 }
 
 /// Screens these parties and partners, or the firms that these documents name.

@@ -6,7 +6,7 @@ mod sign_preview;
 
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::products::barcodes;
-use crate::supply_chain::recalls::blocking;
+use crate::supply_chain::recalls::{blocking, guard};
 use crate::supply_chain::receiving::{inbound, rejected};
 use crate::supply_chain::{expiry, lots, serial_numbers};
 use base::error::{Result, UserError};
@@ -20,6 +20,7 @@ use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
+use workspace::signing::guards::{GuardedRecords, Refusal};
 use workspace::signing::types::SigningEffect;
 
 /// The supply chain system.
@@ -82,6 +83,10 @@ impl SigningHooks for SupplyChain {
             return Ok(Some(refusal));
         }
         blocking::find_blocked(workspace, payload, earlier)
+    }
+
+    fn guard(&self, guarded: &GuardedRecords<'_>) -> Result<Vec<Refusal>> {
+        guard::refusals(guarded)
     }
 }
 

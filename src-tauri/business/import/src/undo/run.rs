@@ -18,6 +18,7 @@ use workspace::query::names;
 use workspace::records::compose::SaltedFields;
 use workspace::records::private;
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
+use workspace::signing::guards;
 
 /// A batch is submitted once it has this many records.
 const BATCH_RECORDS: usize = 500;
@@ -116,6 +117,10 @@ impl<'a> Run<'a> {
             self.submit()?;
             signed = undoing.sign(self.workspace, &self.later, self.reason);
         }
+        let signed = signed.and_then(|(records, salted)| {
+            guards::require(self.workspace, &records, &salted)?;
+            Ok((records, salted))
+        });
         Ok(signed.map(|(records, salted)| {
             // If a later edit keeps a value, the unit is not marked as undone, so that it can be tried again.
             let undone = unit.records.iter().copied().filter(|_| undoing.edited.is_none());

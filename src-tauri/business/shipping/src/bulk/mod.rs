@@ -40,8 +40,8 @@ use workspace::records::private;
 use workspace::records::submit::{sign_all, submit_with_timeout};
 use workspace::records::texts;
 use workspace::roles::guard::check_with_role;
-use workspace::signing::sanctions::require_no_hit;
 use workspace::signing::types::RecordStatus;
+use workspace::signing::{guards, sanctions};
 
 /// The most shipments in one action. It is also the most unconfirmed records whose changes the lists show.
 const MAX_SHIPMENTS: usize = 2_000;
@@ -179,8 +179,8 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
     }
 }
 
-/// Drafts each shipment's records, signs them all, and checks them against the rules and our role. If one record fails,
-/// all of its shipment's are dropped.
+/// Drafts each shipment's records, signs them all, and checks them against the rules, our role and the guards. If one
+/// record fails, all of its shipment's are dropped.
 fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let subjects = distinct_shipments(&input.shipments)?;
     check_action(&input.action)?;
@@ -246,6 +246,12 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
             pass_over(&mut lines, *index, violation.into());
         }
     }
+    for (at, refusal) in guards::refusals(workspace, &records, &salted)? {
+        // The preview shows the sanctions hits, and the user decides on them for the whole action.
+        if refusal.code != ErrorCode::SanctionsOpenHit {
+            pass_over(&mut lines, line_indexes[at], refusal);
+        }
+    }
     fingerprinted.extend(lines.iter().map(|line| u8::from(line.passed_over.is_some())));
     let is_valid = |(index, _): &(usize, _)| lines.get(*index).is_some_and(|line| line.passed_over.is_none());
     Ok(Prepared {
@@ -259,26 +265,13 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     })
 }
 
-impl Prepared {
-    /// The records with their sealed values in the clear, for screening.
-    fn changes(&self, workspace: &Workspace) -> Result<Vec<Change>> {
-        let mut changes = Vec::new();
-        for (_, (record, salted)) in &self.records {
-            let fields = salted
-                .iter()
-                .map(|(name, _, sealed)| (name.clone(), sealed["value"].clone()));
-            changes.push((texts::opened_payload(workspace, record)?, fields.collect()));
-        }
-        Ok(changes)
-    }
-}
-
 /// What an action would do to each shipment. Nothing is stored.
 pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPreview> {
     let prepared = prepare(workspace, input)?;
-    let changes = prepared.changes(workspace)?;
-    let sanctions = (workspace.systems.questions.sanctions_hits)(workspace, &changes)?;
-    let payloads = Vec::from_iter(changes.into_iter().map(|(payload, _)| payload));
+    let (records, salted): (Vec<Record>, Vec<_>) = prepared.records.into_iter().map(|(_, signed)| signed).unzip();
+    let sanctions = sanctions::warnings(workspace, &records, &salted)?;
+    let payloads = records.iter().map(|record| texts::opened_payload(workspace, record));
+    let payloads = payloads.collect::<Result<Vec<_>>>()?;
     Ok(BulkPreview {
         lines: prepared.lines,
         fingerprint: prepared.fingerprint,
@@ -298,19 +291,18 @@ pub(crate) fn sign(
     if previewed.is_some_and(|previewed| previewed != prepared.fingerprint) {
         return Err(ErrorCode::BulkStale.into());
     }
-    if !despite_sanctions {
-        require_no_hit(&(workspace.systems.questions.sanctions_hits)(
-            workspace,
-            &prepared.changes(workspace)?,
-        )?)?;
-    }
     let (line_indexes, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();
+    let overruled = if despite_sanctions {
+        sanctions::warnings(workspace, &records, &salted)?
+    } else {
+        Vec::new()
+    };
     // The private values are stored first, so that no submitted record is without them.
     private::store_openings(workspace, &records, salted)?;
     let receipts = if records.is_empty() {
         Vec::new()
     } else {
-        submit_with_timeout(workspace, records.clone())?
+        submit_with_timeout(&sanctions::despite(workspace, &overruled), records.clone())?
     };
     private::discard_refused(workspace, &receipts)?;
     let mut signed = Vec::with_capacity(receipts.len());

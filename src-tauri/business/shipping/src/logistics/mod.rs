@@ -18,7 +18,7 @@ use base::error::{Result, UserError};
 use ledger::{Record, Subject, Time};
 use systems::marketplace::records::Delivery;
 use systems::view::Row;
-use systems::{HasSubjectType, Payload, SubjectType};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -26,6 +26,7 @@ use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
+use workspace::signing::guards::{GuardedRecords, Refusal};
 use workspace::signing::types::SigningEffect;
 
 /// The logistics system.
@@ -62,6 +63,18 @@ impl SigningHooks for Logistics {
             Payload::Packed(packed) => package_marks::find_conflict(workspace, packed, earlier),
             _ => former_readers::find_conflict(workspace, payload),
         }
+    }
+
+    /// Only in an alliance can a shipment's number open an earlier shipment to other firms.
+    fn guard(&self, guarded: &GuardedRecords<'_>) -> Result<Vec<Refusal>> {
+        let mut refusals = Vec::new();
+        if guarded.workspace.is_alliance() {
+            for at in guarded.unplanned(&[KindId::ShipmentPlanned]) {
+                let conflict = former_readers::find_conflict(guarded.workspace, &guarded.payload(at)?)?;
+                refusals.extend(conflict.map(|refusal| (at, refusal)));
+            }
+        }
+        Ok(refusals)
     }
 }
 

@@ -2,12 +2,11 @@
 
 use crate::open_ledger::Workspace;
 use crate::query::pending::PendingView;
-use crate::records::compose::PrivateValues;
+use crate::signing::guards::GuardedRecords;
 use crate::signing::types::SigningEffect;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
-use systems::Payload;
 use systems::marketplace::records::Delivery;
 use systems::supply_chain::records::Hazard;
 use systems::view::OrderView;
@@ -16,8 +15,6 @@ use systems::view::OrderView;
 type RecalledGoods = Vec<(Subject, Time)>;
 /// The text and time of a customs receipt.
 type HoldReceipt = (String, Time);
-/// A payload with its private fields.
-type Change = (Payload, PrivateValues);
 
 /// The function that answers each question. None has a default, so `app` does not compile while one is unanswered.
 pub struct Questions {
@@ -41,8 +38,8 @@ pub struct Questions {
     pub parcel_lost_on: fn(&PendingView<'_>, shipment: &Subject, orders: &[Subject]) -> Result<Option<NaiveDate>>,
     /// The receipt by which an authority outside the ledger holds the goods of a filing.
     pub hold_by_receipt: fn(&Workspace, filing: &Subject) -> Result<Option<HoldReceipt>>,
-    /// The open sanctions hits of a batch that has a preview of its own, as a review warns of them.
-    pub sanctions_hits: fn(&Workspace, &[Change]) -> Result<Vec<SigningEffect>>,
+    /// A warning for each name in these records that has an open sanctions hit.
+    pub sanctions_hits: fn(&GuardedRecords<'_>) -> Result<Vec<SigningEffect>>,
     /// The goods that suppliers have recalled and that nobody here has released.
     pub recalled_by_suppliers: fn(&Workspace) -> Result<RecalledGoods>,
     /// The lots that may hold recalled goods and about which nobody has decided.

@@ -12,6 +12,7 @@ use crate::query::pending::PendingView;
 use crate::query::view_types::View;
 use crate::read_model::Derivation;
 use crate::records::compose::PrivateValues;
+use crate::signing::guards::{GuardedRecords, Refusal};
 use crate::signing::plan::{Plan, Step};
 use crate::signing::types::{ReviewRecord, SigningEffect};
 use base::error::{Result, UserError};
@@ -86,6 +87,11 @@ pub trait SigningHooks: Sync {
     /// Finds a problem that the rules cannot see. `earlier` are the records signed together with this one.
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         Ok(None)
+    }
+
+    /// The records that must wait for somebody's decision. Every submission asks, so many records must cost little.
+    fn guard(&self, guarded: &GuardedRecords<'_>) -> Result<Vec<Refusal>> {
+        Ok(Vec::new())
     }
 
     /// The problem, if a payload binds its author to a private amount that cannot be read here.

@@ -118,13 +118,29 @@ fn listed_pictures(record: &Record) -> Vec<Hash> {
 
 /// Deletes the openings of the records that were refused.
 pub fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<()> {
-    let mut had_profile = false;
-    for receipt in receipts {
-        if matches!(receipt.outcome, Outcome::Refused(_)) {
-            let openings = workspace.private.openings(&receipt.id)?;
-            had_profile |= openings.iter().any(|opening| opening.name == PROFILE_FIELD);
-            workspace.private.withdraw(&receipt.id)?;
+    let refused = receipts
+        .iter()
+        .filter(|receipt| matches!(receipt.outcome, Outcome::Refused(_)));
+    discard(workspace, refused.map(|receipt| receipt.id))
+}
+
+/// Deletes the openings of records that will not be submitted, unless an earlier attempt has stored the record.
+pub(super) fn discard_unsubmitted(workspace: &Workspace, records: &[Record]) -> Result<()> {
+    let mut unknown = Vec::new();
+    for id in records.iter().map(Record::id) {
+        if find_record(workspace, &id)?.is_none() {
+            unknown.push(id);
         }
+    }
+    discard(workspace, unknown)
+}
+
+fn discard(workspace: &Workspace, records: impl IntoIterator<Item = Hash>) -> Result<()> {
+    let mut had_profile = false;
+    for id in records {
+        let openings = workspace.private.openings(&id)?;
+        had_profile |= openings.iter().any(|opening| opening.name == PROFILE_FIELD);
+        workspace.private.withdraw(&id)?;
     }
     if had_profile {
         profiles::restore_names(workspace)?;

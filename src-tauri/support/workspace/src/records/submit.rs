@@ -1,11 +1,12 @@
 //! Signs drafts, submits them to the node and reads its receipts.
 
 use super::compose::Signer;
-use super::edits;
+use super::{edits, private};
 use crate::backup::successor;
 use crate::local::import_history;
 use crate::open_ledger::{Identity, Workspace};
 use crate::roles::guard::require_role;
+use crate::signing::guards;
 use crate::signing::types::{RecordStatus, SignResult};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
@@ -70,17 +71,27 @@ const DECISION_TIMEOUT: Duration = Duration::from_millis(300);
 /// Interval for polling whether the outbox holds the records.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
+/// The checks that every submission passes, whichever channel it comes from.
+fn admit(workspace: &Workspace, records: &[Record]) -> Result<()> {
+    successor::require_none(workspace)?;
+    require_role(workspace, records)?;
+    if let Some(refusal) = guards::refusals(workspace, records, &[])?.into_values().next() {
+        private::discard_unsubmitted(workspace, records)?;
+        return Err(refusal);
+    }
+    Ok(())
+}
+
 /// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
 /// records are then stored in the outbox and pending.
 pub fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
-    successor::require_none(workspace)?;
+    admit(workspace, &records)?;
     import_history::note(workspace, &records)?;
     if workspace.network().is_none() {
-        require_role(workspace, &records)?;
         return take_receipts(workspace, workspace.node.submit(records));
     }
     edits::note(workspace, &records)?;
-    Submission::start(workspace, records)?.wait(workspace, || Ok(true))
+    Submission::of_admitted(workspace, records)?.wait(workspace, || Ok(true))
 }
 
 /// Whether no block can be expected: this node has halted, or too few validators answer.
@@ -104,8 +115,11 @@ pub struct Submission {
 
 impl Submission {
     pub fn start(workspace: &Workspace, records: Vec<Record>) -> Result<Self> {
-        successor::require_none(workspace)?;
-        require_role(workspace, &records)?;
+        admit(workspace, &records)?;
+        Self::of_admitted(workspace, records)
+    }
+
+    fn of_admitted(workspace: &Workspace, records: Vec<Record>) -> Result<Self> {
         Ok(Self {
             ids: records.iter().map(Record::id).collect(),
             ticket: workspace.node.submit_batch(records)?,

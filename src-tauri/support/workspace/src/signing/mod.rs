@@ -3,6 +3,7 @@
 pub mod calls;
 pub mod consent;
 pub mod grounds;
+pub mod guards;
 pub mod late_entry;
 pub mod outdated_rules;
 pub mod plan;

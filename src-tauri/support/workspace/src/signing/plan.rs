@@ -4,9 +4,9 @@
 //! then what must be entered again.
 
 use super::consent::{self, MissingConsents};
-use super::late_entry;
 use super::review::{self, Batch};
 use super::types::{Correcting, Review, SignResult, SigningEffect};
+use super::{guards, late_entry};
 use crate::hooks;
 use crate::hooks::traits::CorrectionHooks;
 use crate::open_ledger::Workspace;
@@ -257,6 +257,12 @@ impl Plan {
     /// Adds a sentence about the whole to the top of the review: what follows for stock, orders, documents or filings.
     pub fn explain(&mut self, effect: SigningEffect) {
         self.effects.push(effect);
+    }
+
+    /// Why a guard would stop the steps so far.
+    pub fn refusal(&self) -> Result<Option<UserError>> {
+        let refusals = guards::refusals(&self.before, &self.batch.records, &self.batch.salted)?;
+        Ok(refusals.into_values().next())
     }
 
     /// Lets the systems add the steps that follow from these.

@@ -3,7 +3,7 @@
 use super::plan::{Plan, after_records};
 use super::sign::{compose_all, find_problems};
 use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult, SigningEffect};
-use super::{grounds, late_entry, repeats, sanctions};
+use super::{grounds, guards, late_entry, repeats, sanctions};
 use crate::attachments::attach::{self, ReviewAttachments};
 use crate::hooks::effects::effect_message;
 use crate::local::{contacts, drafts};
@@ -215,17 +215,6 @@ pub fn sign_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<SignR
     sign(workspace, &review_changes(workspace, changes)?.review, None)
 }
 
-/// Like [`sign_changes`], for work whose own preview has warned of the sanctions hits.
-pub fn sign_screened_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<SignResult> {
-    sign_open_review(
-        workspace,
-        &review_changes(workspace, changes)?.review,
-        None,
-        true,
-        |_| Ok(()),
-    )
-}
-
 /// Like [`review`], for a record signed with a recovery kit key.
 pub fn review_by_kit(workspace: &Workspace, kit: SecretKey, payload: &Payload) -> Result<Review> {
     prepare(workspace, Some(kit), std::slice::from_ref(payload), Vec::new(), &[])
@@ -265,12 +254,9 @@ pub(super) fn open(
 ) -> Result<Review> {
     let ids = batch.records.iter().flat_map(|record| record.id().as_bytes().to_vec());
     let ids: Vec<u8> = ids.collect();
-    let effects = batch.shown.iter().flat_map(|record| &record.consequences);
+    let hits = sanctions::warnings(workspace, &batch.records, &batch.salted)?;
     let prepared = PreparedReview {
-        sanctions_hits: effects
-            .filter(|effect| effect.code == sanctions::HIT)
-            .cloned()
-            .collect(),
+        sanctions_hits: hits.clone(),
         drafts: batch.drafts,
         identity: workspace.identity(),
         kit,
@@ -293,6 +279,7 @@ pub(super) fn open(
         fingerprint: short_hash(&ids),
         problems,
     };
+    review.warn(hits);
     if let Some(counts) = late_entry::unanswered(workspace) {
         review.warn(
             counts
@@ -420,13 +407,17 @@ fn sign_open_review(
     let Some(prepared) = take_review(workspace, review) else {
         return Err(repeats::gone(workspace, review)?);
     };
-    let unseen_hits = if despite_sanctions {
-        &[][..]
-    } else {
+    let overruled = if despite_sanctions {
         &prepared.sanctions_hits[..]
+    } else {
+        &[]
     };
-    let signed = sanctions::require_no_hit(unseen_hits)
-        .and_then(|()| submit_reviewed(workspace, &prepared, draft, before_submitting));
+    let signed = submit_reviewed(
+        &sanctions::despite(workspace, overruled),
+        &prepared,
+        draft,
+        before_submitting,
+    );
     if signed
         .as_ref()
         .is_err_and(|error| error.retry || error.code == ErrorCode::SanctionsOpenHit)
@@ -483,6 +474,10 @@ fn submit_reviewed(
     };
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
+    }
+    // The submission would refuse them too, but only after their attachments and private fields are stored.
+    if !prepared.sanctions_hits.is_empty() {
+        guards::require(workspace, &records, &prepared.salted)?;
     }
     if let Some((draft, record)) = draft.zip(records.last()) {
         drafts::note_signing(workspace, draft, record.id())?;

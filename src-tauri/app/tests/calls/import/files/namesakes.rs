@@ -349,32 +349,17 @@ fn the_forwarders_sheets_raise_no_doubt_about_their_firms() {
 }
 
 #[test]
-fn a_name_on_a_sanctions_list_is_noted_in_the_preview() {
+fn a_partner_on_a_sanctions_list_is_imported_with_a_note() {
     let folder = TestFolder::new();
     let app = with_products(&folder);
-    let list = convert::encode_base64(b"No.,Name\n1,Lanxiu Orchid\n2,Zubrex Kerch\n3,Noorex Darwazi\n");
+    let list = convert::encode_base64(b"No.,Name\n1,Noorex Darwazi\n");
     call_ok(
         &app,
         json!({ "call": "sanctions-import", "file": "own.csv", "content": list }),
     );
-    for (kind, file, name) in [
-        (
-            "orders",
-            orders(&["A,Lanxiu Orchid,,CN", "B,Weber,,DE"]),
-            "Lanxiu Orchid",
-        ),
-        ("orders", orders(&["C,Lanxiu Orchid,,CN"]), "Lanxiu Orchid"),
-        ("shipments", shipments(&["S1;Zubrex Kerch;DE;DEHAM"]), "Zubrex Kerch"),
-        ("shipments", shipments(&["S2;Zubrex Kerch;DE;DEHAM"]), "Zubrex Kerch"),
-        (
-            "partners",
-            "Name,Country\nNoorex Darwazi,DE\n".to_owned(),
-            "Noorex Darwazi",
-        ),
-    ] {
-        let report = run(&app, kind, &file, json!({}));
-        assert_eq!(note_values(&report, "import.sanctions-hit"), [name], "{file}");
-    }
+    let report = run(&app, "partners", "Name,Country\nNoorex Darwazi,DE\n", json!({}));
+    assert_accepted(&report, 1);
+    assert_eq!(note_values(&report, "import.sanctions-hit"), ["Noorex Darwazi"]);
 }
 
 #[test]

@@ -245,7 +245,7 @@ pub fn taken_goods(signing: &SigningContext<'_>) -> Result<Option<(BTreeSet<Subj
 }
 
 /// Those of these goods that are recalled on the ledger or by us, unless `at` is well before their recall.
-fn refused_at<'a>(
+pub(super) fn refused_at<'a>(
     workspace: &Workspace,
     goods: impl Iterator<Item = &'a Subject>,
     at: Time,

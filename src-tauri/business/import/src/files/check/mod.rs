@@ -1,7 +1,7 @@
 //! Composes the records of imported rows once, including private fields, and checks them against the
-//! rules. Nothing is signed or stored.
+//! rules and the guards. Nothing is signed or stored.
 //!
-//! A row is *refused* if it breaks a rule, and *ready* otherwise. *Doubtful* lists warnings, which stop nothing. A
+//! A row is *refused* if one of them stops it, and *ready* otherwise. *Doubtful* lists warnings, which stop nothing. A
 //! large file is checked in *sections* of rows.
 
 pub(super) mod ready;
@@ -21,9 +21,10 @@ use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use workspace::open_ledger::Workspace;
 use workspace::records::checked::CheckedDraft;
-use workspace::records::compose::{Composer, Signer};
+use workspace::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use workspace::records::subjects::created_subjects;
 use workspace::roles::guard::check_with_role;
+use workspace::signing::guards;
 
 /// The rule that a colleague signs only what their mandate allows.
 const OUTSIDE_MANDATE: &str = "shared.mandate";
@@ -44,6 +45,9 @@ pub(super) struct CheckedRows {
     pub(super) doubtful: Vec<RowProblem>,
 }
 
+/// A record of a dry run, with its private fields.
+type DryRecord = (Record, SaltedFields);
+
 /// Checks the sections of one file.
 pub(super) struct Checker<'a> {
     workspace: &'a Workspace,
@@ -51,7 +55,7 @@ pub(super) struct Checker<'a> {
     key: PublicKey,
     language: Language,
     /// By number, the record that creates a partner; none if it exists.
-    partners: Mutex<BTreeMap<String, Option<Record>>>,
+    partners: Mutex<BTreeMap<String, Option<DryRecord>>>,
 }
 
 impl<'a> Checker<'a> {
@@ -81,7 +85,7 @@ impl<'a> Checker<'a> {
             }
         }
         // New partners go first, since the rows refer to them.
-        let mut records: Vec<Record> = partners.values().flatten().cloned().collect();
+        let (mut records, mut fields): (Vec<Record>, Vec<SaltedFields>) = partners.values().flatten().cloned().unzip();
         let partner_count = records.len();
         let mut checkable = Vec::with_capacity(valid.len());
         let problem =
@@ -94,13 +98,15 @@ impl<'a> Checker<'a> {
             checked.doubtful.extend(warnings);
             match draft.and_then(|(draft, salted)| Ok((self.record_of(draft)?, salted))) {
                 Ok((record, salted)) => {
-                    checkable.push((row, CheckedDraft::of(&record, salted)?));
+                    checkable.push(row);
+                    fields.push(salted);
                     records.push(record);
                 }
                 Err(error) => checked.refused.push(problem(&row, error)),
             }
         }
         let mut outcomes = check_with_role(workspace, &records)?.into_iter();
+        let mut refusals = guards::refusals(workspace, &records, &fields)?;
         let new_partners = partners.iter().filter(|(_, record)| record.is_some());
         let mut unauthorised = BTreeMap::new();
         let mut drafted = Vec::new();
@@ -112,13 +118,14 @@ impl<'a> Checker<'a> {
                 other => other?,
             }
         }
-        for ((row, draft), outcome) in checkable.into_iter().zip(outcomes) {
+        for ((at, row), outcome) in (partner_count..).zip(checkable).zip(outcomes) {
             let of_partner = row
                 .partners
                 .iter()
                 .find_map(|partner| unauthorised.get(&partner.number).cloned());
-            if let Some(violation) = of_partner.or(outcome.err()) {
-                checked.refused.push(problem(&row, violation.into()));
+            let violation = of_partner.or(outcome.err());
+            if let Some(error) = violation.map(UserError::from).or_else(|| refusals.remove(&at)) {
+                checked.refused.push(problem(&row, error));
                 continue;
             }
             for partner in row.partners {
@@ -129,7 +136,7 @@ impl<'a> Checker<'a> {
             drafted.push(DraftedRow {
                 row: row.row,
                 id: row.id.clone(),
-                draft,
+                draft: CheckedDraft::of(&records[at], std::mem::take(&mut fields[at]))?,
             });
             checked.ready.push(ReadyRow {
                 row: row.row,
@@ -172,7 +179,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The record that creates a partner; `None` if it exists.
-    fn partner_record(&self, composer: &mut Composer<'_>, partner: &PartnerNamed) -> Result<Option<Record>> {
+    fn partner_record(&self, composer: &mut Composer<'_>, partner: &PartnerNamed) -> Result<Option<DryRecord>> {
         if let Some(known) = self.partners.lock().get(&partner.number) {
             return Ok(known.clone());
         }
@@ -184,7 +191,11 @@ impl<'a> Checker<'a> {
         };
         let record = match stored {
             Some(_) => None,
-            None => Some(self.record_of(composer.draft(party, &payload)?)?),
+            None => {
+                let now = self.workspace.clock.now();
+                let (draft, salted) = composer.draft_with_private(party, &payload, &PrivateValues::new(), now)?;
+                Some((self.record_of(draft)?, salted))
+            }
         };
         let mut known = self.partners.lock();
         if known.len() < MAX_KEPT_PARTNERS {
@@ -201,7 +212,8 @@ pub(super) fn violation_problem(
     language: Language,
 ) -> RowProblem {
     // An error without a field, such as a duplicate, refers to the row's number.
-    let path = error.field.as_deref().unwrap_or("number");
+    let is_about_field = error.code != ErrorCode::SanctionsOpenHit;
+    let path = error.field.as_deref().filter(|_| is_about_field).unwrap_or("number");
     let value = error.values.get("value").cloned();
     let field = match payload {
         Payload::EventCaptured(_) => path.to_owned(),

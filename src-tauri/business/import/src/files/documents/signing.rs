@@ -17,11 +17,11 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::submit::sign_all;
-use workspace::signing::late_entry;
 use workspace::signing::plan::Plan;
-use workspace::signing::review::sign_screened_changes;
+use workspace::signing::review::sign_changes;
 use workspace::signing::sign::{compose_all, find_problems};
 use workspace::signing::types::SignResult;
+use workspace::signing::{guards, late_entry};
 
 /// Rows that are checked or signed at once, unless one document has more.
 const BATCH_ROWS: usize = 100;
@@ -110,7 +110,7 @@ fn in_count(batch: &[Document]) -> Option<bool> {
     batch.first()?.in_count
 }
 
-/// Why the rules would refuse these documents, found by a trial signing that submits nothing.
+/// Why the rules or a guard would refuse these documents, found by a trial signing that submits nothing.
 pub(in crate::files) fn first_problem(workspace: &Workspace, documents: &[Document]) -> Result<Option<UserError>> {
     let identity = workspace.identity();
     let sign = || {
@@ -120,20 +120,24 @@ pub(in crate::files) fn first_problem(workspace: &Workspace, documents: &[Docume
                 let mut steps = Plan::new(workspace);
                 steps.add(changes)?;
                 // Each step is checked as it is added.
-                steps.into_records().map(|_| Vec::new())
+                let (records, salted) = steps.into_records()?;
+                guards::require(workspace, &records, &salted)?;
+                Ok(Vec::new())
             });
         }
         let (payloads, private): (Vec<_>, Vec<_>) = changes_of(workspace, documents)?.into_iter().unzip();
         for payload in &payloads {
             hooks::check_before_review(workspace, payload)?;
         }
-        let (drafts, _) = compose_all(workspace, &identity, &payloads, &private)?;
-        sign_all(workspace, &identity, &drafts)
+        let (drafts, salted) = compose_all(workspace, &identity, &payloads, &private)?;
+        let records = sign_all(workspace, &identity, &drafts)?;
+        guards::require(workspace, &records, &salted)?;
+        Ok(records)
     };
     match sign() {
         Ok(records) => Ok(find_problems(workspace, &records)?.into_iter().next()),
-        // A missing key or a full disk is an error of the import, not of its rows.
-        Err(error) if error.is_storage_failure() => Err(error),
+        // A missing key, a full disk or a damaged sanctions list is an error of the import, not of its rows.
+        Err(error) if error.is_storage_failure() || error.code == ErrorCode::SanctionsDamaged => Err(error),
         Err(error) if error.code == ErrorCode::Locked || error.code == ErrorCode::NoKey => Err(error),
         Err(error) => Ok(Some(error)),
     }
@@ -147,7 +151,7 @@ pub(in crate::files) fn sign(
     on_signed: &dyn Fn(SignResult) -> Result<()>,
 ) -> Result<Vec<RowProblem>> {
     let sign = |documents: &[Document]| {
-        let sign = |workspace: &Workspace| sign_screened_changes(workspace, changes_of(workspace, documents)?);
+        let sign = |workspace: &Workspace| sign_changes(workspace, changes_of(workspace, documents)?);
         match in_count(documents) {
             None => sign(workspace),
             answer => late_entry::answering(workspace, answer, sign),
@@ -183,7 +187,7 @@ fn sign_follow_ups(workspace: &Workspace, signed: &[Document]) -> Result<()> {
         changes.extend(build(workspace)?);
     }
     if !changes.is_empty() {
-        sign_screened_changes(workspace, changes)?;
+        sign_changes(workspace, changes)?;
     }
     let orders: Vec<Subject> = signed
         .iter()

@@ -15,6 +15,7 @@ use super::types::{CorrectedCell, ImportProgress, ImportReport, JobState, RowPro
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
+use customs::sanctions::query::ScreeningBasis;
 use formats::table::Mapping;
 use ledger::{Hash, Party};
 use parking_lot::Mutex;
@@ -47,6 +48,7 @@ pub(super) struct PlanBasis {
     mapping: Mapping,
     corrections: Vec<CorrectedCell>,
     imported: Option<String>,
+    screening: ScreeningBasis,
 }
 
 impl PlanBasis {
@@ -64,6 +66,7 @@ impl PlanBasis {
             mapping: file.mapping.clone(),
             corrections: corrections.to_vec(),
             imported: previous_import(&workspace.local_store, file)?,
+            screening: ScreeningBasis::now(workspace)?,
         }))
     }
 }

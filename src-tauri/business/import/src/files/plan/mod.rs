@@ -5,7 +5,7 @@
 //! - The rows of a document, such as an order or a packing list, are accepted or refused together (`documents`).
 //! - An EPCIS document is accepted or refused as a whole.
 //! - A refused row or an open question holds back only its own rows, except as `gaps` says.
-//! - Possible duplicates of partners and sanctions hits are warnings, and never block signing.
+//! - Possible duplicates of partners are warnings. A row that a guard would stop, as for a sanctions hit, is refused.
 
 mod documents;
 mod duplicates;

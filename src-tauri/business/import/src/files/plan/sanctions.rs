@@ -5,8 +5,8 @@ use crate::files::documents::signing::changes_of;
 use crate::files::types::ImportNote;
 use base::error::Result;
 use base::i18n::{Language, translate};
+use customs::sanctions::concerned::add_concerned;
 use customs::sanctions::query::screen_firms;
-use customs::sanctions::warnings::add_concerned;
 use std::collections::BTreeSet;
 use systems::Payload;
 use workspace::open_ledger::Workspace;
@@ -14,7 +14,7 @@ use workspace::query::names::subject_of;
 use workspace::records::compose::PrivateValues;
 
 /// Screens the firms of every record that the plan will sign, and puts a note first for each name with an open hit.
-/// A hit never blocks signing.
+/// These are the hits that stop nothing, such as that of a new partner: the guard has refused the other rows.
 pub(super) fn with_warnings(workspace: &Workspace, mut plan: ImportPlan, language: Language) -> Result<ImportPlan> {
     let screening = screen_firms(workspace, |firms, pending| {
         let mut add = |payload: &Payload, private: Option<&PrivateValues>| -> Result<()> {
