@@ -91,9 +91,14 @@ pub(crate) fn note_new_storage_key(store: &LocalStore) -> Result<()> {
     Ok(store.put(NAMESPACE, DUE_KEY, &json!(true))?)
 }
 
-/// Notes that a backup holds what the kit has got.
+/// Notes that a backup holds the folder's keys.
 pub(super) fn note_backup(workspace: &Workspace) -> Result<()> {
     Ok(workspace.local_store.delete(NAMESPACE, DUE_KEY)?)
+}
+
+/// The storage key may have been replaced while the backup was written.
+pub(super) fn has_current_key(workspace: &Workspace, backup: &Path) -> bool {
+    workspace.local_store.storage_key().is_none_or(|key| key.is_of(backup))
 }
 
 /// Whether this computer is known to have written a backup.
@@ -278,8 +283,10 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     let lacking = rotation.write(&to)?;
     warn_on_error("note the backup's origin", Origin::write(workspace, &to));
     losses::announce(workspace, &lacking);
-    store.put(NAMESPACE, REVISION_KEY, &saved)?;
-    note_backup(workspace)?;
+    if has_current_key(workspace, &to) {
+        store.put(NAMESPACE, REVISION_KEY, &saved)?;
+        note_backup(workspace)?;
+    }
     // A successor whose data folder has the same path uses the same names.
     if !successor::check(workspace, Some(folder))? {
         rotation.prune(&to, &lacking)?;

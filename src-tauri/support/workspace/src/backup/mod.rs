@@ -56,7 +56,9 @@ pub fn write_to(workspace: &Workspace, path: &Path) -> Result<WrittenBackup> {
     warn_on_error("follow passphrase and kit", protection::follow_secrets(workspace));
     protection::require_current_key(workspace)?;
     let lacking = run_logged("backup", || Ok(workspace.node.backup(path)?))?;
-    warn_on_error("note the backup", daily::note_backup(workspace));
+    if daily::has_current_key(workspace, path) {
+        warn_on_error("note the backup", daily::note_backup(workspace));
+    }
     Ok(WrittenBackup {
         file: GeneratedFile::saved(path, stored_bytes(path)?),
         losses: losses::announce(workspace, &lacking),
