@@ -27,6 +27,7 @@ mod partner_lists;
 mod places;
 pub(crate) mod preview;
 mod questions;
+mod queue;
 mod readings;
 pub(crate) mod run;
 mod shop_layouts;

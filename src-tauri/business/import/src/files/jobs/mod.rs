@@ -25,8 +25,8 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 use workspace::open_ledger::Workspace;
 
-/// Maximum import jobs retained for later queries.
-const MAX_JOBS: usize = 8;
+/// The jobs that are retained for later queries, besides those that run.
+const MAX_IDLE_JOBS: usize = 8;
 /// Of the sheets with more rows, only the newest two are retained.
 const LARGE_SHEET_ROWS: usize = 20_000;
 
@@ -203,10 +203,13 @@ fn add(workspace: &Workspace, job: ImportJob) -> Result<String> {
     let id = hex::encode(node::random::<8>()?);
     let jobs = workspace.extension::<ImportJobs>();
     let mut jobs = jobs.lock();
-    if jobs.len() >= MAX_JOBS {
-        let done = jobs.iter().position(|(_, job)| !job.is_running()).unwrap_or(0);
-        jobs.remove(done);
-    }
+    let idle = jobs.iter().filter(|(_, job)| !job.is_running()).count();
+    let mut surplus = (idle + 1).saturating_sub(MAX_IDLE_JOBS);
+    jobs.retain(|(_, job)| {
+        let is_evicted = surplus > 0 && !job.is_running();
+        surplus -= usize::from(is_evicted);
+        !is_evicted
+    });
     jobs.push((id.clone(), Arc::new(job)));
     Ok(id)
 }
