@@ -47,7 +47,7 @@ pub(crate) struct ImportArgs {
     /// Column mapping: {"columns":{header:field},"defaults":{field:value}}.
     #[arg(long, value_name = "FILE")]
     mapping: Option<PathBuf>,
-    /// The sheet of a workbook; defaults to the first visible one with the required columns.
+    /// The sheet of a workbook; defaults to the one named for the type, else the first with the required columns.
     #[arg(long, value_name = "NAME")]
     sheet: Option<String>,
     /// The encoding of a CSV file, such as utf-8, gbk, big5, windows-1252, windows-1250; detected by default.

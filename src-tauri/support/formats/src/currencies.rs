@@ -1,4 +1,4 @@
-//! Recognises currencies as sheets write them: in a cell of their own, beside an amount, in a header or a number format.
+//! Recognises currencies as sheets write them: in a cell of their own, beside an amount or in a header.
 
 use crate::spelling::is_han;
 use crate::vocabulary::split_lines;
@@ -104,24 +104,6 @@ impl Currency {
             .map(|(_, currency)| *currency)
     }
 
-    /// The currency that a number format shows: `"US$"0.00`, `#,##0 [$¥-411]` (ECMA-376 part 1, 18.8.31).
-    pub(crate) fn in_format(format: &str) -> Option<Self> {
-        let mut chars = format.split(';').next()?.chars();
-        let mut shown = String::new();
-        while let Some(c) = chars.next() {
-            match c {
-                '_' | '*' => _ = chars.next(),
-                '[' => {
-                    let inner: String = chars.by_ref().take_while(|c| *c != ']').collect();
-                    shown.extend(inner.strip_prefix('$').and_then(|sign| sign.split('-').next()));
-                }
-                '0' | '#' | '?' | ',' | '"' | '\\' => {}
-                _ => shown.push(c),
-            }
-        }
-        SPELLINGS.get(&key(&shown)).copied()
-    }
-
     /// The currency before or after an amount, and the rest: `US$ 12.50`, `12,50 €`.
     pub fn split(text: &str) -> (Option<Self>, &str) {
         let is_figure = |c: char| c.is_ascii_digit() || MINUS.contains(&c) || matches!(c, '(' | ')');
@@ -213,9 +195,6 @@ mod tests {
             assert_eq!(split(text), expected);
         }
         assert_eq!(split_signed("50,-"), (false, None, "50"));
-        let formats = ["_-* #,##0.00\\ [$€-407]_-;0", "\"HK$\"0.00", "0.00\\ _€", "[$-409]0"];
-        let shown = formats.map(|format| Currency::in_format(format).map(Currency::likeliest));
-        assert_eq!(shown, [Some("EUR"), Some("HKD"), None, None]);
         let meanings = |sign, country| Currency::parse(sign).unwrap().meanings(&[country, "CN"]).join(" ");
         assert_eq!(
             [meanings("$", "DE"), meanings("$", "CA"), meanings("kr.", "DK")],

@@ -1,7 +1,8 @@
 //! Reads a list of serial numbers from pasted text or a file.
 
 use crate::table::Cell;
-use crate::table::raw::{read_sheets, split_text};
+use crate::table::raw::{read_shown, split_text};
+use crate::text::IfUnsure;
 use crate::values::{CodeWarning, parse_code};
 use base::error::{ErrorCode, Result};
 use systems::supply_chain::records::MAX_SERIALS;
@@ -41,10 +42,15 @@ pub fn from_text(text: &str) -> Result<Vec<String>> {
 pub fn from_file(bytes: &[u8]) -> Result<Vec<String>> {
     match std::str::from_utf8(bytes) {
         Ok(text) if !text.contains(['"', '<', '\0']) => from_text(text),
-        _ => {
-            let sheets = read_sheets(bytes, MAX_TABLE_ROWS + 1)?;
-            from_rows(sheets.iter().find(|rows| !rows.is_empty()).map_or(&[], Vec::as_slice))
-        }
+        _ => match read_shown(bytes, MAX_TABLE_ROWS + 1, None, IfUnsure::Detect)?.as_slice() {
+            [] => Ok(Vec::new()),
+            [only] => from_rows(&only.rows),
+            // A further sheet may continue the list, or be that of another lot.
+            several => {
+                let names = crate::table::join_names(several.iter().map(|sheet| sheet.name.clone()));
+                Err(ErrorCode::ImportSeveralSheets.at("list").with("value", names))
+            }
+        },
     }
 }
 

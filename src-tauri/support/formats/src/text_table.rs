@@ -25,6 +25,12 @@ pub fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextTable> {
         return Err(ErrorCode::RiskNoTable.at("file"));
     }
     let table = table::read(bytes, &ReadOptions::default())?;
+    if !table.source.similar_sheets.is_empty() {
+        let names = table.source.sheet.into_iter().chain(table.source.similar_sheets);
+        return Err(ErrorCode::ImportSeveralSheets
+            .at("file")
+            .with("value", table::join_names(names)));
+    }
     let width = table.headers.len();
     let all_cells = |row: &Row| (0..width).map(|column| row.get(column).unwrap_or_default()).collect();
     let rows = table.rows.into_iter().map(|(number, row)| (number, all_cells(&row)));

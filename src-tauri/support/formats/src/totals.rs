@@ -23,7 +23,7 @@ pub fn figure(cell: &Cell, mark: DecimalMark) -> Option<Figure> {
     let digits = values::split_unit(amount).0;
     let mark = values::decimal_mark_of(digits).unwrap_or(mark);
     let number = match cell.is_numeric {
-        true => values::stored_decimal(amount),
+        true => values::stored_decimal(digits),
         false => values::parse_machine_number(amount).or_else(|| values::parse_decimal(digits, mark)),
     }?;
     let written = digits.split_once(if mark == DecimalMark::Dot { '.' } else { ',' });

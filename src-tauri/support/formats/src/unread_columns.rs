@@ -7,7 +7,7 @@ use crate::columns::keywords::{self, Rule};
 use crate::decimal::Decimal;
 use crate::fields::{CellType, Field, Header, SheetKind};
 use crate::spelling::{spelling_key, tokenize};
-use crate::table::{Mapping, Row, Symbol, Table};
+use crate::table::{Mapping, Row, Table};
 use crate::values::DecimalMark;
 use crate::{currencies, totals, vocabulary};
 use base::i18n::{self, Language};
@@ -48,10 +48,7 @@ fn is_of_kind(kind: &str, row: &Row, column: usize) -> bool {
     let text = row.text(column);
     let is_among = |words: &str| words.split(' ').any(|word| word == spelling_key(text));
     match kind {
-        "<percent>" => {
-            text.ends_with(['%', '％', '折'])
-                || row.get(column).is_some_and(|cell| cell.symbol == Some(Symbol::Percent))
-        }
+        "<percent>" => text.ends_with(['%', '％', '折']),
         "<base>" => is_among("1 100 1000 per100 per1000 je100 je1000 pro100 pro1000 每百 每千"),
         "<currency>" => currencies::parse(text).is_some(),
         "<unit>" => {

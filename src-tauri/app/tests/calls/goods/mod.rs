@@ -4,6 +4,7 @@ mod badges;
 mod concerns;
 mod conformity;
 mod crowded;
+mod data_sheet_files;
 pub(crate) mod data_sheets;
 mod dates;
 mod edited_passports;

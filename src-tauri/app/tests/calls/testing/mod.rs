@@ -8,6 +8,7 @@ pub(crate) mod trade;
 #[path = "../../../../../tests/support/unlocked.rs"]
 mod unlocked;
 pub(crate) mod volumes;
+pub(crate) mod workbooks;
 
 use app::{App, Options};
 use base::i18n::{Language, format_message};

@@ -20,6 +20,9 @@ const HEADER_ROWS: usize = 20;
 /// Anti-dumping duties reach several times the value.
 const MAX_BPS: u32 = 100_000;
 
+/// By code, origin and first day.
+type Rates = BTreeMap<(String, Option<String>, Option<Day>), DutyRate>;
+
 /// Headers of code, rate, origin, first day and last day, in lower case and without spaces and punctuation.
 const HEADERS: [&str; 5] = [
     "code tariffcode hscode hs cncode taric tariccode commoditycode goodscode warennummer zolltarifnummer codenummer \
@@ -30,24 +33,29 @@ const HEADERS: [&str; 5] = [
     "to until validto validuntil enddate gültigbis bis 截止日期",
 ];
 
-/// Reads the first sheet that has columns for code and rate. One faulty row refuses the whole file: if the row were
+/// Reads every sheet that has columns for code and rate. One faulty row refuses the whole file: if the row were
 /// skipped, its goods could get the rate of a shorter code.
 pub fn read(bytes: &[u8]) -> Result<Vec<DutyRate>> {
     let too_large = || ErrorCode::FilingsRatesLarge.with("expected", MAX_ROWS);
     if bytes.len() > MAX_FILE_BYTES {
         return Err(too_large());
     }
+    let mut found = Rates::new();
+    let mut count = 0;
     for rows in raw::read_sheets(bytes, MAX_ROWS + HEADER_ROWS + 1)? {
         let mut headers = rows.iter().take(HEADER_ROWS).map(|row| columns(row)).enumerate();
         if let Some((at, columns)) = headers.find(|(_, [code, rate, ..])| code.is_some() && rate.is_some()) {
-            return match &rows[at + 1..] {
-                [] => break,
-                rows if rows.len() > MAX_ROWS => Err(too_large()),
-                rows => read_rows(rows, columns),
-            };
+            count += rows.len() - at - 1;
+            if count > MAX_ROWS {
+                return Err(too_large());
+            }
+            read_rows(&rows[at + 1..], columns, &mut found)?;
         }
     }
-    Err(ErrorCode::FilingsRatesColumns.into())
+    if found.is_empty() {
+        return Err(ErrorCode::FilingsRatesColumns.into());
+    }
+    Ok(found.into_values().collect())
 }
 
 /// The position of each column of [`HEADERS`] in a header row.
@@ -67,14 +75,15 @@ fn columns(row: &[Cell]) -> [Option<usize>; 5] {
     })
 }
 
-fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<DutyRate>> {
-    // A workbook stores a cell that shows 12 % as 0.12. If most rates are below 1, all numeric ones are such fractions.
+fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5], found: &mut Rates) -> Result<()> {
+    // If most of the bare numbers are below 1, all of them are fractions that have lost their percent format.
     let [_, rate_column, ..] = columns;
     let numbers = rows.iter().filter_map(|row| row.get(rate_column?));
-    let numbers: Vec<&Cell> = numbers.filter(|cell| cell.is_numeric && cell.text != "0").collect();
+    let numbers: Vec<&Cell> = numbers
+        .filter(|cell| is_bare_number(cell) && cell.text != "0")
+        .collect();
     let are_fractions = numbers.iter().filter(|cell| cell.text.starts_with("0.")).count() * 2 > numbers.len();
     let empty = Cell::default();
-    let mut found = BTreeMap::new();
     for row in rows {
         let [code, rate, origin, from, to] = columns.map(|at| at.and_then(|at| row.get(at)).unwrap_or(&empty));
         if code.text.is_empty() && rate.text.is_empty() {
@@ -118,11 +127,11 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
             return Err(ErrorCode::FilingsRatesTwice.with("code", excerpt(code)));
         }
     }
-    if found.is_empty() {
-        Err(ErrorCode::FilingsRatesColumns.into())
-    } else {
-        Ok(found.into_values().collect())
-    }
+    Ok(())
+}
+
+fn is_bare_number(cell: &Cell) -> bool {
+    cell.is_numeric && !cell.text.ends_with('%')
 }
 
 /// Codes have an even number of digits, so a spreadsheet has dropped a zero from any other: the last of `9405.20`, or
@@ -151,7 +160,7 @@ fn parse_rate(cell: &Cell, are_fractions: bool) -> Option<Bps> {
         return Some(Bps(0));
     }
     let number = Decimal::parse(text.trim_end_matches('%').trim()).ok()?;
-    let points = number.to_minor(if cell.is_numeric && are_fractions { 4 } else { 2 })?;
+    let points = number.to_minor(if is_bare_number(cell) && are_fractions { 4 } else { 2 })?;
     u32::try_from(points).ok().filter(|points| *points <= MAX_BPS).map(Bps)
 }
 

@@ -64,7 +64,7 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
     let mut file = match xml_tree::root_name(text.trim_start()).as_deref() {
         Some(root @ ("CONSOLIDATED_LIST" | "export" | "sdnList")) => {
             if is_damaged {
-                return Err(ErrorCode::ImportEncoding.with("value", xml_tree::encoding_of(bytes).name()));
+                return Err(formats::text::misfit(&text, xml_tree::encoding_of(bytes)));
             }
             let tree = xml_tree::parse(&text, Profile::Data)
                 .map_err(|error| ErrorCode::SanctionsXml.with("value", error.position))?;

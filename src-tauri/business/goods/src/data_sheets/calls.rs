@@ -1,6 +1,6 @@
 //! The calls of `data_sheets`.
 
-use super::types::{BatteryPassExport, DataSheet, DataSheetChange, DataSheetImport};
+use super::types::{BatteryPassExport, DataSheet, DataSheetChange, DataSheetChoices, DataSheetImport};
 use super::{editing, form, spreadsheet, supplied_serials};
 use base::convert::{decode_base64, parse_language};
 use base::error::Result;
@@ -48,9 +48,18 @@ calls!(
         file: String,
         /// That of the errors.
         language: String,
+        /// An error that asks names one of these as its field, and has the possible answers in `choices`, one on each line.
+        #[ts(optional)]
+        choices: Option<DataSheetChoices>,
     ) -> Result<DataSheetImport> {
         let bytes = decode_base64(&file, "file")?;
-        spreadsheet::import(workspace, &subject, &bytes, parse_language(&language)?)
+        spreadsheet::import(
+            workspace,
+            &subject,
+            &bytes,
+            &choices.unwrap_or_default(),
+            parse_language(&language)?,
+        )
     }
 
     /// A data sheet as XLSX, restricted values included.

@@ -3,6 +3,7 @@
 mod battery_pass;
 pub mod calls;
 mod editing;
+mod file_layout;
 mod form;
 mod numbers;
 pub(crate) mod publication;

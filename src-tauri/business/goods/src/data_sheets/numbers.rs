@@ -2,6 +2,7 @@
 
 use super::types::Attribute;
 use base::error::ErrorCode;
+use formats::currencies::Currency;
 use formats::table::{Cell, Symbol};
 use formats::values::{Decimal, DecimalMark, parse_decimal, stored_decimal, to_half_width};
 
@@ -31,7 +32,7 @@ pub(super) struct Surroundings<'a> {
 
 /// Whether two texts name one unit. Case is ignored, as in `KG` or `Min`, except where it alone tells milli from mega
 /// before a capital symbol, as in `mW` and `MW`.
-fn is_same_unit(one: &str, other: &str) -> bool {
+pub(super) fn is_same_unit(one: &str, other: &str) -> bool {
     let is_milli_and_mega = |milli: &str, mega: &str| {
         let symbol = milli.strip_prefix('m');
         symbol == mega.strip_prefix('M') && symbol.is_some_and(|symbol| symbol.starts_with(char::is_uppercase))
@@ -44,7 +45,10 @@ fn is_same_unit(one: &str, other: &str) -> bool {
 fn exponent(attribute: &Attribute, stated: &str) -> Option<i8> {
     let unit = attribute.unit.as_deref().unwrap_or_default();
     let conversion = CONVERSIONS.iter().find(|(from, to, _)| *from == stated && *to == unit);
-    let is_same = stated.is_empty() || is_same_unit(stated, unit) || matches!((stated, unit), ("次", ""));
+    let is_same = stated.is_empty()
+        || is_same_unit(stated, unit)
+        || matches!((stated, unit), ("次", ""))
+        || (stated == "%" && unit.starts_with('%'));
     conversion.map(|(.., exponent)| *exponent).or(is_same.then_some(0))
 }
 
@@ -76,18 +80,21 @@ pub(super) fn read(
     let text = to_half_width(&cell.text).replace('−', "-");
     let is_negative = text.starts_with('-');
     let text = text.strip_prefix('-').unwrap_or(&text);
-    let is_figure = |c: char| cell.is_numeric || c.is_ascii_digit() || ".,' ".contains(c);
+    let is_figure = |c: char| c.is_ascii_digit() || ".,' ".contains(c);
     let (digits, unit) = text.split_at(text.find(|c| !is_figure(c)).unwrap_or(text.len()));
     let unit = Some(unit).filter(|unit| !unit.is_empty()).or(around.unit);
     let exponent = exponent(attribute, unit.unwrap_or_default()).ok_or(ErrorCode::DataSheetNumber)?;
+    if let Some(shown) = cell.symbol.and_then(Symbol::currency) {
+        let own = attribute.unit.as_deref().and_then(Currency::parse);
+        own.and_then(|own| own.narrowed(shown))
+            .ok_or(ErrorCode::DataSheetNumber)?;
+    }
     let convert = |number: Option<Decimal>| shifted(number?, exponent);
     let dot = convert(parse_decimal(digits, DecimalMark::Dot));
     let comma = convert(parse_decimal(digits, DecimalMark::Comma));
     let fits = |number| is_in_scale(attribute, number, around.inherited);
     let number = match (dot, comma, mark) {
-        // A spreadsheet stores 15 % as 0.15.
-        _ if cell.symbol == Some(Symbol::Percent) => stored_decimal(&format!("{digits}e2")),
-        _ if cell.is_numeric => convert(stored_decimal(digits)),
+        _ if cell.is_numeric => convert(stored_decimal(digits.trim())),
         // Both readings are possible, so exactly one must be in scale.
         (Some(dot), Some(comma), None) if dot != comma => {
             let fitting = [dot, comma].into_iter().find(|number| fits(*number) == Some(true));

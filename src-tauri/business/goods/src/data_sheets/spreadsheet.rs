@@ -1,40 +1,29 @@
 //! Writes a data sheet as a spreadsheet, and reads such files.
-//!
-//! A *tall* file has one attribute in each row, with its value beside it. A *wide* file has one attribute in each
-//! column, and its columns for article, lot and serial number say which goods a row describes.
 
 use super::editing::{self, Edit, known_serials, resolve};
-use super::numbers::Surroundings;
+use super::file_layout::{self, FiledValue, FiledValues, Limit, OwnNames, split_unit};
+use super::numbers::{Surroundings, is_same_unit};
 use super::sheet::{Sheet, Values};
 use super::template::Template;
-use super::types::{Attribute, AttributeType, DataSheetImport};
+use super::types::{Attribute, AttributeType, DataSheetChoices, DataSheetImport};
 use super::units;
 use super::values::{Reader, as_typed};
 use crate::supply_chain::lot_identity::{LotIndex, carton_number};
+use crate::supply_chain::products::catalog;
 use base::convert::{in_language, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
 use formats::spelling::spelling_key;
-use formats::table::{Cell, raw};
-use formats::values::{DecimalMark, decimal_mark_of, to_half_width};
+use formats::table::{Cell, join_names};
+use formats::values::{DecimalMark, decimal_mark_of};
 use ledger::Subject;
 use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::SubjectType;
 use workspace::open_ledger::Workspace;
-
-const ARTICLE_HEADERS: &[&str] = &["article", "articlenumber", "sku", "artikel", "artikelnummer", "货号"];
-const LOT_HEADERS: &[&str] = &["lot", "lotnumber", "batch", "charge", "chargennummer", "批号"];
-const SERIAL_HEADERS: &[&str] = &["serial", "serialno", "serialnumber", "sn", "seriennummer", "序列号"];
-const ATTRIBUTE_HEADERS: &[&str] = &["attribute", "parameter", "property", "merkmal", "属性", "参数", "项目"];
-const UNIT_HEADERS: &[&str] = &["unit", "einheit", "单位"];
-
-fn is_among(cell: &Cell, headers: &[&str]) -> bool {
-    headers.contains(&spelling_key(&cell.text).as_str())
-}
 
 fn heading(attribute: &Attribute, label: &str) -> String {
     attribute
@@ -54,79 +43,67 @@ fn by_name(attributes: Vec<Attribute>) -> BTreeMap<String, Attribute> {
     found
 }
 
-/// A value in a file.
-struct FiledValue {
-    /// The number of its row, counted from 1 without the empty rows.
-    row: usize,
-    article: Option<String>,
-    lot: Option<String>,
-    serial: Option<String>,
-    /// The name of the attribute, as the file writes it.
-    name: String,
-    /// From a column of units.
-    unit: Option<String>,
-    cell: Cell,
-}
-
-/// The values on the first sheet of a file.
-fn parse(bytes: &[u8]) -> Result<Vec<FiledValue>> {
-    let rows = raw::read_all_sheets(bytes)?.into_iter().find(|rows| !rows.is_empty());
-    let is_title = |cells: &Vec<Cell>| cells.iter().filter(|cell| !cell.text.is_empty()).count() == 1;
-    let rows = rows.unwrap_or_default();
-    // Leading rows with one cell are titles, unless the whole file has only one column.
-    let titles = rows.iter().position(|cells| !is_title(cells)).unwrap_or(0);
-    let mut rows = rows.into_iter().zip(1..).skip(titles);
-    let (header, _) = rows.next().unwrap_or_default();
-    let is_tall = header.first().is_some_and(|cell| is_among(cell, ATTRIBUTE_HEADERS));
-    let column_of = |headers| header.iter().position(|cell| is_among(cell, headers));
-    let naming = [ARTICLE_HEADERS, LOT_HEADERS, SERIAL_HEADERS].map(column_of);
-    let mut values = Vec::new();
-    for (cells, row) in rows {
-        let text = |column: Option<usize>| Some(cells.get(column?)?.text.clone()).filter(|text| !text.is_empty());
-        let [article, lot, serial] = naming.map(text);
-        let is_value = |column: usize| {
-            if is_tall {
-                column == 1
-            } else {
-                !naming.contains(&Some(column))
-            }
-        };
-        for (column, cell) in cells.iter().enumerate() {
-            if is_value(column) && (cell.broken || !cell.text.is_empty()) {
-                let name = if is_tall { cells.first() } else { header.get(column) };
-                values.push(FiledValue {
-                    row,
-                    article: article.clone(),
-                    lot: lot.clone(),
-                    serial: serial.clone(),
-                    name: name.map(|name| name.text.clone()).unwrap_or_default(),
-                    unit: text(column_of(UNIT_HEADERS).filter(|_| is_tall)),
-                    cell: cell.clone(),
-                });
-            }
-        }
-    }
-    Ok(values)
-}
-
 impl FiledValue {
-    /// The attribute that the value is for, and its unit: from a name such as `Weight (g)`, or else from the unit
-    /// column.
+    /// The attribute that the value is for, and its unit: from a name such as `Weight (g)`, or from the file's columns.
+    /// Units that contradict each other are all returned, as one that fits no attribute.
     fn attribute<'a>(&self, by_name: &'a BTreeMap<String, Attribute>) -> Option<(&'a Attribute, Option<String>)> {
-        let name = to_half_width(&self.name);
-        let parts = name
-            .strip_suffix([')', ']'])
-            .and_then(|rest| rest.rsplit_once(['(', '[']));
         // The brackets may instead be part of the attribute's name, which is tried second.
         let with_unit =
-            parts.and_then(|(label, unit)| Some((by_name.get(&spelling_key(label))?, Some(unit.trim().to_owned()))));
-        with_unit.or_else(|| Some((by_name.get(&spelling_key(&name))?, self.unit.clone())))
+            split_unit(&self.name).and_then(|(label, unit)| Some((by_name.get(&spelling_key(&label))?, Some(unit))));
+        let (attribute, in_name) = with_unit.or_else(|| Some((by_name.get(&spelling_key(&self.name))?, None)))?;
+        let mut units = Vec::from_iter(in_name.iter().chain(&self.units).map(String::as_str));
+        units.dedup_by(|one, other| is_same_unit(one, other));
+        Some((attribute, (!units.is_empty()).then(|| units.join(" / "))))
     }
+
+    /// A limit is the value only of an attribute that is that limit, such as the minimum voltage.
+    fn is_value_of(&self, attribute: &Attribute) -> bool {
+        match self.limit {
+            None => true,
+            Some(Limit::Min) => attribute.key.ends_with("_min"),
+            Some(Limit::Max) => attribute.key.ends_with("_max"),
+        }
+    }
+}
+
+/// The numbers and names by which a file may call these goods.
+fn own_names(workspace: &Workspace, goods: &Subject) -> Result<OwnNames> {
+    let product = Sheet::read(workspace, goods)?.product;
+    let mut names = vec![
+        carton_number(&workspace.pending(), goods)?,
+        carton_number(&workspace.pending(), &product)?,
+    ];
+    if let Some(listed) = catalog::products(workspace, None)?
+        .iter()
+        .find(|listed| listed.subject == product)
+    {
+        names.extend(listed.name.texts().map(str::to_owned));
+    }
+    Ok(OwnNames(names))
+}
+
+/// Says what the file holds besides the signed values. `only_limits` are the rows that have no value but their limits.
+fn notes(file: &FiledValues, only_limits: Vec<String>, language: Language) -> Vec<String> {
+    let left_out = &file.left_out;
+    let lists = [
+        ("import.left-out.sheets", left_out.sheets.clone()),
+        (
+            "import.left-out.hidden_rows",
+            left_out.hidden_rows.iter().map(u32::to_string).collect(),
+        ),
+        ("import.left-out.hidden_columns", left_out.hidden_columns.clone()),
+        ("data-sheet.unread-columns", file.unread_columns.clone()),
+        ("data-sheet.only-limits", only_limits),
+    ];
+    let filled = lists.into_iter().filter(|(_, names)| !names.is_empty());
+    filled
+        .map(|(key, names)| translate(language, key, &[("value", &join_names(names.into_iter()))]))
+        .collect()
 }
 
 /// For fuzzing: what the attributes of all templates read from a file's values, each with its second reading.
 pub fn read_twice(bytes: &[u8]) -> Result<Vec<[String; 2]>> {
-    let values = parse(bytes)?;
+    let values = file_layout::read(bytes, &OwnNames(Vec::new()), &DataSheetChoices::default())?.values;
     let attributes = by_name(Template::all()?.iter().flat_map(Template::rows).cloned().collect());
     let read = |value: &FiledValue| {
         let (attribute, _) = value.attribute(&attributes)?;
@@ -180,18 +157,21 @@ pub(super) fn import(
     workspace: &Workspace,
     subject: &str,
     bytes: &[u8],
+    choices: &DataSheetChoices,
     language: Language,
 ) -> Result<DataSheetImport> {
     let (open, open_serial) = resolve(workspace, subject, None)?;
-    let values = parse(bytes)?;
+    let file = file_layout::read(bytes, &own_names(workspace, &open)?, choices)?;
     let reader = Reader {
-        mark: mark_of(&values),
+        mark: mark_of(&file.values),
         language,
     };
     let mut goods_by_numbers = BTreeMap::new();
     let mut edits = BTreeMap::new();
     let mut stated = BTreeMap::new();
-    for value in &values {
+    let mut only_limits = BTreeMap::new();
+    let mut taken = BTreeSet::new();
+    for value in &file.values {
         let in_row = |error: UserError| {
             ErrorCode::DataSheetInRow
                 .with("row", value.row)
@@ -211,6 +191,11 @@ pub(super) fn import(
         };
         let unknown = || in_row(ErrorCode::DataSheetUnknown.with("value", &value.name));
         let (attribute, unit) = value.attribute(attributes).ok_or_else(unknown)?;
+        if !value.is_value_of(attribute) {
+            only_limits.insert(value.row, value.name.clone());
+            continue;
+        }
+        taken.insert((value.row, &value.name));
         let serial = value.serial.as_deref().or(open_serial.as_deref());
         if serial.is_some() && edit.sheet.of_lot.is_none() {
             return Err(in_row(ErrorCode::SerialsNeedLot.into()));
@@ -228,13 +213,20 @@ pub(super) fn import(
         }
         edit.set(serial, &attribute.key, Some(text));
     }
-    if values.is_empty() {
-        return Err(ErrorCode::DataSheetEmpty.at("file"));
+    only_limits.retain(|row, name| !taken.contains(&(*row, &*name)));
+    if taken.is_empty() {
+        let code = if only_limits.is_empty() {
+            ErrorCode::DataSheetEmpty
+        } else {
+            ErrorCode::DataSheetLimits
+        };
+        return Err(code.at("file"));
     }
     editing::sign(workspace, edits.into_values().map(|(edit, _)| edit).collect(), language)?;
     Ok(DataSheetImport {
-        values: saturating_u32(values.len() as u64),
+        values: saturating_u32(taken.len() as u64),
         goods: saturating_u32(stated.len() as u64),
+        notes: notes(&file, only_limits.into_values().collect(), language),
     })
 }
 

@@ -175,6 +175,19 @@ pub struct DataSheetChange {
     pub values: Option<BTreeMap<String, String>>,
 }
 
+/// The answers to what an import has asked.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct DataSheetChoices {
+    /// The worksheet to read.
+    pub sheet: Option<String>,
+    /// The heading of the column of values.
+    pub column: Option<String>,
+    /// The encoding of a text file.
+    pub encoding: Option<String>,
+}
+
 /// What an import has changed.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct DataSheetImport {
@@ -182,6 +195,8 @@ pub struct DataSheetImport {
     pub values: u32,
     /// The products, lots and units that they describe.
     pub goods: u32,
+    /// What the file holds besides, and was left out.
+    pub notes: Vec<String>,
 }
 
 /// A part of the Battery Pass data model that could not be written.

@@ -3,14 +3,17 @@
 //! and so maps no columns.
 
 use super::detect::{self, DetectedFile};
+use super::pass::hidden_columns;
 use super::readings::answers;
 use super::shops::layout;
 use super::source::mappings::{check_mapping, saved_mapping};
 use super::source::{ImportContent, ImportFile, encodings};
 use super::types::ImportOptions;
 use base::error::Result;
+use formats::answers::Answers;
 use formats::fields::SheetKind;
 use formats::table::{Mapping, ReadOptions};
+use formats::text::IfUnsure;
 use ledger::Hash;
 use node::LocalStore;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,16 +24,21 @@ pub(super) fn parse_file(
     name: String,
     bytes: Vec<u8>,
     choices: &ReadOptions<'_>,
-    options: ImportOptions,
+    mut options: ImportOptions,
 ) -> Result<ImportFile> {
     let hash = Hash::of(&bytes);
     let answers = answers::load(local_store, &options)?;
-    let confirmed = encodings::confirmed(local_store)?;
+    options.encoding = options.encoding.or(encodings::chosen_for(local_store, &hash)?);
+    let encoding = options.encoding.clone();
+    let last_answer = encodings::last_answer(local_store)?;
     let choices = &ReadOptions {
-        confirmed_encodings: Some(&confirmed),
+        encoding: encoding.as_deref(),
+        if_unsure: IfUnsure::Ask {
+            last_answer: last_answer.as_deref(),
+        },
         ..*choices
     };
-    let (sheet, table) = match detect::detect(&name, &bytes, choices)? {
+    let (sheet, table) = match detect_as_answered(&name, &bytes, choices, &answers)? {
         DetectedFile::Table(sheet, table) => (sheet, *table),
         document => {
             let content = match document {
@@ -89,6 +97,24 @@ pub(super) fn parse_file(
         left_out_numbers: BTreeMap::new(),
         answers,
     })
+}
+
+/// Reads a sheet again if the user leaves its hidden columns out, since the visible ones may then mean something else.
+fn detect_as_answered(name: &str, bytes: &[u8], choices: &ReadOptions<'_>, answers: &Answers) -> Result<DetectedFile> {
+    let source = match detect::detect(name, bytes, choices)? {
+        DetectedFile::Table(_, table) if hidden_columns::are_skipped(answers, &table) => table.source,
+        detected => return Ok(detected),
+    };
+    let visible = ReadOptions {
+        sheet: source.sheet.as_deref(),
+        skips_hidden_columns: true,
+        ..*choices
+    };
+    let mut detected = detect::detect(name, bytes, &visible)?;
+    if let DetectedFile::Table(_, table) = &mut detected {
+        table.source.hidden_columns = source.hidden_columns;
+    }
+    Ok(detected)
 }
 
 /// Whether a list of invoices has neither a column nor a default for the customer. It may then list supplier invoices.

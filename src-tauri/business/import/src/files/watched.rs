@@ -53,9 +53,11 @@ pub fn read_file(
     apply_decisions(&workspace.local_store, &mut file, false)?;
     let (mut read, pass) = pass::run(&file, &[], Language::En, |file| read(workspace, file, &[]))?;
     let reading = pass.reading(Language::En).unwrap_or_default();
-    let has_hidden_rows = matches!(&file.content, ImportContent::Sheet(_, table) if !table.source.hidden.is_empty());
-    // Hidden rows are left out, as in every import. Nobody would see a note on them, so they count as a question.
-    let is_held = (confirmed_only && reading.new > 0) || has_hidden_rows;
+    // Hidden rows and further sheets are left out, as in every import. Nobody would see a note on them, so they count
+    // as a question.
+    let leaves_out = matches!(&file.content, ImportContent::Sheet(_, table)
+        if !table.source.hidden.is_empty() || !table.source.similar_sheets.is_empty());
+    let is_held = (confirmed_only && reading.new > 0) || leaves_out;
     let asked = pass.file.answers.asked();
     let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);
     // A person has imported this very file in full, which settled its questions.

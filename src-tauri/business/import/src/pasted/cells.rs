@@ -70,8 +70,13 @@ impl Row<'_> {
         ];
         for (field, role) in FIGURES {
             let written = self.text(role);
+            // The header's multiple must not be applied to a figure that its format has multiplied already.
+            let is_multiplied = self
+                .all(role)
+                .any(|cell| matches!(cell.symbol, Some(Symbol::Multiple(_))));
+            let is_unclear = |header: &Header| !header.unknown.is_empty() || (is_multiplied && header.multiple > 1);
             let text = match self.header(role) {
-                Some(header) if !header.unknown.is_empty() && !written.is_empty() => {
+                Some(header) if is_unclear(header) && !written.is_empty() => {
                     Some(format!("{}: {written} ?", header.text))
                 }
                 _ => self
@@ -91,12 +96,8 @@ impl Row<'_> {
         }
         let header = self.header(LineColumn::Discount).map_or("", |header| &header.text);
         let number = Decimal::parse(&cell.text.replace(',', ".").replace('%', "")).ok();
-        // A spreadsheet stores 5% as 0.05. Under a header with `%`, a number below 1 may be either, and stays as
-        // written.
-        let percent = match cell.symbol {
-            Some(Symbol::Percent) => number.map(|number| number.times(100.into())),
-            _ => number.filter(|number| cell.text.contains('%') || (header.contains('%') && *number >= 1.into())),
-        };
+        // Under a header with `%`, a number below 1 may be a fraction, and stays as written.
+        let percent = number.filter(|number| cell.text.contains('%') || (header.contains('%') && *number >= 1.into()));
         Some(match percent {
             // Chinese discounts often state the share that is paid: 90% then means 10% off.
             Some(percent) if header.contains('扣') && percent > 50.into() => format!("{percent}% ?"),

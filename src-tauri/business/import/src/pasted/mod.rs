@@ -16,11 +16,15 @@ use crate::files::documents::customer_articles::CustomerArticles;
 use crate::files::orders::figures::FigureReader;
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use figure::{Figure, is_product_of, parse_currency, plain_text};
 use formats::fields::Header;
 use formats::spelling::tokenize;
-use formats::table::raw::{clean_cell, read_sheets, split_text};
+use formats::table::raw::{LeftOut, clean_cell, read_shown, split_text};
+use formats::table::sheet_names::naming;
+use formats::table::zero_rows;
 use formats::table::{Cell, TOTAL_LABELS};
+use formats::text::IfUnsure;
 use formats::units::Measure;
 use formats::values::{Decimal, DecimalMark};
 use formats::vocabulary::parse_unit;
@@ -64,12 +68,7 @@ pub fn read_lines(
     let too_large = |field: &str, mib: usize| ErrorCode::SalesBlockLarge.at(field).with("most", mib);
     let read = match (&source.file, source.text.as_deref().unwrap_or_default()) {
         (Some(file), _) if file.len() > MAX_FILE_BYTES => return Err(too_large("file", 16)),
-        (Some(file), _) => {
-            let sheets = read_sheets(&decode_base64(file, "file")?, MAX_ROWS)?;
-            let read = sheets.iter().map(|rows| reader.table(rows));
-            let mut read = read.collect::<Result<Vec<_>>>()?.into_iter();
-            read.find(|read| !read.lines.is_empty()).unwrap_or_default()
-        }
+        (Some(file), _) => reader.file(&decode_base64(file, "file")?)?,
         (None, text) if text.len() > MAX_TEXT_BYTES => return Err(too_large("text", 1)),
         (None, text) => reader.text(text)?,
     };
@@ -128,6 +127,24 @@ impl Reader<'_> {
 
     fn too_many(&self) -> UserError {
         ErrorCode::SalesTooManyLines.with("most", self.max_lines())
+    }
+
+    /// Reads the first sheet that has lines, beginning with those that are named for orders or for products.
+    fn file(&self, bytes: &[u8]) -> Result<PastedLines> {
+        let kind = if self.is_price_list { "products" } else { "orders" };
+        let mut sheets = read_shown(bytes, MAX_ROWS, None, IfUnsure::Detect)?;
+        sheets.order_by_key(|sheet| std::cmp::Reverse(naming(&sheet.name, kind)));
+        for mut sheet in sheets {
+            if sheet.rows.len() <= MAX_ROWS {
+                sheet.rows.retain(|cells| !zero_rows::is_unused(cells));
+            }
+            let mut read = self.table(&sheet.rows)?;
+            if !read.lines.is_empty() {
+                read.left_out = Some(sheet.left_out).filter(|left_out| *left_out != LeftOut::default());
+                return Ok(read);
+            }
+        }
+        Ok(PastedLines::default())
     }
 
     /// Reads a text as a table if its lines have separators, and else as running text.

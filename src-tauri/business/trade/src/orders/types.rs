@@ -509,6 +509,10 @@ pub struct PastedLines {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub unread: Option<Vec<String>>,
+    /// The sheets, rows and columns of a workbook that were not looked at.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub left_out: Option<formats::table::raw::LeftOut>,
     /// The rows that were not read as lines, other than header and totals.
     pub skipped: Vec<String>,
     /// The currencies that the block names.

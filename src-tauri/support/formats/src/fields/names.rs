@@ -135,6 +135,28 @@ fn is_implied(sheet: SheetKind, field: &Field, concept: &str) -> bool {
     }
 }
 
+/// Whether one half of a header says only "the code of the goods", and the other half which code that is, as in
+/// `商品编码 HS Code`. The column is then no article number, even in a sheet that has no field for that code.
+fn names_another_code(general: &str, exact: &str) -> bool {
+    if !words::concepts(general).iter().eq(["number", "product"]) {
+        return false;
+    }
+    let column = Column {
+        sheet: SheetKind::Products,
+        header: Header::parse(exact),
+    };
+    let meanings = column
+        .named(&column.header.name)
+        .map_or(Vec::new(), |(_, meanings)| meanings);
+    let is_other_code = |meaning: &&HeaderMeaning| {
+        meaning.field != "number"
+            && column
+                .field(meaning)
+                .is_some_and(|field| field.cell_type == CellType::Code)
+    };
+    !meanings.is_empty() && meanings.iter().all(is_other_code)
+}
+
 /// A header in a sheet.
 struct Column {
     sheet: SheetKind,
@@ -301,6 +323,11 @@ impl Column {
         if all.iter().any(is_shared) {
             all.retain(is_shared);
             return Some((Certainty::Listed, all));
+        }
+        for (general, exact, meanings) in [(&halves[0], &halves[1], &second), (&halves[1], &halves[0], &first)] {
+            if by_script && names_another_code(general, exact) {
+                return Some((Certainty::Listed, meanings.clone()));
+            }
         }
         // `Price per 担` is no column of price units.
         all.retain(|meaning| meaning.field != "price_unit" || self.header.unknown.is_empty());

@@ -1,7 +1,6 @@
 //! Converts spreadsheet cells to their displayed text, restricted to the characters that a record allows.
 
-use super::{Cell, REPLACEMENT_CHAR, Symbol};
-use crate::currencies::Currency;
+use super::{Cell, REPLACEMENT_CHAR, number_format};
 use calamine::Data;
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -88,38 +87,32 @@ pub(super) fn error_cell(text: String) -> Cell {
     }
 }
 
-/// A quoted or escaped percent sign does not scale the number.
-fn symbol_of(format: &str) -> Option<Symbol> {
-    match format {
-        "General" => None,
-        _ if format
-            .split('"')
-            .step_by(2)
-            .any(|code| code.contains('%') && !code.contains("\\%")) =>
-        {
-            Some(Symbol::Percent)
-        }
-        _ => Currency::in_format(format).map(Symbol::Currency),
-    }
-}
-
 /// A cell of an Excel workbook with the code of its number format.
 pub(super) fn from_excel(data: &Data, format: Option<&str>) -> Cell {
-    let formatted = |plain: Cell| {
-        let shown = format.and_then(|format| apply_code_format(&plain.text, format));
-        let symbol = format.and_then(symbol_of);
-        shown.map_or(Cell { symbol, ..plain }, |shown| text_cell(&shown))
+    let format = format.filter(|format| !matches!(*format, "General" | "@"));
+    let formatted = |value: f64, plain: Cell| {
+        let Some(format) = format else { return plain };
+        match apply_code_format(&plain.text, format) {
+            Some(code) => text_cell(&code),
+            None => number_format::by_code(value, format),
+        }
     };
     match data {
         Data::Empty => Cell::default(),
         Data::Error(kind) => error_cell(kind.to_string()),
-        Data::String(raw) | Data::DurationIso(raw) => text_cell(raw),
+        Data::String(raw) | Data::DurationIso(raw) => {
+            let shown = format.and_then(|format| number_format::around_text(raw, format));
+            text_cell(shown.as_deref().unwrap_or(raw))
+        }
         Data::DateTimeIso(raw) => date_cell(raw),
-        Data::Int(value) => formatted(Cell {
-            is_numeric: true,
-            ..Cell::from_text(&value.to_string())
-        }),
-        Data::Float(value) => formatted(number_cell(*value)),
+        Data::Int(value) => {
+            let plain = Cell {
+                is_numeric: true,
+                ..Cell::from_text(&value.to_string())
+            };
+            formatted(plain.text.parse().unwrap_or_default(), plain)
+        }
+        Data::Float(value) => formatted(*value, number_cell(*value)),
         Data::Bool(value) => Cell::from_text(&value.to_string()),
         Data::DateTime(value) => match value.as_datetime() {
             Some(time) => date_cell(&time.format("%Y-%m-%dT%H:%M:%S").to_string()),
@@ -128,8 +121,7 @@ pub(super) fn from_excel(data: &Data, format: Option<&str>) -> Cell {
     }
 }
 
-/// Formats an integer with a code format: `000000`, `00-000`, `"DV-"0000` (ECMA-376 part 1, 18.8.31). Other formats
-/// only round or decorate an amount and are ignored.
+/// Formats an integer with a code format: `000000`, `00-000`, `"DV-"0000` (ECMA-376 part 1, 18.8.31).
 fn apply_code_format(digits: &str, format: &str) -> Option<String> {
     if digits.len() > 15 || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
@@ -185,17 +177,38 @@ mod tests {
     }
 
     #[test]
-    fn only_formats_of_codes_change_a_number() {
+    fn a_number_is_read_with_the_code_or_unit_that_its_format_shows() {
         for (value, format, expected) in [
             (417.0, "000000", "000417"),
             (417.0, "\"DV-\"0000", "DV-0417"),
             (123_456.0, "00\\-000", "123-456"),
             (1250.0, "#,##0.00", "1250"),
-            (5.0, "00\" kg\"", "5"),
+            (5.0, "00\" kg\"", "05 kg"),
+            (70.5, "0.00\"KGS\"_);[Red]\\(0.00\"KGS\"\\)", "70.5KGS"),
+            (-5.0, "0.0\"°C\"", "-5°C"),
+            (0.07, "0.0%", "7%"),
+            (1500.0, "#,##0.0,", "1.5"),
+            (1500.0, "\"$\"0.0,\"K\"", "1500"),
+            (15000.0, "0\\.0,\"万元\"", "15000"),
+            (2.0, "0\"千克\"", "2千克"),
+            (1.5, "# ?/8\" in\"", "1.5 in"),
+            (1500.0, "0.00E+00", "1500"),
+            (-5.0, "0.00\" Dr\";0.00\" Cr\"", "-5"),
+            (2.0, "[=1]\"pcs\";[=2]\"kg\";General", "kg"),
+            (20_260_301.0, "0000\"年\"00\"月\"00\"日\"", "20260301"),
             (1.25, "000", "1.25"),
             (0.1 + 0.2, "General", "0.3"),
         ] {
             assert_eq!(from_excel(&Data::Float(value), Some(format)).text, expected, "{format}");
         }
+    }
+
+    #[test]
+    fn a_currency_in_a_format_stays_out_of_the_text() {
+        let formats = ["_-* #,##0.00\\ [$€-407]_-;0", "\"HK$\"0.00", "0.00\\ _€", "[$-409]0"];
+        let cells = formats.map(|format| from_excel(&Data::Float(5.0), Some(format)));
+        assert!(cells.iter().all(|cell| cell.text == "5"));
+        let shown = cells.map(|cell| Some(cell.symbol?.currency()?.likeliest()));
+        assert_eq!(shown, [Some("EUR"), Some("HKD"), None, None]);
     }
 }

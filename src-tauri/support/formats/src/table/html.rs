@@ -23,6 +23,7 @@ pub(super) fn read(text: &str) -> Result<RawSheet> {
                 b"tr" => {
                     grid.close_cell()?;
                     (grid.row, grid.column) = (grid.row.saturating_add(1), 0);
+                    grid.lines.hidden.extend(is_hidden(&tag).then_some(grid.row));
                 }
                 b"td" | b"th" => grid.open_cell(&tag)?,
                 b"br" | b"p" | b"div" => grid.push(" "),
@@ -43,6 +44,16 @@ pub(super) fn read(text: &str) -> Result<RawSheet> {
         return Err(ErrorCode::ImportIsXml.at("as"));
     }
     Ok(grid.lines)
+}
+
+/// Spreadsheet programs write this style for a row that is hidden or filtered out.
+fn is_hidden(tag: &StartTag<()>) -> bool {
+    let mut styles = tag.attributes.iter().filter(|(key, _)| key.as_slice() == b"style");
+    styles.any(|(_, style)| {
+        String::from_utf8_lossy(style.value.as_slice())
+            .replace(' ', "")
+            .contains("display:none")
+    })
 }
 
 #[derive(Default)]

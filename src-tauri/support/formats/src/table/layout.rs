@@ -4,6 +4,7 @@
 use super::lines::{MergedCells, RawSheet};
 use super::row::Row;
 use super::total_rows::TotalRows;
+use super::zero_rows::ZeroRows;
 use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Table, TableSource, deduplicate, footer, join_names};
 use crate::fields::{Header, SheetKind};
 use crate::status_layout;
@@ -19,6 +20,9 @@ const HEADER_SEARCH_ROWS: usize = 30;
 /// # Errors
 /// There are no rows below the header, or the chosen header row is empty.
 pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Table> {
+    if choices.skips_hidden_columns {
+        lines.clear_hidden_columns();
+    }
     let margin = lines.trim_margin();
     let found = find_header_row(&lines, choices)?;
     let (top, bottom) = header_row_range(&lines, found, choices);
@@ -32,7 +36,11 @@ pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Re
     let above = lines.rows.range(..top).flat_map(|(_, cells)| cells.texts());
     let above = above.filter(|text| !text.is_empty()).map(str::to_owned).collect();
     lines.rows.retain(|row, _| *row > bottom);
-    let mut source = remove_inserted_rows(&mut lines, &repeated);
+    let hidden_columns = (lines.hidden_columns.iter())
+        .filter(|column| lines.first_text(**column).is_some())
+        .map(|column| column_label(column + margin, headers.get(*column).map_or("", String::as_str)))
+        .collect();
+    let mut source = remove_inserted_rows(&mut lines, &repeated, ZeroRows::under(&headers));
     let skipped = join_names(source.skipped.keys().map(u32::to_string));
     let kind = choices.kind.unwrap_or_else(|| SheetKind::guess(&headers).name());
     let footer = footer::remove(&mut lines.rows, kind == SheetKind::Partners.name());
@@ -68,6 +76,7 @@ pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Re
     let source = TableSource {
         header_row: top,
         titles: above,
+        hidden_columns,
         separator: lines.separator,
         hidden: lines
             .hidden
@@ -89,8 +98,8 @@ pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Re
     })
 }
 
-/// Removes totals, dividing lines and repeated headers.
-fn remove_inserted_rows(lines: &mut RawSheet, headers: &[Vec<Cell>]) -> TableSource {
+/// Removes totals, dividing lines, rows of zeros and repeated headers.
+fn remove_inserted_rows(lines: &mut RawSheet, headers: &[Vec<Cell>], mut zeros: ZeroRows) -> TableSource {
     let mut source = TableSource {
         struck: std::mem::take(&mut lines.struck),
         ..TableSource::default()
@@ -100,7 +109,7 @@ fn remove_inserted_rows(lines: &mut RawSheet, headers: &[Vec<Cell>]) -> TableSou
         let cells = row.cells();
         let reason = if headers.contains(&cells) {
             "header"
-        } else if is_divider(&cells) {
+        } else if zeros.is_next_unused(&cells) || is_divider(&cells) {
             "no-data"
         } else if totals.is_total(&cells) {
             source.totals.push((*number, row.clone()));
@@ -322,9 +331,23 @@ fn fill_down(lines: &mut RawSheet) -> Result<Vec<MergedCells>> {
     Ok(used)
 }
 
+/// `D (Price)` for column index 3.
+pub(super) fn column_label(column: usize, header: &str) -> String {
+    let letters = column_letters(column);
+    if header.is_empty() {
+        letters
+    } else {
+        format!("{letters} ({header})")
+    }
+}
+
 /// `D2` for row 2 and column index 3.
 fn cell_name(row: u32, column: usize) -> String {
-    let mut name = row.to_string();
+    format!("{}{row}", column_letters(column))
+}
+
+fn column_letters(column: usize) -> String {
+    let mut name = String::new();
     let mut rest = column + 1;
     while rest > 0 {
         name.insert(0, ('A'..='Z').nth((rest - 1) % 26).unwrap_or('A'));

@@ -23,6 +23,8 @@ pub(super) struct RawSheet {
     pub(super) struck: Vec<(u32, usize)>,
     /// Rows that are hidden or filtered out.
     pub(super) hidden: BTreeSet<u32>,
+    /// Hidden columns, from 0.
+    pub(super) hidden_columns: BTreeSet<usize>,
     /// The separator of a CSV file.
     pub(super) separator: Option<char>,
     cells: usize,
@@ -98,6 +100,38 @@ impl RawSheet {
         Ok(())
     }
 
+    pub(super) fn hide_columns(&mut self, columns: std::ops::Range<usize>) {
+        self.hidden_columns.extend(columns.start..columns.end.min(MAX_COLUMNS));
+    }
+
+    /// The first text of a column, if it has any.
+    pub(super) fn first_text(&self, column: usize) -> Option<&str> {
+        self.rows
+            .values()
+            .map(|cells| cells.text(column))
+            .find(|text| !text.is_empty())
+    }
+
+    /// Empties the hidden columns, so that the others keep their places.
+    pub(super) fn clear_hidden_columns(&mut self) {
+        let hidden = std::mem::take(&mut self.hidden_columns);
+        if hidden.is_empty() {
+            return;
+        }
+        self.rows.retain(|_, row| {
+            let shown = |(column, cell)| {
+                if hidden.contains(&column) {
+                    Cell::default()
+                } else {
+                    cell
+                }
+            };
+            *row = row.cells().into_iter().enumerate().map(shown).collect();
+            row.text_bytes() > 0
+        });
+        self.struck.retain(|(_, column)| !hidden.contains(column));
+    }
+
     /// The cells of a row; none of an empty one.
     pub(super) fn row(&self, row: u32) -> Vec<Cell> {
         self.rows.get(&row).map(Row::cells).unwrap_or_default()
@@ -114,6 +148,9 @@ impl RawSheet {
         self.merges.iter_mut().for_each(|merge| merge.column -= margin);
         self.uncalculated.retain(|(_, column)| *column >= margin);
         self.uncalculated.iter_mut().for_each(|(_, column)| *column -= margin);
+        self.hidden_columns = (self.hidden_columns.iter())
+            .filter_map(|column| column.checked_sub(margin))
+            .collect();
         self.struck
             .iter_mut()
             .for_each(|(_, column)| *column = column.saturating_sub(margin));

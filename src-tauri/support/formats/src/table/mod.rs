@@ -6,9 +6,11 @@ mod footer;
 mod html;
 mod layout;
 mod lines;
+mod number_format;
 pub mod ods;
 pub mod raw;
 pub mod row;
+pub mod sheet_names;
 pub mod template;
 mod total_rows;
 mod workbook;
@@ -16,6 +18,7 @@ mod xls;
 mod xlsx;
 mod xlsx_hidden;
 mod xlsx_size;
+pub mod zero_rows;
 
 pub use row::Row;
 pub use total_rows::TOTAL_LABELS;
@@ -25,6 +28,7 @@ use crate::currencies::Currency;
 use crate::fields::SheetKind;
 use crate::shop_layouts::{SHOP_ORDERS, ShopLayout};
 use crate::status_layout;
+use crate::text::IfUnsure;
 use base::error::{ErrorCode, Result};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -84,6 +88,8 @@ pub struct TableSource {
     pub sheets: Vec<Worksheet>,
     /// The one that was read.
     pub sheet: Option<String>,
+    /// The other visible ones that hold the same kind of table.
+    pub similar_sheets: Vec<String>,
     /// The encoding of a text file.
     pub encoding: Option<&'static str>,
     /// The row on which the header starts.
@@ -100,6 +106,8 @@ pub struct TableSource {
     pub separator: Option<char>,
     /// Rows of the table that are hidden or filtered out.
     pub hidden: BTreeSet<u32>,
+    /// The hidden columns that are not empty, each by its letter and header.
+    pub hidden_columns: Vec<String>,
     /// Notes on what was guessed or skipped.
     pub notes: Vec<FileNote>,
     /// The first row of each cell that is merged over several, by its column and each of these rows.
@@ -128,8 +136,10 @@ pub struct ReadOptions<'a> {
     pub sheet: Option<&'a str>,
     /// Label of the encoding of a text file.
     pub encoding: Option<&'a str>,
-    /// The encodings chosen for earlier files, newest first; none if nobody can be asked about this one.
-    pub confirmed_encodings: Option<&'a [String]>,
+    /// Whether the user can be asked for it.
+    pub if_unsure: IfUnsure<'a>,
+    /// Hidden columns are taken to be empty.
+    pub skips_hidden_columns: bool,
     /// The row on which the header starts, from 1.
     pub header_row: Option<u32>,
 }
@@ -178,7 +188,8 @@ impl ReadOptions<'_> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
     pub text: String,
-    /// The sheet stores it as a number, so leading zeros of a code are lost.
+    /// The sheet stores it as a number, so leading zeros of a code are lost, and a point is the decimal mark. The text
+    /// includes a unit or percent sign that its format shows.
     pub is_numeric: bool,
     /// The cell is unusable: it shows an error such as `#N/A`, or has undecodable characters (U+FFFD).
     pub broken: bool,
@@ -186,19 +197,19 @@ pub struct Cell {
     pub symbol: Option<Symbol>,
 }
 
-/// The sign in a number format.
+/// What a number format shows beside a figure, and the text of its cell lacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symbol {
-    /// The cell holds a hundredth of what it shows.
-    Percent,
     Currency(Currency),
+    /// A multiple such as `万` or `TEUR`. The text has the whole figure, to which no multiple in a header applies.
+    Multiple(Option<Currency>),
 }
 
 impl Symbol {
     pub const fn currency(self) -> Option<Currency> {
         match self {
             Self::Currency(currency) => Some(currency),
-            Self::Percent => None,
+            Self::Multiple(currency) => currency,
         }
     }
 }
@@ -254,7 +265,7 @@ fn read_text(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     if let Some(sheet) = choices.sheet {
         return Err(ErrorCode::ImportNoSheets.at("sheet").with("value", sheet));
     }
-    let decoded = crate::text::decode(bytes, choices.encoding, choices.confirmed_encodings)?;
+    let decoded = crate::text::decode(bytes, choices.encoding, choices.if_unsure)?;
     // Excel's "single file web page" wraps its HTML in a mail.
     if decoded.text.starts_with("MIME-Version:") {
         return Err(ErrorCode::ImportIsXml.at("as"));
@@ -349,19 +360,6 @@ mod tests {
     #[test]
     fn a_byte_order_mark_is_no_part_of_the_header() {
         assert_eq!(read("\u{feff}a,b\n1,2\n".as_bytes()).unwrap().headers, ["a", "b"]);
-    }
-
-    #[test]
-    fn one_bad_byte_spoils_only_its_cell() {
-        let text = "编号,名称\n1,被套\n2,枕?套\n";
-        let bytes = Vec::from_iter(text.bytes().map(|byte| if byte == b'?' { 0xff } else { byte }));
-        let choices = ReadOptions {
-            confirmed_encodings: Some(&[]),
-            ..ReadOptions::default()
-        };
-        let table = super::read(&bytes, &choices).unwrap();
-        let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells.cells()[1].broken).collect();
-        assert_eq!(marks, [false, true]);
     }
 
     #[test]

@@ -3,20 +3,24 @@
 
 use super::lines::{MergedCells, RawSheet};
 use super::workbook::{Workbook, damaged_error};
-use super::{Cell, Symbol, Worksheet, cell};
+use super::{Cell, Symbol, Worksheet, cell, number_format};
 use crate::currencies::Currency;
 use base::error::Result;
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
+
+/// The power of ten by which a number style scales, by the words that it shows after the figure.
+type Scales = BTreeMap<String, i32>;
 
 /// An open ODS file.
 pub(super) struct OdsWorkbook {
     content: String,
     /// Each sheet, and where its rows start in the content.
     sheets: Vec<(Worksheet, usize)>,
+    scales: Scales,
 }
 
 /// Opens an archive whose size was checked; none if it is not `OpenDocument`.
@@ -30,6 +34,13 @@ pub(super) fn open(bytes: &[u8]) -> Result<Option<OdsWorkbook>> {
     };
     let mut content = String::new();
     part.read_to_string(&mut content).map_err(damaged_error)?;
+    drop(part);
+    let mut styles = String::new();
+    if let Ok(mut part) = zip.by_name("styles.xml") {
+        part.read_to_string(&mut styles).map_err(damaged_error)?;
+    }
+    let mut scales = declared_scales(&styles)?;
+    scales.extend(declared_scales(&content)?);
     let mut xml = xml_reader(&content);
     let mut sheets = Vec::new();
     let mut hidden = BTreeSet::new();
@@ -58,7 +69,34 @@ pub(super) fn open(bytes: &[u8]) -> Result<Option<OdsWorkbook>> {
             _ => {}
         }
     }
-    Ok(Some(OdsWorkbook { content, sheets }))
+    Ok(Some(OdsWorkbook {
+        content,
+        sheets,
+        scales,
+    }))
+}
+
+fn declared_scales(part: &str) -> Result<Scales> {
+    let mut xml = xml_reader(part);
+    let mut scales = Scales::new();
+    let mut factor = None;
+    loop {
+        match xml.read_event().map_err(damaged_error)? {
+            Event::Start(element) => match element.local_name().as_ref() {
+                "number" => factor = attribute(&element, "display-factor").and_then(|text| text.parse::<u64>().ok()),
+                "body" | "table" => return Ok(scales),
+                _ => {}
+            },
+            Event::Text(text) if !text.xml10_content().trim().is_empty() => {
+                let digits = factor.take().and_then(u64::checked_ilog10);
+                let power = digits.and_then(|digits| i32::try_from(digits).ok());
+                scales.extend(power.map(|power| (text.xml10_content().trim().to_owned(), -power)));
+            }
+            Event::End(end) if end.local_name().as_ref() == "number-style" => factor = None,
+            Event::Eof => return Ok(scales),
+            _ => {}
+        }
+    }
 }
 
 pub fn xml_reader(content: &str) -> Reader<&[u8]> {
@@ -81,6 +119,10 @@ fn count_attribute(element: &BytesStart<'_>, name: &str) -> u32 {
     count.unwrap_or(1).max(1)
 }
 
+fn is_hidden(element: &BytesStart<'_>) -> bool {
+    attribute(element, "visibility").is_some_and(|shown| shown != "visible")
+}
+
 impl Workbook for OdsWorkbook {
     fn sheets(&self) -> Vec<Worksheet> {
         self.sheets.iter().map(|(sheet, _)| sheet.clone()).collect()
@@ -94,6 +136,7 @@ impl Workbook for OdsWorkbook {
         let mut next = 1_u32;
         let mut column = 0_usize;
         let mut hidden = false;
+        let mut declared_columns = 0_usize;
         loop {
             let element = match xml.read_event().map_err(damaged_error)? {
                 Event::Start(element) => element,
@@ -102,11 +145,18 @@ impl Workbook for OdsWorkbook {
                 _ => continue,
             };
             match element.local_name().as_ref() {
+                "table-column" => {
+                    let first = declared_columns;
+                    declared_columns += count_attribute(&element, "number-columns-repeated") as usize;
+                    if is_hidden(&element) {
+                        lines.hide_columns(first..declared_columns);
+                    }
+                }
                 "table-row" if lines.rows.len() > rows => return Ok(lines),
                 "table-row" => {
                     (row, column) = (next, 0);
                     next = row.saturating_add(count_attribute(&element, "number-rows-repeated"));
-                    hidden = attribute(&element, "visibility").is_some_and(|shown| shown != "visible");
+                    hidden = is_hidden(&element);
                 }
                 kind @ ("table-cell" | "covered-table-cell") => {
                     let shown = displayed_text(&mut xml)?;
@@ -123,7 +173,7 @@ impl Workbook for OdsWorkbook {
                         ),
                         column: first,
                     })?;
-                    let cell = parse_cell(&element, &shown);
+                    let cell = parse_cell(&element, &shown, &self.scales);
                     if !cell.text.is_empty() {
                         let mut places = (row..next).flat_map(|row| (first..last).map(move |column| (row, column)));
                         places.try_for_each(|(row, column)| lines.put(row, column, cell.clone()))?;
@@ -165,7 +215,7 @@ fn displayed_text(xml: &mut Reader<&[u8]>) -> Result<String> {
     }
 }
 
-fn parse_cell(element: &BytesStart<'_>, shown: &str) -> Cell {
+fn parse_cell(element: &BytesStart<'_>, shown: &str, scales: &Scales) -> Cell {
     let shown = cell::text_cell(shown);
     let mut attributes = element.attributes();
     let mut all = attributes.with_checks(false).flatten();
@@ -175,19 +225,27 @@ fn parse_cell(element: &BytesStart<'_>, shown: &str) -> Cell {
     if let Some(date) = attribute(element, "date-value") {
         return cell::date_cell(&date);
     }
-    let Some(number) = attribute(element, "value").and_then(|text| text.parse().ok()) else {
+    let Some(value) = attribute(element, "value").and_then(|text| text.parse().ok()) else {
         return shown;
     };
+    let number = cell::number_cell(value);
+    if attribute(element, "value-type").as_deref() == Some("percentage") {
+        return number_format::by_code(value, "0%");
+    }
     // Leading zeros turn an integer into a code.
-    let number = cell::number_cell(number);
     let digits: String = shown.text.chars().filter(char::is_ascii_digit).collect();
-    let is_code =
-        digits != number.text && digits.trim_start_matches('0') == number.text && shown.text.ends_with(&digits);
-    let symbol = match attribute(element, "value-type").as_deref() {
-        Some("percentage") => Some(Symbol::Percent),
-        _ => attribute(element, "currency")
-            .and_then(|code| Currency::parse(&code))
-            .map(Symbol::Currency),
+    if digits != number.text && digits.trim_start_matches('0') == number.text && shown.text.ends_with(&digits) {
+        return shown;
+    }
+    let mut cell = if shown.text == number.text {
+        number
+    } else {
+        number_format::by_shown_text(value, &shown.text, |words| scales.get(words).copied())
     };
-    if is_code { shown } else { Cell { symbol, ..number } }
+    // The code is more exact than a sign such as `$`.
+    let currency = attribute(element, "currency").and_then(|code| Currency::parse(&code));
+    if currency.is_some() && !matches!(cell.symbol, Some(Symbol::Multiple(_))) {
+        cell.symbol = currency.map(Symbol::Currency);
+    }
+    cell
 }

@@ -1,59 +1,122 @@
 //! Reads the rows of a file as they stand, for callers that find header and lines themselves.
 
+use super::layout::column_label;
 use super::lines::RawSheet;
 use super::workbook::{self, Workbook};
 use super::{Cell, MAX_TEXT_BYTES, cell, delimited, html};
+use crate::text::{self, IfUnsure};
 use base::error::{ErrorCode, Result};
+use serde::Serialize;
+use ts_rs::TS;
 
 /// Sheets of a workbook that are read.
-const MAX_SHEETS: usize = 8;
-/// The same where none may be left out.
-const MAX_ALL_SHEETS: usize = 64;
+const MAX_SHEETS: usize = 64;
+/// The same once they take more memory than the text of a file may.
+const MAX_LARGE_SHEETS: usize = 8;
 
-/// The rows that are not empty of each visible sheet; reading may stop after `rows` rows.
-pub fn read_sheets(bytes: &[u8], rows: usize) -> Result<Vec<Vec<Vec<Cell>>>> {
-    if workbook::is_workbook(bytes) {
-        return workbook::with_open(bytes, rows, |book: &mut dyn Workbook| {
-            let sheets = book.sheets().into_iter().filter(|sheet| !sheet.hidden).take(MAX_SHEETS);
-            sheets.map(|sheet| book.read(&sheet.name, rows).map(rows_of)).collect()
-        });
-    }
-    let text = crate::text::decode(bytes, None, None)?.text;
-    let sheet = if text.trim_start().starts_with('<') {
-        html::read(&text)?
-    } else {
-        delimited::read(&text)?
-    };
-    Ok(vec![rows_of(sheet)])
+/// What a file holds besides the rows that were read.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
+pub struct LeftOut {
+    /// The other visible sheets that are not empty.
+    pub sheets: Vec<String>,
+    /// Hidden or filtered rows, by their numbers.
+    pub hidden_rows: Vec<u32>,
+    /// Hidden columns, each by its letter and first text.
+    pub hidden_columns: Vec<String>,
 }
 
-/// Like [`read_sheets`], but a workbook that cannot be read whole is refused.
-pub fn read_all_sheets(bytes: &[u8]) -> Result<Vec<Vec<Vec<Cell>>>> {
+/// A sheet as a person sees it.
+#[derive(Default)]
+pub struct ShownSheet {
+    /// Empty for a text file.
+    pub name: String,
+    pub rows: Vec<Vec<Cell>>,
+    /// What is left out if only this sheet is taken.
+    pub left_out: LeftOut,
+}
+
+/// Each visible sheet with its name. A workbook that has too many is refused, so that none is left out.
+fn read_raw(
+    bytes: &[u8],
+    rows: usize,
+    encoding: Option<&str>,
+    if_unsure: IfUnsure<'_>,
+) -> Result<Vec<(String, RawSheet)>> {
     if !workbook::is_workbook(bytes) {
-        return read_sheets(bytes, usize::MAX);
+        let text = text::decode(bytes, encoding, if_unsure)?.text;
+        let sheet = if text.trim_start().starts_with('<') {
+            html::read(&text)?
+        } else {
+            delimited::read(&text)?
+        };
+        return Ok(vec![(String::new(), sheet)]);
     }
-    workbook::with_open(bytes, usize::MAX, |book: &mut dyn Workbook| {
+    workbook::with_open(bytes, rows, |book: &mut dyn Workbook| {
         let mut sheets = Vec::new();
         let mut memory = 0;
         for sheet in book.sheets().into_iter().filter(|sheet| !sheet.hidden) {
             let most = if memory > MAX_TEXT_BYTES {
-                MAX_SHEETS
+                MAX_LARGE_SHEETS
             } else {
-                MAX_ALL_SHEETS
+                MAX_SHEETS
             };
             if sheets.len() >= most {
                 return Err(ErrorCode::ImportTooManySheets.with("expected", sheets.len()));
             }
-            let rows = rows_of(book.read(&sheet.name, usize::MAX)?);
-            memory += rows
-                .iter()
-                .flatten()
-                .map(|one| size_of::<Cell>() + one.text.len())
-                .sum::<usize>();
-            sheets.push(rows);
+            let lines = book.read(&sheet.name, rows)?;
+            let sizes = lines
+                .rows
+                .values()
+                .map(|row| row.width() * size_of::<Cell>() + row.text_bytes());
+            memory += sizes.sum::<usize>();
+            sheets.push((sheet.name, lines));
         }
         Ok(sheets)
     })
+}
+
+/// The rows that are not empty of each visible sheet, hidden rows among them; reading may stop after `rows` rows.
+pub fn read_sheets(bytes: &[u8], rows: usize) -> Result<Vec<Vec<Vec<Cell>>>> {
+    let sheets = read_raw(bytes, rows, None, IfUnsure::Detect)?;
+    Ok(sheets.into_iter().map(|(_, sheet)| rows_of(sheet)).collect())
+}
+
+/// Like [`read_sheets`], with all rows.
+pub fn read_all_sheets(bytes: &[u8]) -> Result<Vec<Vec<Vec<Cell>>>> {
+    read_sheets(bytes, usize::MAX)
+}
+
+/// The visible sheets that are not empty, without their hidden rows and columns. A sheet of more than `rows` rows is
+/// cut short, but keeps more than that.
+pub fn read_shown(
+    bytes: &[u8],
+    rows: usize,
+    encoding: Option<&str>,
+    if_unsure: IfUnsure<'_>,
+) -> Result<Vec<ShownSheet>> {
+    let mut sheets = read_raw(bytes, rows, encoding, if_unsure)?;
+    sheets.retain(|(_, sheet)| !sheet.rows.is_empty());
+    let names = Vec::from_iter(sheets.iter().map(|(name, _)| name.clone()));
+    let shown = |(name, mut sheet): (String, RawSheet)| {
+        let label = |column: &usize| Some(column_label(*column, sheet.first_text(*column)?));
+        let mut left_out = LeftOut {
+            sheets: names.iter().filter(|other| **other != name).cloned().collect(),
+            hidden_rows: Vec::new(),
+            hidden_columns: sheet.hidden_columns.iter().filter_map(label).collect(),
+        };
+        if sheet.rows.len() <= rows {
+            left_out
+                .hidden_rows
+                .extend(sheet.hidden.iter().filter(|row| sheet.rows.remove(*row).is_some()));
+            sheet.clear_hidden_columns();
+        }
+        ShownSheet {
+            name,
+            rows: rows_of(sheet),
+            left_out,
+        }
+    };
+    Ok(sheets.into_iter().map(shown).collect())
 }
 
 /// The rows of a text whose cells this character separates.

@@ -107,7 +107,7 @@ mod tests {
             text: text.to_owned(),
             is_numeric,
             broken,
-            symbol: is_numeric.then_some(Symbol::Percent),
+            symbol: is_numeric.then_some(Symbol::Multiple(None)),
         };
         let cells = [
             Cell::default(),

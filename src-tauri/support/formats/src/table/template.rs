@@ -64,7 +64,7 @@ pub fn read(bytes: &[u8]) -> Result<Vec<TemplateSheet>> {
     if crate::text::is_binary(bytes) || bytes.starts_with(b"%PDF") {
         return Err(ErrorCode::BookingNoHeader.into());
     }
-    let decoded = crate::text::decode(bytes, None, None)?;
+    let decoded = crate::text::decode(bytes, None, crate::text::IfUnsure::Detect)?;
     let sheet = delimited::read(&decoded.text)?;
     let separator = sheet.separator.unwrap_or(',');
     let format = TemplateFormat::Csv {

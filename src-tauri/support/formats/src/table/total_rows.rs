@@ -65,7 +65,12 @@ pub(super) struct TotalRows {
 }
 
 fn number(cell: &Cell) -> Option<Decimal> {
-    let read = |mark| values::parse_decimal(&cell.text, mark);
+    let figure = if cell.is_numeric {
+        values::split_unit(&cell.text).0
+    } else {
+        &cell.text
+    };
+    let read = |mark| values::parse_decimal(figure, mark);
     let number = read(DecimalMark::Dot).or_else(|| read(DecimalMark::Comma))?;
     Some(Decimal::from_minor(number.digits, number.scale.into()))
 }

@@ -1,7 +1,11 @@
 //! Opens a workbook of any supported format and chooses the sheet to read.
 
 use super::lines::RawSheet;
+use super::sheet_names::{Naming, naming};
 use super::{FileNote, ReadOptions, Table, Worksheet, layout, ods, xls, xlsx};
+use crate::fields::SheetKind;
+use crate::shop_layouts::SHOP_ORDERS;
+use crate::status_layout;
 use base::error::{ErrorCode, Result, UserError};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -11,6 +15,8 @@ const ZIP_MAGIC: &[u8] = b"PK\x03\x04";
 const COMPOUND_MAGIC: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
 /// Maximum sheets probed for the table; later ones are read only when chosen.
 const MAX_PROBED_SHEETS: usize = 32;
+/// The known columns with which a sheet that is named for the wanted kind wins, even if it lacks a needed one.
+const MIN_KNOWN_COLUMNS: usize = 3;
 /// Rows read when probing a sheet.
 const PROBE_ROWS: usize = 40;
 
@@ -31,7 +37,7 @@ pub(super) fn damaged_error(what: impl ToString) -> UserError {
     ErrorCode::ImportDamaged.with("what", what)
 }
 
-/// Reads the chosen sheet, or else the first visible one that has the needed columns, or else the first with a table.
+/// Reads the chosen sheet, or else the one that [`choose`] finds.
 ///
 /// # Errors
 /// The file is damaged, protected, empty or too large, or has no such sheet.
@@ -59,23 +65,54 @@ pub(super) fn with_open<T>(
     catch_unwind(AssertUnwindSafe(read)).unwrap_or_else(|_| Err(damaged_error("XLSX, XLS, ODS")))
 }
 
+/// A visible sheet that holds a table.
+struct Candidate<'a> {
+    sheet: &'a Worksheet,
+    headers: Vec<String>,
+    /// It has the needed columns.
+    fits: bool,
+}
+
+/// The sheet that is named for the wanted kind, else the first that has the needed columns, else the first. If no kind
+/// is given, that of the first fitting sheet is wanted.
+fn choose<'a>(candidates: &[Candidate<'a>], choices: &ReadOptions<'_>) -> Option<&'a Worksheet> {
+    let first = candidates.iter().find(|one| one.fits).or(candidates.first())?;
+    let kind = match choices.kind {
+        Some(SHOP_ORDERS) => SheetKind::Orders,
+        None if status_layout::is_status_sheet(&first.headers, SheetKind::guess(&first.headers)) => SheetKind::Events,
+        kind => kind
+            .and_then(SheetKind::from_name)
+            .unwrap_or_else(|| SheetKind::guess(&first.headers)),
+    };
+    let is_mapped = choices.mapping.is_some_and(|mapping| !mapping.columns.is_empty());
+    let rank = |one: &Candidate<'_>| -> Option<(Naming, bool)> {
+        let is_known = || kind.guess_mapping(&one.headers).columns.len() >= MIN_KNOWN_COLUMNS;
+        let is_of_kind = match choices.kind {
+            Some(_) => one.fits || (!is_mapped && is_known()),
+            None => one.fits && SheetKind::guess(&one.headers) == kind,
+        };
+        is_of_kind.then_some((naming(&one.sheet.name, kind.name())?, one.fits))
+    };
+    // Of equals, `max_by_key` takes the last.
+    let named = candidates.iter().rev().filter_map(|one| Some((rank(one)?, one)));
+    Some(named.max_by_key(|(rank, _)| *rank).map_or(first, |(_, one)| one).sheet)
+}
+
 fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Table> {
     let all = book.sheets();
     let mut sheets = Vec::new();
-    let mut fitting = None;
-    let mut tabular = None;
+    let mut candidates = Vec::new();
     for (i, sheet) in all.iter().enumerate() {
         let probe = (all.len() > 1 && i < MAX_PROBED_SHEETS).then(|| book.read(&sheet.name, PROBE_ROWS));
         if let Some(Ok(lines)) = probe {
             if lines.rows.is_empty() {
                 continue;
             }
-            if fitting.is_none()
-                && !sheet.hidden
-                && let Ok(table) = layout::locate_table(lines, choices)
+            if !sheet.hidden
+                && let Ok(Table { headers, .. }) = layout::locate_table(lines, choices)
             {
-                tabular = tabular.or(Some(sheet));
-                fitting = choices.accepts_headers(&table.headers).then_some(sheet);
+                let fits = choices.accepts_headers(&headers);
+                candidates.push(Candidate { sheet, headers, fits });
             }
         }
         sheets.push(sheet.clone());
@@ -85,8 +122,7 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
             let error = ErrorCode::ImportNoSuchSheet.at("sheet").with("value", name);
             error.with("expected", sheet_names(sheets.iter()))
         })?,
-        None => fitting
-            .or(tabular)
+        None => choose(&candidates, choices)
             .or_else(|| sheets.iter().min_by_key(|sheet| sheet.hidden))
             .ok_or(ErrorCode::ImportEmpty)?,
     };
@@ -102,6 +138,15 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
             table.source.notes.push(FileNote { code, value: unread });
         }
     }
+    let is_similar = |one: &&Candidate<'_>| {
+        one.sheet.name != name && ((one.fits && choices.kind.is_some()) || one.headers == table.headers)
+    };
+    let similar = candidates
+        .iter()
+        .filter(is_similar)
+        .map(|one| one.sheet.name.clone())
+        .collect();
+    table.source.similar_sheets = similar;
     table.source.sheet = Some(name);
     table.source.sheets = sheets;
     Ok(table)

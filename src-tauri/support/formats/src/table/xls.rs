@@ -9,10 +9,12 @@ use base::error::{ErrorCode, Result, UserError};
 use calamine::{Reader as _, Xls};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read as _};
+use std::ops::Range;
 
 const FORMULA: u16 = 0x0006;
 const EOF: u16 = 0x000a;
 const FILE_PASS: u16 = 0x002f;
+const COL_INFO: u16 = 0x007d;
 const BOUND_SHEET: u16 = 0x0085;
 const MUL_RK: u16 = 0x00bd;
 const RICH_STRING: u16 = 0x00d6;
@@ -43,6 +45,7 @@ pub(super) struct XlsWorkbook<'a> {
     styles: Vec<CellStyles>,
     /// By sheet, the hidden rows.
     hidden: Vec<BTreeSet<u32>>,
+    hidden_columns: Vec<Vec<Range<usize>>>,
 }
 
 /// Opens a compound file as a workbook.
@@ -77,11 +80,13 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
     }
     let mut styles = Vec::new();
     let mut hidden = Vec::new();
+    let mut columns = Vec::new();
     let mut area = 0;
     for start in starts {
         let sheet = stream.get(start..).unwrap_or_default();
         styles.push(scan_sheet(sheet, &formats, &mut area)?);
         hidden.push(hidden_rows(sheet));
+        columns.push(hidden_columns(sheet));
     }
     let book = Xls::new(Cursor::new(bytes)).map_err(damaged_error)?;
     Ok(XlsWorkbook {
@@ -89,6 +94,7 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
         formats,
         styles,
         hidden,
+        hidden_columns: columns,
     })
 }
 
@@ -106,6 +112,13 @@ impl Workbook for XlsWorkbook<'_> {
         lines
             .hidden
             .extend(place.and_then(|place| self.hidden.get(place)).into_iter().flatten());
+        for columns in place
+            .and_then(|place| self.hidden_columns.get(place))
+            .into_iter()
+            .flatten()
+        {
+            lines.hide_columns(columns.clone());
+        }
         for (row, column, data) in range.used_cells() {
             let at = (row + top as usize, column + left as usize);
             let format = styles.and_then(|styles| self.formats.get(*styles.get(&at)?)?.as_deref());
@@ -145,6 +158,13 @@ fn hidden_rows(stream: &[u8]) -> BTreeSet<u32> {
     hidden
         .map(|(_, data)| saturating_u32(read_u16(data, 0) as u64 + 1))
         .collect()
+}
+
+/// The columns, from 0, whose `ColInfo` record has the flag `fHidden`.
+fn hidden_columns(stream: &[u8]) -> Vec<Range<usize>> {
+    let hidden = stream_records(stream).filter(|(kind, data)| *kind == COL_INFO && read_u16(data, 8) & 1 != 0);
+    let ranges = hidden.map(|(_, data)| read_u16(data, 0)..read_u16(data, 2) + 1);
+    ranges.take(super::MAX_COLUMNS).collect()
 }
 
 fn read_u16(data: &[u8], at: usize) -> usize {

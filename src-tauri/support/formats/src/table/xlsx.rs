@@ -76,8 +76,8 @@ impl Workbook for XlsxWorkbook<'_> {
                 }
             }
         }
-        if self.summary.hidden_rows {
-            lines.hidden = xlsx_hidden::hidden_rows(self.bytes, name)?;
+        if self.summary.hidden {
+            xlsx_hidden::mark_hidden(self.bytes, name, &mut lines)?;
         }
         if self.summary.merges {
             for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged_error)? {
@@ -181,7 +181,7 @@ impl<R: Read> Read for LimitedReader<R> {
 pub(super) struct ArchiveSummary {
     formulas: bool,
     merges: bool,
-    hidden_rows: bool,
+    hidden: bool,
     shared_strings: u64,
     formats: u64,
 }
@@ -226,7 +226,7 @@ impl ArchiveSummary {
         let name: &str = name.as_ref();
         self.formulas |= name == "f";
         self.merges |= name == "mergeCell";
-        self.hidden_rows |= name == "row" && attribute("hidden").any(|flag| flag == "1" || flag == "true");
+        self.hidden |= matches!(name, "row" | "col") && attribute("hidden").any(|flag| flag == "1" || flag == "true");
         match name {
             "row" | "c" => attribute("r").try_for_each(|text| check_reference(&text)),
             "dimension" | "mergeCell" => {

@@ -48,3 +48,26 @@ fn a_watched_file_shows_its_question_and_the_next_uses_the_answer() {
         assert!(format!("{state:?}").contains("UnderWay"), "{state:?}");
     }
 }
+
+#[test]
+fn a_watched_workbook_with_a_further_sheet_of_statuses_is_a_question() {
+    let folder = TestFolder::new();
+    let watched = TestFolder::new();
+    std::fs::create_dir(&watched.0).unwrap();
+    let app = forwarder(&folder);
+    let [first, second] = [FIRST, SECOND]
+        .map(|container| format!("Container|Event|Place|Time\n{container}|Departed|Xi'an|{}", days_ago(3)));
+    let path = watched.0.join("a.xlsx");
+    std::fs::write(
+        &path,
+        crate::testing::workbooks::xlsx(&[("East", &first), ("West", &second)]),
+    )
+    .unwrap();
+    let file = std::fs::File::options().write(true).open(path).unwrap();
+    file.set_modified(SystemTime::now() - Duration::from_secs(60)).unwrap();
+    call_ok(&app, json!({ "call": "feed-folder", "folder": watched.0 }));
+    assert_eq!(
+        call_ok(&app, json!({ "call": "feeds-check" }))["files"][0]["questions"],
+        1
+    );
+}

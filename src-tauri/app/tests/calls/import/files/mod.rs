@@ -2,6 +2,7 @@
 
 mod accounting_exports;
 mod article_numbers;
+mod as_shown;
 mod cartons;
 mod cells;
 mod changed_documents;

@@ -43,7 +43,6 @@ pub(crate) fn preview(
         kind,
         mapping: mapping.as_ref(),
         sheet: options.sheet.as_deref(),
-        encoding: options.encoding.as_deref(),
         header_row: options.header_row,
         ..ReadOptions::default()
     };

@@ -7,6 +7,7 @@
 pub(super) mod bare_totals;
 pub(super) mod column_values;
 mod completion;
+pub(super) mod hidden_columns;
 mod reading;
 mod stock_column;
 pub(super) mod totals;
@@ -59,6 +60,9 @@ pub(super) fn run<T>(
         content: without_ignored(file),
         ..file.clone()
     };
+    if let ImportContent::Sheet(_, table) = &original.content {
+        hidden_columns::ask(&file.answers, table);
+    }
     let (mut outcome, notes) = read_and_ask(&mut file, corrections, language, &read)?;
     // A reader finds an invalid answer about a status only after it has accepted the row, so it must read again.
     let has_invalid = file

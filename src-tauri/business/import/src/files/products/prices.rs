@@ -39,7 +39,7 @@ impl RowParser<'_> {
     }
 
     /// The currency that the currency column, the price or its format states. Asks if that is missing or ambiguous.
-    fn price_currency(&self) -> Option<&'static str> {
+    fn price_currency(&mut self) -> Option<&'static str> {
         let column = self.text("currency");
         let written = column
             .as_deref()
@@ -47,7 +47,7 @@ impl RowParser<'_> {
             .into_iter()
             .chain(self.written_currencies(FIELD));
         let written = written.reduce(|first, next| first.narrowed(next).unwrap_or(first));
-        let currency = written.or_else(|| self.cell(FIELD)?.symbol?.currency());
+        let currency = self.with_format_currency(&[FIELD], written)?;
         let is_column_unreadable = column.as_deref().is_some_and(|text| Currency::parse(text).is_none());
         let choices = match currency {
             Some(currency) if !is_column_unreadable => currency.meanings(&[]),

@@ -4,6 +4,8 @@ use super::parser::RowParser;
 use crate::files::report::notes;
 use chrono::{NaiveDate, NaiveTime};
 use formats::gazetteer::days;
+use formats::table::Symbol;
+use formats::units::Measure;
 use formats::values::{self, CodeWarning, Decimal, DecimalMark};
 use formats::{countries, dates, units, vocabulary, zones};
 use ledger::Time;
@@ -115,7 +117,7 @@ impl RowParser<'_> {
         let cell = self.cell(field)?.clone();
         let (digits, unit) = values::split_unit(&cell.text);
         let amount = if cell.is_numeric {
-            values::stored_decimal(&cell.text).zip(factor(""))
+            values::stored_decimal(digits).zip(factor(unit))
         } else if let Some(number) = values::parse_machine_number(&cell.text) {
             Some(number).zip(factor(""))
         } else {
@@ -127,7 +129,12 @@ impl RowParser<'_> {
                 factor => factor.and_then(|factor| Some((self.parse_decimal(field, digits)?, factor))),
             }
         };
-        let multiple = self.conventions.header(field).map_or(1, |header| header.multiple);
+        let multiple = match cell.symbol {
+            Some(Symbol::Multiple(_)) => 1,
+            _ => self.conventions.header(field).map_or(1, |header| header.multiple),
+        };
+        // Under a header in thousands, `5 pcs` may be five or five thousand.
+        let amount = amount.filter(|_| multiple == 1 || Measure::parse(unit).is_none());
         let amount = amount.and_then(|(number, factor)| Some((units::scale(number, multiple.into(), 1)?, factor)));
         if amount.is_none() {
             let unsigned = digits.strip_prefix(['-', '−']).map(str::trim_start);

@@ -4,6 +4,7 @@ mod cells;
 mod column_headers;
 pub(super) mod conventions;
 pub(super) mod firm_cells;
+pub(super) mod format_currency;
 pub(super) mod group;
 pub(super) mod likeness;
 pub(super) mod merged;

@@ -1,5 +1,6 @@
 //! Reads amounts with their currency, rates, and what a price is for.
 
+use super::format_currency;
 use super::parser::RowParser;
 use crate::files::report::remark::Remark;
 use formats::answers::Question;
@@ -7,7 +8,6 @@ use formats::currencies::Currency;
 use formats::decimal::Decimal as Exact;
 use formats::fields::{SheetKind, TaxBasis};
 use formats::spelling::spelling_key;
-use formats::table::Symbol;
 use formats::units::{Measure, Per};
 use systems::shared::goods::Unit;
 
@@ -121,7 +121,23 @@ impl RowParser<'_> {
         self.currencies.get(field).copied().into_iter().chain(in_header)
     }
 
-    /// The currency of the row's column, amounts or headers. A number format counts last, since templates keep theirs.
+    /// The currency that the row names, or else that of its number formats. The outer `None` means that they contradict
+    /// each other, and that the row waits for an answer.
+    pub(in crate::files) fn with_format_currency(
+        &mut self,
+        fields: &[&'static str],
+        mut named: Option<Currency>,
+    ) -> Option<Option<Currency>> {
+        for field in fields {
+            if let Some(shown) = self.cell(field).and_then(|cell| cell.symbol?.currency()) {
+                let ask = |question: Question<'_>| self.ask_with(field, question);
+                named = Some(format_currency::settle(named.unwrap_or(shown), shown, ask)?);
+            }
+        }
+        Some(named)
+    }
+
+    /// The currency of the row's column, amounts, headers or number formats.
     /// `countries` are those of the other firm and of ours. `usual` is the expected currency, which settles a shared
     /// sign such as `$` if it fits. Otherwise the user is asked. `None` if the row states no currency, or while a
     /// question is open.
@@ -142,7 +158,7 @@ impl RowParser<'_> {
             .into_iter()
             .chain(fields.iter().flat_map(|field| self.written_currencies(field)));
         let written = written.reduce(|first, next| first.narrowed(next).unwrap_or(first));
-        let currency = written.or_else(|| fields.iter().find_map(|field| self.cell(field)?.symbol?.currency()))?;
+        let currency = self.with_format_currency(fields, written)??;
         let mut meanings: Vec<&str> = currency.meanings(countries);
         match usual {
             Some(usual) if currency.fits(usual) => return Some(usual.to_owned()),
@@ -178,6 +194,7 @@ impl RowParser<'_> {
         if let Some(other) = self
             .written_currencies(field)
             .find(|written| !currency.is_empty() && !written.fits(currency))
+            .filter(|written| !format_currency::is_overruled(self.answers, *written, currency))
         {
             if self.currencies.contains_key(field) {
                 self.add_error(
@@ -200,13 +217,7 @@ impl RowParser<'_> {
 
     /// The percentage in a cell that shows a percent sign, in millionths.
     pub(in crate::files) fn shown_percent(&self, field: &str) -> Option<i64> {
-        let cell = self.cell(field)?;
-        match cell.symbol {
-            Some(Symbol::Percent) => {
-                millionths(&formats::values::stored_decimal(&cell.text)?.to_text())?.checked_mul(100)
-            }
-            _ => millionths(cell.text.strip_suffix('%')?),
-        }
+        millionths(self.cell(field)?.text.strip_suffix('%')?)
     }
 
     /// How many of `unit` one price is for, as a fraction. Cell, column and header must agree.

@@ -119,7 +119,7 @@ impl<'a> RowParser<'a> {
             cell.text = amount.to_owned();
         }
         // `24/ctn` under a header for the carton's content means 24.
-        if field.name == "per_carton"
+        if (field.name == "per_carton" || field.name.ends_with("_each"))
             && let Some((count, per)) = ["/", " per ", " pro ", " je ", "每"]
                 .into_iter()
                 .find_map(|word| cell.text.split_once(word))

@@ -101,6 +101,7 @@ impl RowParser<'_> {
                 .text("unit")
                 .and_then(|unit| Measure::parse(&unit))
                 .or(Some(Measure::PIECE)),
+            _ if field.contains("days") => Measure::parse("days"),
             _ if field.starts_with("volume") => Some(Measure::of(Unit::MTQ)),
             _ => in_header,
         };

@@ -3,6 +3,7 @@
 use super::head::Status;
 use super::sheet::{OrderRows, SheetRow, sense};
 use formats::table::Cell;
+use formats::units::Measure;
 use formats::values::{self, DecimalMark};
 use std::collections::BTreeMap;
 use trade::consumers::types::ShopLine;
@@ -164,11 +165,14 @@ impl OrderRows<'_> {
 
     fn quantity(&self, row: u32, text: &str) -> u32 {
         let narrow = values::to_half_width(text);
-        let digits = values::split_unit(&narrow).0.replace(',', ".");
+        let (digits, word) = values::split_unit(&narrow);
+        // A shop sells single things, so dozens, cartons and grams cannot be taken for their number.
+        let counts_items = Measure::parse(word).is_none_or(|unit| unit.size == 1 && unit != Measure::CARTON);
+        let digits = digits.replace(',', ".");
         // `1,000` may be one or a thousand.
         let number = values::parse_machine_number(&narrow)
             .or_else(|| values::parse_decimal(&digits, DecimalMark::Dot).filter(|_| !digits.ends_with(".000")));
-        let whole = number.and_then(|number| {
+        let whole = number.filter(|_| counts_items).and_then(|number| {
             let unit = 10_i64.pow(number.scale.into());
             u32::try_from(number.digits / unit)
                 .ok()

@@ -9,10 +9,10 @@ use super::sheet::{OrderRows, question};
 use crate::files::documents::context::Context;
 use crate::files::products::similar::{NEW_PRODUCT, topic_and_choices};
 use crate::files::products::unstated_unit;
+use crate::files::rows::format_currency;
 use formats::answers::{Question, question_id};
 use formats::currencies::{self, Currency, money_text};
 use formats::fields::Header;
-use formats::table::Symbol;
 use formats::vocabulary;
 use goods::supply_chain::products::product_index::Match;
 use ledger::Subject;
@@ -217,8 +217,16 @@ impl SaleReader<'_> {
             code.or_else(|| rows.ask("currency", question("currency", text, &[]), currencies::parse))
                 .unwrap_or_default()
         };
+        let shown = AMOUNT_FIELDS
+            .into_iter()
+            .find_map(|field| rows.cell(field)?.symbol?.currency());
+        let settle = |named: Currency| {
+            let ask = |asked: Question<'_>| rows.ask("currency", asked, |code| Some(code.to_owned()));
+            format_currency::settle(named, shown.unwrap_or(named), ask).unwrap_or(named)
+        };
         if let Some(text) = rows.text("currency") {
-            return parse(&text);
+            let code = parse(&text);
+            return Currency::parse(&code).map_or(code, |named| settle(named).likeliest().to_owned());
         }
         let chosen = super::default_of(self.context.file, "currency")
             .map(parse)
@@ -228,13 +236,12 @@ impl SaleReader<'_> {
             let header = Header::parse(&export.table.headers[*export.columns(field).first()?]);
             Currency::parse(header.currency.as_deref()?)
         };
-        let mut sign =
-            amounts.find_map(|cell| Currency::split(&cell.text).0.or(cell.symbol.and_then(Symbol::currency)));
+        let mut sign = amounts.find_map(|cell| Currency::split(&cell.text).0);
         if sign.is_none() && export.layout.is_custom() {
             sign = AMOUNT_FIELDS.into_iter().find_map(in_header);
         }
         // A sign such as `$` fits several currencies.
-        if let Some(sign) = sign {
+        if let Some(sign) = sign.map(settle).or(shown) {
             return chosen
                 .filter(|code| sign.fits(code))
                 .unwrap_or_else(|| sign.likeliest().to_owned());

@@ -11,7 +11,8 @@ use workspace::open_ledger::Workspace;
 /// Remembers how the columns of this file were read, that it was imported, and whether rows still wait for an answer.
 pub(in crate::files) fn mark_imported(workspace: &Workspace, file: &ImportFile, rows_wait: bool) -> Result<()> {
     let when = workspace.clock.now();
-    let imported = json!({ "name": file.name, "as": file.content.name(), "when": when, "rows_wait": rows_wait });
+    let imported = json!({ "name": file.name, "as": file.content.name(), "when": when, "rows_wait": rows_wait,
+        "encoding": file.options.encoding });
     workspace
         .local_store
         .put(IMPORTED_NAMESPACE, &file.imported_file_key(), &imported)?;

@@ -33,7 +33,7 @@ pub struct CorrectedCell {
 #[serde(deny_unknown_fields)]
 #[ts(optional_fields)]
 pub struct ImportOptions {
-    /// Name of the sheet of a workbook; none: the first visible one with the needed columns.
+    /// Name of the sheet of a workbook; none: the one named for the type, else the first with the needed columns.
     pub sheet: Option<String>,
     /// Encoding of a text file, such as `gbk` or `windows-1250`; none: detected.
     pub encoding: Option<String>,
