@@ -2,6 +2,7 @@
 
 import { FileButton, Menu, TextInput } from "@mantine/core";
 import { useState } from "react";
+import { asUserError } from "../../../api/errors";
 import type { BatteryPassExport, DataSheet, DataSheetLine } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { SectionMenu } from "../../../components/ActionBar";
@@ -88,6 +89,12 @@ function useSheetFiles(subject: string, serial: string | null, hasTemplate: bool
   const exported = useCallMutation<"battery-pass">((made) => made.file && saveFiles([made.file]));
   const importFile = async (chosen: File | null) =>
     chosen && imported.mutate({ call: "data-sheet-import", subject, file: await base64Of(chosen), language });
+  const asked = imported.error && asUserError(imported.error);
+  const answer = (choice: string) => {
+    const request = imported.variables;
+    if (request && asked?.field)
+      imported.mutate({ ...request, choices: { ...request.choices, [asked.field]: choice } });
+  };
   const buttons = (
     <>
       <FileButton
@@ -116,8 +123,20 @@ function useSheetFiles(subject: string, serial: string | null, hasTemplate: bool
   const outcome = (
     <>
       {imported.data && <Hint role="status">{t("data-sheet.imported", { count: imported.data.values })}</Hint>}
+      {imported.data?.notes.map((note) => (
+        <Warning key={note}>{note}</Warning>
+      ))}
       {exported.data && <IncompleteAspects {...exported.data} />}
       <ErrorBanner error={imported.error ?? file.error ?? exported.error} />
+      {asked?.values.choices && (
+        <ButtonRow data-testid="data-sheet-choices">
+          {asked.values.choices.split("\n").map((choice) => (
+            <SecondaryButton key={choice} onClick={() => answer(choice)}>
+              {choice}
+            </SecondaryButton>
+          ))}
+        </ButtonRow>
+      )}
     </>
   );
   return { buttons, outcome };

@@ -89,6 +89,22 @@ it("names what stays untranslated before publishing, and signs a translation", a
   expect(requestsOf(transport, "passport-translate")).toMatchObject([{ language: "nl", texts: { ab: "Lamphuis" } }]);
 });
 
+it("asks which column of a data sheet is meant, and says what was left out", async () => {
+  const attribute = { key: "voltage", label: { en: "Voltage" }, type: "number" as const, unit: "V" };
+  const lines = [{ attribute, value: "36", inherited: null, is_missing: false }];
+  const values = { value: "Small, Large", choices: "Small\nLarge" };
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
+    "data-sheet": () => ({ ...EMPTY_SHEET, template: "battery", sections: [{ title: { en: "Power" }, lines }] }),
+    "data-sheet-import": ({ choices }) =>
+      choices?.column === "Large"
+        ? { values: 1, goods: 1, notes: ["Small was left out."] }
+        : Promise.reject({ code: "data-sheet.which-column", field: "column", values, retry: false }),
+  });
+  await userEvent.upload(await screen.findByLabelText("Import a spreadsheet"), new File(["a"], "a.csv"));
+  await userEvent.click(await screen.findByRole("button", { name: "Large" }));
+  expect(await screen.findByText("Small was left out.")).toBeVisible();
+});
+
 it("sends only the values of a data sheet that were typed", async () => {
   const line = (key: string, value: string | null) => ({
     attribute: { key, label: { en: key }, type: "number" as const, unit: "V" },

@@ -64,6 +64,18 @@ export function PasteReport(props: PasteReportProps) {
     <div className="sr-pasted" role="status" data-testid="pasted">
       <Hint>{t("sales.pasted", { lines: read.lines.length })}</Hint>
       {read.unread && <Warning>{t("sales.unread-columns", { columns: read.unread.join(", ") })}</Warning>}
+      {Object.entries(read.left_out ?? {}).map(
+        ([what, names]) =>
+          names.length > 0 && (
+            <Warning key={what}>
+              {t(`import.left-out.${what}`, {
+                value: [...names.slice(0, MAX_SKIPPED_SHOWN), ...(names.length > MAX_SKIPPED_SHOWN ? ["…"] : [])].join(
+                  ", ",
+                ),
+              })}
+            </Warning>
+          ),
+      )}
       <ColumnChoices {...props} />
       {read.skipped.length > 0 && (
         <Hint data-testid="pasted-skipped">{t("sales.skipped", { rows: skipped.filter(Boolean).join(" | ") })}</Hint>
