@@ -85,7 +85,7 @@ class Conventions(unittest.TestCase):
         ordered = [{"product": {"known": self.lamp}, "quantity": TEN}]
         self.server.sign(self.server.call("order-review", {"input": {**order, "lines": ordered}}))
         lines = [{"product": self.lamp, "received": TEN}]
-        receipt = {"order": f"order:{self.us}:PO-1", "day": "2026-03-06", "lines": lines}
+        receipt = {"order": f"order:{self.us}:PO-1", "day": "2026-03-06", "mode": "rail", "lines": lines}
         _, question = self.server.post({"call": "review-goods-receipt", "input": receipt})
         self.assertEqual((question.get("field"), question.get("answer_with")), ("origin", "input.origin"))
         self.assertIn("`input.origin`", question["message"])

@@ -24,6 +24,7 @@ use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 use systems::{HasSubjectType, KindId, State, SubjectType};
 use trade::billing;
+use trade::shipments::stated_route::stated_mode;
 use ts_rs::TS;
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
 use workspace::open_ledger::Workspace;
@@ -47,6 +48,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub reported_place: Option<systems::shared::goods::Place>,
+    /// True if nobody has stated a shipment's mode of transport, so that its leg holds a placeholder.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_mode_unknown: Option<bool>,
     /// The partners on other ledgers with which it was exchanged by file.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<PartnerCopy>>", optional)]
@@ -177,6 +182,10 @@ pub(crate) fn open(workspace: &Workspace, subject: Subject) -> Result<Detail> {
         freight: freight::stated(&pending, &subject, &records)?,
         twins: if_on_this_device(twin_jobs::find(&pending, &subject))?.flatten(),
         reported_place: position.map(|position| position.place),
+        is_mode_unknown: match &view {
+            View::Shipment(shipment) => stated_mode(&pending, shipment)?.is_none().then_some(true),
+            _ => None,
+        },
         received: first_received(workspace, &subject)?,
         expires: expiry::of(&pending, &subject)?.map(|day| day.to_string()),
         stocktaking: Stocktaking::of(&pending, &subject)?.if_any(),
@@ -322,6 +331,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods, row: Row) -> Res
         expires,
         stocktaking,
         reported_place: None,
+        is_mode_unknown: None,
         freight: BTreeMap::new(),
         twins: None,
         copies: Vec::new(),

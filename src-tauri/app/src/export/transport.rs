@@ -8,6 +8,7 @@ use base::error::{ErrorCode, Result};
 use shipping::tracking::dcsa;
 use shipping::waybills;
 use systems::{HasSubjectType, SubjectType};
+use trade::shipments::stated_route::stated_mode;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::views;
@@ -27,6 +28,9 @@ pub(super) fn export(workspace: &Workspace, subject: Option<&str>, kind: &str) -
     findings.add_subject(&subject);
     if kind == "efti" {
         let waybill = waybills::query::read(&pending, &subject)?;
+        if stated_mode(&pending, &waybill.view)?.is_none() {
+            return Err(ErrorCode::ShipmentModeUnknown.with("value", &waybill.view.number));
+        }
         let text = efti::consignment(&waybill)?;
         findings.scan_efti(&waybill);
         return export_reply(workspace, file_name(&subject, "efti.xml"), text.as_bytes(), findings);

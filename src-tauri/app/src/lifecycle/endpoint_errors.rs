@@ -35,6 +35,7 @@ const QUESTIONS: &[(&str, ErrorCode, &str)] = &[
         ErrorCode::PurchaseCountedShort,
         "input.despite_count",
     ),
+    ("review-goods-receipt", ErrorCode::PurchaseMode, "input.mode"),
     ("review-goods-receipt", ErrorCode::PurchaseOrigin, "input.origin"),
     ("sign", ErrorCode::SanctionsOpenHit, "despite_sanctions"),
 ];

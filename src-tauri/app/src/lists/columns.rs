@@ -25,6 +25,7 @@ use trade::billing::query::invoice::read_invoice;
 use trade::orders::rest::Outstanding;
 use trade::orders::types::{CustomerTerms, OrderSheetLine, PriceLists};
 use trade::pricing::unit_price::UnitPrice;
+use trade::shipments::stated_route::is_mode_unknown;
 use trade::{consumers, payables};
 use workspace::backup::{losses, types::LossKind};
 use workspace::open_ledger::Workspace;
@@ -390,6 +391,9 @@ impl Reader<'_> {
         let Some((found, plan)) = found.as_ref().zip(records.find_map(|record| plan_of(&record.payload))) else {
             return Ok(vec![line]);
         };
+        if is_mode_unknown(self.pending, subject, &plan.consignee, &plan.legs)? {
+            line.remove("mode");
+        }
         let fields = PlanFields::read(self.pending.workspace, &found.records)?;
         let freight = Freight::of(self.pending, subject, found, &fields)?;
         let late = shipping::logistics::facts::days_late(self.pending.workspace, row, freight.lateness());

@@ -21,6 +21,7 @@ pub(super) const FIRST_NUMBER: usize = 100_000;
 /// What customs asks once, by the name of the entry.
 const CUSTOMS_DETAILS: &str = "packaging-grams=50;credit-code=91220201MA17XRJF2E;office=5314;list=A;\
     exchange=DXPENT0000012345;carrier=示例物流有限公司;carrier-code=4403980001;transport=5;exporter_city=Shenzhen;\
+    transport_document_type=N740;\
     exporter_postcode=518057;declarant_number=DK12345678;import_office=DK005600;location_type=A;location_qualifier=V;\
     location=DK005600;code=9405210000;elements=0|0|家用|无品牌;first-unit=台/千克;manufacturer=M-1;taric=9405214090;\
     ioss=IM2760000742";

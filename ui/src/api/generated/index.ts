@@ -1646,10 +1646,6 @@ shipments: Array<string>,
  */
 departs_from: Place | null, 
 /**
- * The next stop of most of those that are under way.
- */
-arrives_at: Place | null, 
-/**
  * The destination of most.
  */
 destination: Place | null, 
@@ -1750,9 +1746,13 @@ export type BulkMovement = {
  */
 at: EventTime, 
 /**
- * Where; none: each shipment departs from where it is, or arrives at its next stop.
+ * Where. Without it, each shipment departs from where it is; an arrival needs it, or `at_next_stop`.
  */
 place?: Place, 
+/**
+ * True if each shipment has arrived at the next stop of its own route.
+ */
+at_next_stop?: boolean, 
 /**
  * None: as each shipment's route says.
  */
@@ -6517,9 +6517,9 @@ border: string,
  */
 leaves: Day | null, 
 /**
- * The mode of transport.
+ * The mode of transport; none until somebody states it.
  */
-transport: Mode, 
+transport: Mode | null, 
 /**
  * Whether the goods go by post, which customs count as a mode of its own, whatever carries the mail.
  */
@@ -9722,6 +9722,10 @@ row: Row,
  */
 reported_place?: Place, 
 /**
+ * True if nobody has stated a shipment's mode of transport, so that its leg holds a placeholder.
+ */
+is_mode_unknown?: boolean, 
+/**
  * The partners on other ledgers with which it was exchanged by file.
  */
 copies?: Array<PartnerCopy>, 
@@ -12371,6 +12375,10 @@ origin: string | null,
  */
 lacks_packages: boolean, 
 /**
+ * Whether the goods come from overseas, and neither a shipment nor the Incoterm says how.
+ */
+lacks_mode: boolean, 
+/**
  * By product and lot.
  */
 lines: Array<GoodsReceiptRow>, 
@@ -12420,6 +12428,10 @@ made_on?: string,
  * How many packages came, if the shipment does not say; without it, one.
  */
 packages?: number, 
+/**
+ * How the goods came, if the receipt makes their shipment. It is needed where the draft has `lacks_mode`.
+ */
+mode?: Mode, 
 /**
  * Makes no lot for a product that has none in this delivery, because its lots were entered in another way.
  */

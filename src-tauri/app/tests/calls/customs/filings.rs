@@ -87,7 +87,7 @@ impl Border {
     }
 }
 
-fn typed(draft: &Value) -> Value {
+pub(super) fn typed(draft: &Value) -> Value {
     let body = &draft["body"];
     json!({ "shipment": body["shipment"], "number": body["number"], "declaration": body["declaration"],
         "private": draft["private"] })

@@ -7,4 +7,5 @@ mod filings;
 mod guards;
 mod risk;
 mod sanctions;
+mod unstated;
 mod worklist;

@@ -16,7 +16,7 @@ use trade::consumers::types::{ParcelNumbers, Shop, ShopSale};
 /// The answer to each gap, by the entry's name up to its dot, or by article number and name.
 const ANSWERS: &str = "packaging-grams=50;credit-code=91220201MA17XRJF2E;office=5314;exchange=DXPENT0000012345;list=A;\
     carrier=深圳飞达物流有限公司;carrier-code=4403980001;\
-    declarant_number=DK12345678;import_office=DK005600;\
+    declarant_number=DK12345678;import_office=DK005600;transport_document_type=N740;\
     LAMP code=9405210000;CABLE code=8544421100;elements=0|0|家用|无品牌;LAMP first-unit=台/千克;CABLE first-unit=千克;\
     SHOPIFY ioss=IM2760000742;CBL-15M name=高清线;CBL-15M code=8544421100;CBL-15M first-unit=千克;\
     manufacturer=M-1;rate=0,25;country=410;free-value=1.5;taric=9405214090;incoterm=DAP;border_mode=4";

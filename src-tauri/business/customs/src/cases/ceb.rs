@@ -20,7 +20,8 @@ use ledger::Subject;
 use serde_json::json;
 use systems::customs::records::Regime;
 use systems::logistics::view::MovementKind;
-use systems::shared::goods::{LocalText, Mode, PartyRef};
+use systems::shared::goods::{LocalText, PartyRef};
+use trade::shipments::stated_route::stated_mode;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 
@@ -201,7 +202,7 @@ pub(crate) fn default_particulars(
         office: String::new(),
         border: String::new(),
         leaves: None,
-        transport: Mode::Rail,
+        transport: None,
         by_post: None,
         port: String::new(),
         simplified: true,
@@ -230,7 +231,7 @@ pub(crate) fn default_particulars(
     let mut particulars = Particulars {
         at: workspace.clock.now(),
         leaves: leaves.map(day_in_china),
-        transport: leg.map_or(saved.transport, |leg| leg.mode),
+        transport: stated_mode(&workspace.pending(), &cargo.shipment)?,
         by_post: None,
         models: declared.map(goods).collect(),
         units: Some(units::load(workspace, trade_documents)?),

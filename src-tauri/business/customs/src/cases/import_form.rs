@@ -20,12 +20,17 @@ use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{Mode, PartyRef};
+use systems::view::ShipmentView;
+use trade::shipments::stated_route::{is_unknown, stated_mode};
 use workspace::open_ledger::Workspace;
+use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
 use workspace::query::{names, views};
+use workspace::reads::if_on_this_device;
 use workspace::records::private::{read_private_field, readable_fields};
 
 pub(super) const FIELD: &str = "import_form";
+const IN_CONTAINERS: &str = "container_indicator";
 
 /// The private field: text by the element's name.
 pub(super) type ImportForm = BTreeMap<String, String>;
@@ -155,12 +160,37 @@ pub(super) fn propose(
     Ok(form)
 }
 
-/// The terms of delivery, if all orders agree in Incoterm and place.
+/// The terms of delivery, if all orders agree in Incoterm and name the same place.
 fn common_delivery(cargo: &Cargo) -> Option<&Delivery> {
     let mut all = cargo.shipment_orders.iter().filter_map(|order| order.delivery.as_ref());
-    let first = all.next()?;
+    let first = all.next().filter(|first| !is_unknown(&first.place))?;
     all.all(|other| other.incoterm == first.incoterm && is_same_place(&other.place, &first.place))
         .then_some(first)
+}
+
+fn container_numbers(shipment: &ShipmentView) -> Vec<&String> {
+    let plan = shipment.plan.iter();
+    let more = plan.flat_map(|plan| plan.more_containers.iter().flatten());
+    shipment.container.iter().chain(more).collect()
+}
+
+/// The container indicator, if the records tell it. A shipment without a container number may yet get one, so only air
+/// freight is known to travel in none.
+fn container_indicator(
+    workspace: &Workspace,
+    shipment: &ShipmentView,
+    mode: Option<Mode>,
+) -> Result<Option<&'static str>> {
+    let history = workspace.pending().history(&shipment.subject)?;
+    let fields = if_on_this_device(PlanFields::read(workspace, &history))?;
+    let is_booked = fields.is_some_and(|fields| fields.text("load").or(fields.text("container_type")).is_some());
+    let packing = if_on_this_device(trade::shipments::packing_list(workspace, &shipment.subject))?;
+    let is_stuffed = packing.is_some_and(|list| !list.containers.is_empty());
+    Ok(match mode {
+        _ if !container_numbers(shipment).is_empty() => Some("1"),
+        Some(Mode::Air) => Some("0"),
+        _ => (is_booked || is_stuffed).then_some("1"),
+    })
 }
 
 /// The entries that follow from the records, and the codes of an ordinary purchase.
@@ -182,7 +212,8 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         .legs
         .iter()
         .find(|leg| known_country(&leg.to).is_some_and(is_member));
-    let codes = entering.map(|leg| BorderCodes::of(leg.mode));
+    let mode = stated_mode(&workspace.pending(), shipment)?;
+    let codes = entering.filter(|_| mode.is_some()).map(|leg| BorderCodes::of(leg.mode));
     let delivery = common_delivery(cargo);
     let invoices: Vec<_> = cargo.shipment_orders.iter().flat_map(|order| &order.invoices).collect();
     // The form has room for one invoice, so among several the user must choose.
@@ -210,6 +241,10 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         (
             "delivery_country",
             delivery.and_then(|terms| known_country(&terms.place)),
+        ),
+        (
+            IN_CONTAINERS,
+            container_indicator(workspace, shipment, mode)?.and_then(text),
         ),
         ("border_mode", codes.and_then(|codes| text(codes.mode))),
         (
@@ -254,6 +289,11 @@ pub(crate) fn typed_elements(workspace: &Workspace, input: &FilingInput) -> Resu
 /// what the documents state. `record` is the source of the entries; a draft has none.
 fn complete(cargo: &Cargo, documents: &TradeDocuments, form: &ImportForm, record: Option<Hash>) -> Result<Declaration> {
     let mut declaration = eu::write(documents)?;
+    let mut form = form.clone();
+    // The shipment may have got its container after the form was filled in.
+    if !container_numbers(&cargo.shipment).is_empty() {
+        form.insert(IN_CONTAINERS.to_owned(), "1".to_owned());
+    }
     let entered = ENTERED.iter().filter_map(|row| form.get_key_value(row.0));
     declaration.elements.extend(entered.map(|(name, value)| Element {
         record,
@@ -274,11 +314,6 @@ fn complete(cargo: &Cargo, documents: &TradeDocuments, form: &ImportForm, record
 fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
     let shipment = &cargo.shipment;
     let declared = documents.declaration.as_ref();
-    let more = shipment
-        .plan
-        .iter()
-        .flat_map(|plan| plan.more_containers.iter().flatten());
-    let containers: Vec<&String> = shipment.container.iter().chain(more).collect();
     let places = shipment.legs.iter().flat_map(|leg| [&leg.from, &leg.to]);
     let mut routing: Vec<String> = places.filter_map(known_country).collect();
     routing.dedup();
@@ -291,11 +326,7 @@ fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
     let values = [
         ("declaration_type", json!("IM")),
         ("dispatch_country", json!(routing.first())),
-        (
-            "container_indicator",
-            json!(u8::from(!containers.is_empty()).to_string()),
-        ),
-        ("containers", json!(containers)),
+        ("containers", json!(container_numbers(shipment))),
         ("routing", json!(routing)),
         // 1 is a natural person, 2 a legal person.
         ("consignee_type", json!(if is_consumer { "1" } else { "2" })),

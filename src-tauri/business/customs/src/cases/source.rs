@@ -177,7 +177,10 @@ pub(crate) fn recorded_boxes(consignment: &Consignment) -> Boxes {
         ),
         (B::TradeCountry, Some(codes::country(&buyer.country))),
         (B::Contract, contract.or_else(|| Some(consignment.orders.join("/")))),
-        (B::Transport, transport.map(|by| codes::transport(by.mode).to_owned())),
+        (
+            B::Transport,
+            transport.and_then(|by| Some(codes::transport(by.mode?).to_owned())),
+        ),
         (B::Conveyance, transport.and_then(|by| by.conveyance.clone())),
         (B::Bill, transport.and_then(|by| by.document.clone())),
         (B::Containers, Some(containers.join(" "))),

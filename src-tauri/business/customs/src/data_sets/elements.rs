@@ -126,6 +126,7 @@ pub const ENTERED: &[Row] = &[
     Row("location_type", ["16 15 045!", "16 15 045!", ""], Codes(&["A", "B", "C", "D"])),
     Row("location_qualifier", ["16 15 046!", "16 15 046!", ""], Codes(&["T", "U", "V", "W", "X", "Y", "Z"])),
     Row("location", ["16 15!", "16 15!", ""], Text(256)),
+    Row("container_indicator", ["19 01!", "", "19 01!"], Codes(&["0", "1"])),
     Row("border_mode", ["19 03!", "", "19 03!"], MODES),
     Row("inland_mode", ["19 04", "", ""], MODES),
     Row("conveyance", ["19 06 017", "", ""], Text(35)),
@@ -152,7 +153,6 @@ pub const ENTERED: &[Row] = &[
 pub const DERIVED: &[Row] = &[
     Row("declaration_type", ["11 01!", "", ""], Any),
     Row("dispatch_country", ["16 06!", "", ""], Country),
-    Row("container_indicator", ["19 01!", "", "19 01!"], Any),
     Row("containers", ["19 07 063", "", "19 07 063"], Any),
     Row("routing", ["", "", "16 12 020!"], Any),
     Row("consignee_type", ["", "", "13 03 028!"], Any),

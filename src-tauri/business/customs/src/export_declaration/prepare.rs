@@ -438,8 +438,10 @@ fn check_consignment(consignment: &Consignment, boxes: &Boxes, issues: &mut Issu
         }
         // Mail may go by any mode.
         let declared = text_of(boxes, B::Transport);
-        let planned = codes::transport(transport.mode);
-        if declared != planned && codes::mode_of(declared).is_some() {
+        if let Some(planned) = transport.mode.map(codes::transport)
+            && declared != planned
+            && codes::mode_of(declared).is_some()
+        {
             let warning = ErrorCode::DeclarationOtherTransport.with("value", planned);
             issues.warnings.push(warning.at("boxes.transport"));
         }

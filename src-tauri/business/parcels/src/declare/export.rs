@@ -116,7 +116,7 @@ pub(super) fn particulars(
         office,
         border,
         leaves,
-        transport: transport_mode(&mode),
+        transport: Some(transport_mode(&mode)),
         by_post: Some(mode == BY_POST),
         // The sender does not know a parcel's last port, so the country stands for it.
         port: match country_code(country) {

@@ -29,7 +29,6 @@ const STANDARD_VAT: &str = "F53";
 const INDIRECT_REPRESENTATION: &str = "3";
 const PRE_LODGED: &str = "D";
 const DESIGNATED_LOCATION: &str = "A";
-const AIR_WAYBILL: &str = "N740";
 /// Alcohol and tobacco, by heading or chapter.
 const EXCISE_GOODS: [&str; 7] = ["2203", "2204", "2205", "2206", "2207", "2208", "24"];
 /// The qualifier of a location that is a customs office.
@@ -88,7 +87,7 @@ impl Header {
             ("location_type", is_at_office.then_some(DESIGNATED_LOCATION)),
             ("location_qualifier", Some(AT_OFFICE)),
             ("location", is_at_office.then_some(office.as_str())),
-            ("transport_document_type", Some(AIR_WAYBILL)),
+            ("transport_document_type", None),
         ];
         let entry_name = |element: &str| element.replace('.', "_").replace("office", "import_office");
         let mut values = Vec::new();

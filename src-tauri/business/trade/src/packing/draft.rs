@@ -7,24 +7,23 @@ use super::open_rows::open_rows;
 use super::roles::{ANYBODY, SHIPPED_TO};
 use super::target::{Existing, Target};
 use super::types::{PackingDraft, PackingInput, PackingRow};
-use crate::orders::overland::is_overland;
 use crate::orders::query::order_sheet;
 use crate::series;
 use crate::series::types::SeriesKind;
 use crate::shipments::details::{InheritedMarks, PackingDetails, read_packing};
 use crate::shipments::goods_issue::is_issue_number;
-use crate::shipments::steps::country_place;
+use crate::shipments::stated_route::{is_located, is_unknown, mode_by_terms};
 use crate::shipments::types::Pallets;
 use crate::shipments::{build_list, current_containers, orders_of};
 use base::convert::any_language;
 use base::error::Result;
 use formats::decimal::Decimal;
 use formats::gazetteer::is_same_place;
-use formats::incoterms::{is_by_sea, names_origin};
+use formats::incoterms::names_origin;
 use ledger::Subject;
 use systems::logistics::records::Leg;
 use systems::marketplace::records::Delivery;
-use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
+use systems::shared::goods::{LocalText, Place, Quantity};
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
@@ -86,13 +85,6 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
     rows
 }
 
-fn is_country(place: &Place) -> bool {
-    place
-        .country
-        .as_deref()
-        .is_some_and(|country| *place == country_place(country))
-}
-
 /// Our last shipment to this consignee, or else to anybody.
 fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subject, ShipmentView)>> {
     for consignee in [names::subject_of(&target.consignee).as_str(), ANYBODY] {
@@ -102,7 +94,7 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
         for last in newest.into_iter().filter(|related| is_model(&related.subject)) {
             let view = shipment_view(&workspace.pending(), &last.subject)?;
             // Returns and parcels state only the country from which they leave.
-            if consignee != ANYBODY || !view.legs.first().is_some_and(|leg| is_country(&leg.from)) {
+            if consignee != ANYBODY || view.legs.first().is_none_or(|leg| is_located(&leg.from)) {
                 return Ok(Some((last.subject, view)));
             }
         }
@@ -111,20 +103,13 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
 }
 
 /// Proposes the last shipment's route if that went to the same customer by way of the order's place of delivery.
-/// Otherwise proposes one leg between the order's place and the other end of the last route.
-fn propose_route(
-    delivery: Option<&Delivery>,
-    last: &[Leg],
-    is_same_customer: bool,
-    is_by_road: bool,
-    draft: &mut PackingDraft,
-) {
+/// Otherwise proposes the order's place and the other end of the last route, and a mode only if the terms imply it.
+fn propose_route(delivery: Option<&Delivery>, last: &[Leg], is_same_customer: bool, draft: &mut PackingDraft) {
     draft.from = last.first().map(|leg| leg.from.clone());
     draft.to = last.last().filter(|_| is_same_customer).map(|leg| leg.to.clone());
-    let last_mode = last.first().map_or(Mode::Vessel, |leg| leg.mode);
-    let mut mode = if is_by_road { Mode::Truck } else { last_mode };
+    draft.mode = delivery.and_then(mode_by_terms);
     let mut last_route_fits = is_same_customer;
-    if let Some(Delivery { incoterm, place, .. }) = delivery {
+    if let Some(Delivery { incoterm, place, .. }) = delivery.filter(|delivery| !is_unknown(&delivery.place)) {
         // The Incoterm's place is where carriage starts (FOB Ningbo) or where it ends (DAP Hamburg).
         let starts = names_origin(*incoterm);
         last_route_fits &= (last.iter()).any(|leg| is_same_place(if starts { &leg.from } else { &leg.to }, place));
@@ -132,11 +117,7 @@ fn propose_route(
         if !last_route_fits {
             *end = Some(place.clone());
         }
-        if is_by_sea(*incoterm) {
-            mode = Mode::Vessel;
-        }
     }
-    draft.mode = Some(mode);
     let undated = |from: &Place, to: &Place, mode| Leg {
         from: from.clone(),
         to: to.clone(),
@@ -144,9 +125,9 @@ fn propose_route(
         departs: None,
         arrives: None,
     };
-    draft.input.legs = match (last_route_fits, &draft.from, &draft.to) {
+    draft.input.legs = match (last_route_fits, &draft.from, &draft.to, draft.mode) {
         (true, ..) => last.iter().map(|leg| undated(&leg.from, &leg.to, leg.mode)).collect(),
-        (false, Some(from), Some(to)) => vec![undated(from, to, mode)],
+        (false, Some(from), Some(to), Some(mode)) => vec![undated(from, to, mode)],
         _ => Vec::new(),
     };
 }
@@ -229,13 +210,7 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
     if target.existing.is_none() {
         let legs = last.as_ref().map_or(&[][..], |(_, view)| &view.legs);
         let delivery = order.and_then(|order| order.delivery.as_ref());
-        let country = |firm: &PartyRef| names::row(workspace, &names::subject_of(firm)).map(|row| row.country);
-        let stated = delivery.filter(|delivery| !names_origin(delivery.incoterm));
-        let stated = stated.and_then(|delivery| delivery.place.country.clone());
-        let destination = stated.or(country(&target.consignee)?);
-        let home = country(&PartyRef::Party(workspace.party()))?;
-        let is_by_road = is_overland(home.as_deref(), destination.as_deref());
-        propose_route(delivery, legs, to_customer.is_some(), is_by_road, draft);
+        propose_route(delivery, legs, to_customer.is_some(), draft);
     }
     let new_names = order_names(workspace, &target.order_subjects())?;
     let reference = order.map(|_| &new_names.references);

@@ -4,19 +4,24 @@
 
 use super::entry::Entry;
 use super::purchase::Purchase;
-use crate::shipments::steps::{delivery_steps, explain, plain_plan, route, shipment_state};
-use base::error::Result;
+use crate::orders::overland::is_overland;
+use crate::shipments::stated_route::{RECEIPT_PREFIX, StatedMode, looks_like_placeholder, mode_by_terms};
+use crate::shipments::steps::{country_of, delivery_steps, explain, plain_plan, route, shipment_state};
+use base::error::{ErrorCode, Result};
+use formats::gazetteer::known_country;
+use formats::incoterms::names_origin;
 use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{Subject, Time};
 use systems::logistics::records::{Arrived, Cargo, Delivered, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;
-use systems::shared::goods::PartyRef;
+use systems::shared::goods::{Mode, PartyRef};
 use systems::view::Stage;
 use systems::{KindId, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::compose::PrivateValues;
+use workspace::records::details;
 use workspace::signing::plan::Plan;
 use workspace::signing::sign::may_sign;
 
@@ -50,7 +55,7 @@ fn next_shipment(workspace: &Workspace, purchase: &Purchase) -> Result<Subject> 
     let mut position = purchase.shipments.len();
     loop {
         position += 1;
-        let number = format!("IN-{:.50}-{position}", purchase.view.number);
+        let number = format!("{RECEIPT_PREFIX}{:.50}-{position}", purchase.view.number);
         let shipment = own_subject(workspace, SubjectType::Shipment, &number)?;
         if workspace.pending().state(&shipment)?.is_none() {
             return Ok(shipment);
@@ -58,17 +63,42 @@ fn next_shipment(workspace: &Workspace, purchase: &Purchase) -> Result<Subject> 
     }
 }
 
+/// Whether a receipt that makes a shipment must say how the goods came. Customs ask that of goods from overseas; for
+/// others the mode may stay unknown.
+pub(super) fn needs_mode(workspace: &Workspace, purchase: &Purchase) -> Result<bool> {
+    let delivery = purchase.view.delivery.as_ref();
+    let country_at = |firm: &PartyRef, is_start: bool| -> Result<Option<String>> {
+        let named = delivery.filter(|delivery| names_origin(delivery.incoterm) == is_start);
+        let named = named.and_then(|delivery| known_country(&delivery.place));
+        Ok(named
+            .or(country_of(workspace, firm)?)
+            .filter(|country| !country.is_empty()))
+    };
+    let ends = country_at(&purchase.view.seller, true)?.zip(country_at(&purchase.view.buyer, false)?);
+    let is_overseas = ends.is_some_and(|(from, to)| !is_overland(Some(&from), Some(&to)));
+    Ok(is_overseas && delivery.and_then(mode_by_terms).is_none())
+}
+
 /// Plans the shipment of a delivery that nobody has entered.
-pub(super) fn add_shipment(plan: &mut Plan, purchase: &Purchase, packages: u32) -> Result<Subject> {
+pub(super) fn add_shipment(plan: &mut Plan, purchase: &Purchase, packages: u32, mode: Option<Mode>) -> Result<Subject> {
+    if mode.is_none() && needs_mode(plan.after(), purchase)? {
+        return Err(ErrorCode::PurchaseMode.at("mode"));
+    }
     let shipment = next_shipment(plan.after(), purchase)?;
     let sides = [purchase.view.seller.clone(), purchase.view.buyer.clone()];
-    let leg = route(plan.after(), sides.each_ref(), purchase.view.delivery.as_ref())?;
+    let mut leg = route(plan.after(), sides.each_ref(), purchase.view.delivery.as_ref())?;
+    leg.mode = mode.unwrap_or(leg.mode);
+    let stated = mode.filter(|_| looks_like_placeholder(&leg)).map(StatedMode);
     let planned = ShipmentPlanned {
         orders: Some(vec![purchase.subject.clone()]),
         cargo: Some(cargo(&purchase.subject, packages)),
         ..plain_plan(number_of(&shipment), sides, leg)
     };
     add(plan, vec![Payload::ShipmentPlanned(planned)])?;
+    if let Some(stated) = stated {
+        let change = details::change(plan.after(), &shipment, &stated)?;
+        plan.add(vec![change])?;
+    }
     Ok(shipment)
 }
 

@@ -265,6 +265,7 @@ fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft
         origin: proposed_origin(workspace, purchase)?,
         lacks_packages: true,
         is_counted_short: None,
+        lacks_mode: arrival::needs_mode(workspace, purchase)?,
         lines: articles
             .map(|article| blank_row(article, Some(article.open())))
             .collect(),
@@ -298,6 +299,7 @@ fn of_shipment(
         lacks_packages: shipment_state(workspace, shipment)?.packages == 0,
         is_counted_short: is_counted_short.then_some(true),
         lines,
+        lacks_mode: false,
         differences: warnings::differences(workspace, &delivery)?,
         origin: delivery.entry.origin.or(blank.origin),
         note: delivery.entry.note,

@@ -151,7 +151,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     let mut plan = Plan::new(workspace);
     let shipment = match &known {
         Some(shipment) => shipment.clone(),
-        None => arrival::add_shipment(&mut plan, &purchase, packages)?,
+        None => arrival::add_shipment(&mut plan, &purchase, packages, input.mode)?,
     };
     let delivery = Delivery::load(plan.after(), &purchase, &shipment)?;
     let mut entry = input::entry(plan.after(), &delivery, input)?;

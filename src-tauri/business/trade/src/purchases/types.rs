@@ -2,7 +2,7 @@
 
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use systems::shared::goods::Quantity;
+use systems::shared::goods::{Mode, Quantity};
 use ts_rs::TS;
 use workspace::signing::types::SigningEffect;
 
@@ -46,6 +46,8 @@ pub struct GoodsReceiptInput {
     pub made_on: Option<String>,
     /// How many packages came, if the shipment does not say; without it, one.
     pub packages: Option<u32>,
+    /// How the goods came, if the receipt makes their shipment. It is needed where the draft has `lacks_mode`.
+    pub mode: Option<Mode>,
     /// Makes no lot for a product that has none in this delivery, because its lots were entered in another way.
     pub without_lots: Option<bool>,
     /// A lot that is left out did not arrive.
@@ -129,6 +131,8 @@ pub struct GoodsReceiptDraft {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_counted_short: Option<bool>,
+    /// Whether the goods come from overseas, and neither a shipment nor the Incoterm says how.
+    pub lacks_mode: bool,
     /// By product and lot.
     pub lines: Vec<GoodsReceiptRow>,
     /// Its note.

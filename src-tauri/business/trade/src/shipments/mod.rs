@@ -11,6 +11,7 @@ pub(crate) mod ranges;
 pub mod return_numbers;
 mod shares;
 pub mod shipped;
+pub mod stated_route;
 pub mod steps;
 mod totals;
 pub mod types;

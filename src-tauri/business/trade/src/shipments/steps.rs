@@ -1,14 +1,15 @@
 //! Plans and delivers the shipments that only book stock: those of goods receipts, goods issues and returns. Stock
 //! moves only with a shipment, so these get a minimal one: a single leg, and just the records that the rules require.
 
+use super::stated_route::{PLACEHOLDER_MODE, is_unknown, mode_by_terms};
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
-use formats::incoterms::{is_by_sea, names_origin};
+use formats::incoterms::names_origin;
 use ledger::Subject;
 use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned};
 use systems::logistics::state::ShipmentState;
 use systems::marketplace::records::Delivery;
-use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
+use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::shared::places::country_name;
 use systems::view::Stage;
 use systems::{Payload, State};
@@ -71,12 +72,12 @@ pub(crate) fn explain(plan: &mut Plan, code: &str, shipment: &Subject) {
     plan.explain(effect_message(code, []).with_value("number", number_of(shipment)));
 }
 
-fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
+pub(crate) fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
     Ok(names::row(workspace, &names::subject_of(firm))?.country)
 }
 
 /// The one leg from seller to buyer. The Incoterm's place is one end. The other end is only the firm's country, since
-/// addresses are sealed.
+/// addresses are sealed. Its mode is a placeholder, unless the terms imply one.
 pub(crate) fn route(
     workspace: &Workspace,
     [seller, buyer]: [&PartyRef; 2],
@@ -84,17 +85,17 @@ pub(crate) fn route(
 ) -> Result<Leg> {
     let end_at = |firm: &PartyRef, is_start: bool| -> Result<Place> {
         // An Incoterm such as FOB names the start; one such as DAP names the end.
-        let is_named = delivery.is_some_and(|delivery| names_origin(delivery.incoterm) == is_start);
+        let is_named = delivery
+            .is_some_and(|delivery| names_origin(delivery.incoterm) == is_start && !is_unknown(&delivery.place));
         let country = country_of(workspace, firm)?.filter(|_| !is_named);
         let place = country.as_deref().map(country_place);
         let place = place.or_else(|| Some(delivery?.place.clone()));
         place.ok_or_else(|| ErrorCode::SalesMissing.at("delivery"))
     };
-    let is_by_sea = delivery.is_some_and(|delivery| is_by_sea(delivery.incoterm));
     Ok(Leg {
         from: end_at(seller, true)?,
         to: end_at(buyer, false)?,
-        mode: if is_by_sea { Mode::Vessel } else { Mode::Truck },
+        mode: delivery.and_then(mode_by_terms).unwrap_or(PLACEHOLDER_MODE),
         departs: None,
         arrives: None,
     })

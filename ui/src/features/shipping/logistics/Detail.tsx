@@ -412,7 +412,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         <DangerousGoodsBanner entries={detail.freight?.dangerous_goods} />
         <CargoLossBanner shipment={view.subject} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
-        <RouteStrip view={view} row={row} />
+        <RouteStrip view={view} row={row} isModeUnknown={detail.is_mode_unknown} />
         <ContainerAlerts row={row} />
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
         {!isLost && <ShipmentOutlookLines view={view} />}

@@ -52,7 +52,7 @@ function StopDetails({ stop }: { stop: JourneyStop }) {
   );
 }
 
-export function RouteStrip({ view, row }: { view: ShipmentView; row: Row }) {
+export function RouteStrip({ view, row, isModeUnknown }: { view: ShipmentView; row: Row; isModeUnknown?: boolean }) {
   const { t, f } = useLocale();
   const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data ?? undefined;
   const { stops, current, isUnderWay } = journeyOf(view, progress);
@@ -71,7 +71,7 @@ export function RouteStrip({ view, row }: { view: ShipmentView; row: Row }) {
           name: f.town(stop.place),
           title: f.place(stop.place),
           details: !(isLost && index > current) && <StopDetails stop={stop} />,
-          onward: mode ? { icon: MODE_ICONS[mode], label: t(`values.mode.${mode}`) } : undefined,
+          onward: mode && !isModeUnknown ? { icon: MODE_ICONS[mode], label: t(`values.mode.${mode}`) } : undefined,
         };
       })}
     />

@@ -3,11 +3,12 @@
 import { Checkbox, SimpleGrid } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
-import type { Detail, GoodsReceiptDraft, GoodsReceived, Review, UserError } from "../../../api/generated";
+import type { Detail, GoodsReceiptDraft, GoodsReceived, Mode, Review, UserError } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Banner, ButtonRow, Hint, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { useStepFocus } from "../../../components/focus";
+import { Select } from "../../../components/Select";
 import { useShortcuts } from "../../../components/shortcuts";
 import { ErrorBanner, LoadingSkeleton, QueryError, QueryStatus } from "../../../shared/errors/CallStatus";
 import type { StoredDraft } from "../../../shared/form/draft";
@@ -28,7 +29,8 @@ import { ReceivedLots } from "./ReceivedLots";
 import { assemble, initialValues, type Prepared, RECEIPT_KIND, type ReceiptValues } from "./values";
 
 /** The fields that show their own errors. */
-const INPUT_FIELDS = /^(day|origin|made_on|packages|lines\.\d+\.(number|received|rejected|expires))$/;
+const INPUT_FIELDS = /^(day|origin|made_on|packages|mode|lines\.\d+\.(number|received|rejected|expires))$/;
+const MODES: Mode[] = ["vessel", "rail", "air", "truck", "barge"];
 const RECEIVED_MEANWHILE = "purchase.received-meanwhile";
 
 interface Start {
@@ -117,6 +119,7 @@ function HeadFields({ receipt, values, problems, set }: HeadFieldsProps) {
     return <Input {...{ name, problems, set }} label={t(label)} hint={hint && t(hint)} value={values[name]} />;
   };
   const originProblem = problems.find(({ field }) => field === "origin");
+  const modeProblem = problems.find(({ field }) => field === "mode");
   const lacksLots = receipt.lines.every(({ lot, source, expected }) => !lot && (source === "typed" || !expected));
   const withoutLots = values.without_lots ?? (lacksLots && receipt.lines.some(({ source }) => source === "untracked"));
   const makesLots =
@@ -126,6 +129,17 @@ function HeadFields({ receipt, values, problems, set }: HeadFieldsProps) {
       <SimpleGrid cols={2}>
         {text("day", "goods-receipt.day")}
         {receipt.lacks_packages && text("packages", "fields.packages", "goods-receipt.packages-why")}
+        {receipt.lacks_mode && (
+          <Select
+            label={t("fields.mode")}
+            withAsterisk
+            data={MODES.map((value) => ({ value, label: t(`values.mode.${value}`) }))}
+            error={modeProblem && errorMessage(t, modeProblem)}
+            value={values.mode ?? null}
+            onChange={(mode) => set({ mode: MODES.find((one) => one === mode) })}
+            data-testid="field-mode"
+          />
+        )}
         {(makesLots || originProblem) && (
           <CountryField
             label={t("fields.origin")}

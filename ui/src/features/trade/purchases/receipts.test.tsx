@@ -27,6 +27,7 @@ const NEW: GoodsReceiptDraft = {
   day: "2026-03-02",
   origin: "CN",
   lacks_packages: true,
+  lacks_mode: false,
   lines: [ROW],
   note: null,
   differences: [],

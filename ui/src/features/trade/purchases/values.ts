@@ -1,6 +1,6 @@
 // The typed values of a goods receipt: where they start, and the input that they give.
 
-import type { GoodsReceiptDraft, GoodsReceiptInput, GoodsReceiptRow, Quantity } from "../../../api/generated";
+import type { GoodsReceiptDraft, GoodsReceiptInput, GoodsReceiptRow, Mode, Quantity } from "../../../api/generated";
 import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
 import { dayText, Parser } from "../billing/inputs";
 import { amountText } from "../sales/LineQuantities";
@@ -24,6 +24,7 @@ export type ReceiptValues = {
   origin?: string;
   made_on: string;
   packages: string;
+  mode?: Mode;
   note: string;
   without_lots?: boolean;
   transit_damage?: boolean;
@@ -102,6 +103,7 @@ export function assemble(order: string, values: ReceiptValues) {
     origin: values.origin,
     made_on: day("made_on", values.made_on),
     packages: packages ? Number(packages) : undefined,
+    mode: values.mode,
     without_lots: values.without_lots,
     transit_damage: values.transit_damage,
     despite_count: values.despite_count,

@@ -76,8 +76,8 @@ pub struct Particulars {
     pub border: String,
     /// The day of departure; none until it is recorded, planned or entered.
     pub leaves: Option<Day>,
-    /// The mode of transport.
-    pub transport: Mode,
+    /// The mode of transport; none until somebody states it.
+    pub transport: Option<Mode>,
     /// Whether the goods go by post, which customs count as a mode of its own, whatever carries the mail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -443,10 +443,11 @@ fn border_values(particulars: &Particulars) -> Vec<Candidate> {
     // The codes of China's customs for the mode of transport.
     let transport = match particulars.transport {
         _ if particulars.by_post == Some(true) => "6",
-        Mode::Vessel | Mode::Barge => "2",
-        Mode::Rail => "3",
-        Mode::Truck => "4",
-        Mode::Air => "5",
+        Some(Mode::Vessel | Mode::Barge) => "2",
+        Some(Mode::Rail) => "3",
+        Some(Mode::Truck) => "4",
+        Some(Mode::Air) => "5",
+        None => "",
     };
     let mut parts = platform_values(particulars);
     parts.extend(carrier_values(particulars));

@@ -4,12 +4,12 @@ use crate::billing::types::{DepartureBasis, InvoiceSheet};
 use crate::orders::payment_terms::Milestone;
 use crate::orders::query::prices_and_terms;
 use crate::orders::types::{Instalment, PaymentTrigger};
+use crate::shipments::stated_route::main_mode;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
 use formats::gazetteer::is_same_place;
 use ledger::Subject;
 use systems::logistics::view::MovementKind;
-use systems::shared::goods::Mode;
 use systems::view::ShipmentView;
 use workspace::query::days::{day_of, day_of_event};
 use workspace::query::pending::PendingView;
@@ -24,13 +24,6 @@ pub(crate) fn days_after_departure(schedule: Option<&[Instalment]>) -> Option<u1
         .filter(|instalment| matches!(instalment.due, PaymentTrigger::BlCopy | PaymentTrigger::LetterOfCredit))
         .map(|instalment| instalment.days)
         .max()
-}
-
-/// The mode of the main carriage. The lorry to the port gives no bill of lading.
-pub(crate) fn main_mode(view: &ShipmentView) -> Option<Mode> {
-    let mut modes = [Mode::Vessel, Mode::Air, Mode::Rail].into_iter();
-    let main = modes.find(|mode| view.legs.iter().any(|leg| leg.mode == *mode));
-    main.or_else(|| view.legs.first().map(|leg| leg.mode))
 }
 
 /// The recorded or else the planned departure of the main carriage.

@@ -5,11 +5,12 @@
 
 use super::Request;
 use super::basis::Basis;
-use crate::billing::query::due::{day_of_milestone, days_after_departure, departure, main_mode};
+use crate::billing::query::due::{day_of_milestone, days_after_departure, departure};
 use crate::billing::types::{DepartureBasis, DueDeparture};
 use crate::orders::payment_terms::PaymentTerms;
 use crate::orders::query::customer_terms;
 use crate::orders::types::PaymentTrigger;
+use crate::shipments::stated_route::main_mode;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
 use ledger::Subject;

@@ -12,6 +12,7 @@ use crate::packing::dangerous_goods;
 use crate::papers::render::consignment::{Charges, Consignment, Transport, packed_quantities};
 use crate::shipments::catalogue::plus;
 use crate::shipments::packing_list;
+use crate::shipments::stated_route::stated_mode;
 use crate::shipments::types::PackingList;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -223,7 +224,7 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
     Ok(Transport {
         number: view.number.clone(),
         packed: packed.map(|moved| day_of_event(&moved.at)),
-        mode: main.mode,
+        mode: stated_mode(&workspace.pending(), view)?,
         from: first.from.clone(),
         loading: main.from.clone(),
         discharge: main_end.to.clone(),

@@ -304,10 +304,12 @@ impl<'a> Form<'a> {
     pub(super) fn facts_of(&self, transport: &Transport) -> Vec<Cell> {
         let words = self.words;
         let [loading, discharge, conveyance, document] = match transport.mode {
-            Mode::Vessel | Mode::Barge => ["loading-port", "discharge-port", "vessel", "bill-of-lading"],
-            Mode::Rail | Mode::Truck | Mode::Air => ["departure-place", "arrival-place", "conveyance", "waybill"],
+            Some(Mode::Vessel | Mode::Barge) => ["loading-port", "discharge-port", "vessel", "bill-of-lading"],
+            _ => ["departure-place", "arrival-place", "conveyance", "waybill"],
         };
-        let mode = words.join(" / ", |f| f.enum_name("mode", transport.mode));
+        let mode = transport
+            .mode
+            .map(|mode| words.join(" / ", |f| f.enum_name("mode", mode)));
         // The ends of the route are named only where they are not the ports of the main carriage.
         let beyond = |place, end| if place == end { String::new() } else { words.port(place) };
         vec![
@@ -317,7 +319,7 @@ impl<'a> Form<'a> {
             self.fact("final-destination", beyond(&transport.to, &transport.discharge)),
             match &transport.conveyance {
                 Some(name) => self.fact(conveyance, name.as_str()),
-                None => self.fact("transport-mode", mode),
+                None => self.fact("transport-mode", mode.unwrap_or_default()),
             },
             self.fact(document, transport.document.as_deref().unwrap_or_default()),
             self.fact(
