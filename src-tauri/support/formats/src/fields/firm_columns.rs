@@ -181,6 +181,9 @@ impl SheetKind {
         if self == Self::Shipments {
             super::route_columns::map_forecasts(table, &mut mapping);
         }
+        if self == Self::Packing {
+            super::packing_ends::map(table, &mut mapping);
+        }
         if self == Self::Events
             && let Some(header) = crate::status_layout::status_column(table, &mapping)
         {

@@ -5,6 +5,7 @@ pub mod firm_columns;
 mod grammar;
 mod headers;
 mod names;
+mod packing_ends;
 mod reading;
 mod route_columns;
 mod terms_place;

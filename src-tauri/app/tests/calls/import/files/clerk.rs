@@ -23,17 +23,21 @@ fn add_missing_facts(preview: &Value, options: &mut Value) {
             "stock-short" => options["answers"]["stock-short:all"] = json!("new-lot"),
             "further-lots" => options["answers"][question["id"].as_str().unwrap()] = json!("yes"),
             "no-unit" => options["answers"]["no-unit:all"] = json!("pcs"),
+            "pre-carriage" | "on-carriage" => options["answers"][question["id"].as_str().unwrap()] = json!("road"),
+            "no-due-date" => options["answers"]["no-due-date:all"] = json!("at-once"),
             "other-columns" => options["answers"][question["id"].as_str().unwrap()] = json!("ignore"),
             _ => {}
         }
     }
-    let asks_for_due = |problem: &Value| problem["field"] == "due" && problem["code"] == "import.question-open";
-    if list(&preview["report"]["refused"]).iter().any(asks_for_due) {
-        options["defaults"]["due"] = json!("2090-06-30");
+    for (field, value) in [("due", "2090-06-30"), ("from", "Ningbo"), ("to", "Hamburg")] {
+        let asks = |problem: &Value| problem["field"] == field && problem["code"] == "import.question-open";
+        if list(&preview["report"]["refused"]).iter().any(asks) {
+            options["defaults"][field] = json!(value);
+        }
     }
 }
 
-/// The reply to an `import-preview` once the clerk has given an Incoterm, a mode, an origin and a delivery date where
+/// The reply to an `import-preview` once the clerk has given an Incoterm, a route, an origin and due dates where
 /// they are asked for, and has said that the unread columns do not matter, that a list of lots is no count, that
 /// new products are counted in pieces and that goods which the stock lacks were not recorded.
 pub(crate) fn completed_preview(app: &App, mut request: Value) -> Value {

@@ -44,5 +44,6 @@ pub(crate) mod undo;
 mod units;
 mod unprintable;
 pub(crate) mod unread_columns;
+mod unstated_terms;
 mod values;
 mod xlsx;

@@ -18,6 +18,7 @@ use crate::files::report::remark::{Remark, row_problem};
 use crate::files::report::{notes, questions};
 use crate::files::rows::parsed::ValidRow;
 use crate::files::shipments::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
+use crate::files::shipments::haulage;
 use crate::files::shipments::repeats::{JobsAbove, follow_renumbered};
 use crate::files::shipments::shared::Finder;
 use crate::files::shipments::{actual_dates, firms};
@@ -136,9 +137,15 @@ pub(in crate::files) fn reconcile(
         if is_new && jobs_above.leaves_out(workspace, &file.answers, &mut row)? {
             continue;
         }
+        let mut open = haulage::settle(&mut row, stored, &file.answers);
         if is_new && lacks_mode(file, &row) {
-            let open = questions::unstated("mode");
-            report.refused.push(row_problem(row.row, &row.id, &open, language));
+            open.push(questions::unstated("mode"));
+        }
+        if !open.is_empty() {
+            let problems = open
+                .iter()
+                .map(|remark| row_problem(row.row, &row.id, remark, language));
+            report.refused.extend(problems);
             report_dropped(&row, language, report);
             continue;
         }

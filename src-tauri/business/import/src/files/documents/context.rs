@@ -253,7 +253,11 @@ impl<'a> Context<'a> {
         if chosen.is_none() {
             row.push_error(questions::unstated(field));
         }
-        let reading = |choice: &&str| ((*choice).to_owned(), ImportValue::Text(label(choice)));
+        let reading = |choice: &&str| {
+            let mode = formats::vocabulary::parse_mode(choice).filter(|_| field == "mode");
+            let value = mode.map_or_else(|| ImportValue::Text(label(choice)), ImportValue::Mode);
+            ((*choice).to_owned(), value)
+        };
         let question = ImportQuestion {
             field: field.to_owned(),
             column: String::new(),

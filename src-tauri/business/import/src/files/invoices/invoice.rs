@@ -16,6 +16,7 @@ use crate::files::rows::order_status::Status;
 use crate::files::rows::parser::RowParser;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
+use formats::answers::Question;
 use formats::cell_value::{ImportValue, money_value};
 use formats::columns::keywords::{self, AccountSide};
 use formats::currencies::money_text;
@@ -39,6 +40,10 @@ const INVOICE_WORDS: &str = "invoice inv ci salesinvoice customerinvoice commerc
 
 const SUPPLIER_INVOICE_WORDS: &str =
     "bill vendorbill purchaseinvoice supplierinvoice eingangsrechnung er kr 采购发票 进项发票 应付单 标准应付单";
+
+/// The question about the invoices of a file that have no due date, and its answer for those due on their date.
+const NO_DUE_DATE: &str = "no-due-date";
+const DUE_AT_ONCE: &str = "at-once";
 
 /// What its rows say of an invoice. Amounts are in minor units.
 pub(in crate::files) struct InvoiceRow {
@@ -275,6 +280,17 @@ pub(in crate::files) fn read_figures(
     let Some(((number, (day, due)), amounts)) = number.zip(dates).zip(amounts) else {
         return Ok(None);
     };
+    // Nothing can be late of a credit note or of what was paid on the day, and a stored invoice keeps its due date.
+    let is_owed = amounts.paid < amounts.total || (amounts.paid > 0 && amounts.paid_on > Some(day));
+    let can_be_late = known_currency.is_none() && amounts.total > 0 && is_owed;
+    let due = due.or_else(|| {
+        if can_be_late {
+            ask_for_due_day(group.first(), day)
+        } else {
+            Some(day)
+        }
+    });
+    let Some(due) = due else { return Ok(None) };
     let instalments = Instalments::read(group, due, &amounts);
     let due = instalments.first_open().unwrap_or(due);
     Ok((!group.has_errors()).then_some(InvoiceRow {
@@ -290,12 +306,12 @@ pub(in crate::files) fn read_figures(
 }
 
 /// The invoice date and the due date. A missing due date follows from the row's payment terms, else from the partner's
-/// usual terms, and is otherwise the invoice date.
+/// usual terms, and is otherwise unknown.
 fn read_dates(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
     usual: &CustomerTerms,
-) -> Option<(NaiveDate, NaiveDate)> {
+) -> Option<(NaiveDate, Option<NaiveDate>)> {
     let due = row.parse_day("due_date");
     let text = row.require("date")?;
     let (day, _) = row.parse_written_day("date")?;
@@ -310,16 +326,37 @@ fn read_dates(
                     .and_then(|terms| terms.due_day(day))
                     .or_else(dated)
             };
-            return Some((day, row.parse_or_ask("payment_terms", "invoice-terms", &text, due_day)?));
+            let due = row.parse_or_ask("payment_terms", "invoice-terms", &text, due_day)?;
+            return Some((day, Some(due)));
         }
         let number = row.text("number").unwrap_or_default();
         if let Some(due) = usual_due_day(usual, day) {
             context.note("import.due-as-usual", number);
-            return Some((day, due));
+            return Some((day, Some(due)));
         }
-        context.note("import.due-assumed", number);
     }
-    Some((day, due.unwrap_or(day)))
+    Some((day, due))
+}
+
+/// Asks once for a file on which terms its invoices without a due date are due. Until then the row waits.
+fn ask_for_due_day(row: &mut RowParser<'_>, invoiced: NaiveDate) -> Option<NaiveDate> {
+    let question = Question {
+        topic: NO_DUE_DATE,
+        value: "all",
+        choices: &[DUE_AT_ONCE],
+        accepts_text: true,
+        ..Question::default()
+    };
+    let answer = row.ask_with("due_date", question)?;
+    if answer == DUE_AT_ONCE {
+        return Some(invoiced);
+    }
+    let due = PaymentTerms::parse(&answer).and_then(|terms| terms.due_day(invoiced));
+    if due.is_none() {
+        row.answers.reject(question.topic, question.value);
+        row.ask_with("due_date", question);
+    }
+    due
 }
 
 /// The day on which an invoice is due by the partner's terms: that of their last part, advances aside. `None` if a part

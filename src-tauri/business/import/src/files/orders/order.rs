@@ -19,8 +19,8 @@ use base::error::Result;
 use chrono::NaiveDate;
 use formats::cell_value::{self, ImportValue};
 use formats::gazetteer::days::last_moment;
-use formats::incoterms::{names_origin, parse_incoterm};
-use formats::{dates, places, zones};
+use formats::incoterms::parse_incoterm;
+use formats::{dates, zones};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -33,8 +33,9 @@ use trade::orders::types::{
 };
 use trade::pricing::{FeeKind, Pricing};
 use trade::sales::order::order_changes;
+use trade::shipments::stated_route::unknown_place;
 use workspace::open_ledger::Workspace;
-use workspace::query::{days, names, views};
+use workspace::query::days;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 
@@ -481,38 +482,28 @@ impl NewOrder {
     }
 
     fn delivery(&mut self, context: &mut Context<'_>, incoterm: Incoterm, day: NaiveDate) -> Result<Delivery> {
-        let place = match self.stated.place.take() {
-            Some(place) => place,
-            None => {
-                let place = self.default_place(context, incoterm)?;
-                context.state_default("place", &place.name);
-                place
-            }
-        };
+        self.stated.place = self.named_place(context, incoterm);
+        let place = self.stated.place.clone().unwrap_or_else(unknown_place);
         let (end, _) = zones::to_utc(day.and_time(last_moment()), Some(&place));
         let by = Time::from_millis(end.and_utc().timestamp_millis()).or_else(|_| days::end_of(day))?;
         self.stated.incoterm = Some(incoterm);
-        self.stated.place = Some(place.clone());
         Ok(Delivery { incoterm, place, by })
     }
 
-    /// The place that goes with the customer's usual Incoterm; else the seller's seat for E and F terms, and the buyer's
-    /// for C and D terms.
-    fn default_place(&self, context: &Context<'_>, incoterm: Incoterm) -> Result<Place> {
-        if self.usual.incoterm == Some(incoterm)
-            && let Some(place) = &self.usual.place
-        {
-            return Ok(place.clone());
+    /// The stated place, or the one that goes with the customer's usual Incoterm. A firm's seat is neither.
+    fn named_place(&self, context: &mut Context<'_>, incoterm: Incoterm) -> Option<Place> {
+        if self.stated.place.is_some() {
+            return self.stated.place.clone();
         }
-        let is_at_seller = names_origin(incoterm);
-        let we_are_seller = self.side == OtherSide::Customer;
-        if is_at_seller == we_are_seller {
-            return Ok(context.own_seat());
+        let usual = self
+            .usual
+            .place
+            .clone()
+            .filter(|_| self.usual.incoterm == Some(incoterm));
+        match &usual {
+            Some(place) => context.state_default("place", &place.name),
+            None => context.note("import.no-place", self.number.clone()),
         }
-        let view = views::party_view(context.workspace, &names::subject_of(&self.firm.who))?;
-        let address = view.and_then(|view| view.profile.address);
-        let seat = context.seat_of(address.as_deref(), &self.firm.country);
-        // The customer's name cannot stand in for the place: the name is sealed, but validators can read places.
-        Ok(seat.unwrap_or_else(|| places::unlisted_place("—", None)))
+        usual
     }
 }

@@ -2,6 +2,7 @@
 //! replace those of the draft that the packing form would propose. A list that repeats a stored packing is only
 //! compared with it, so that importing a file twice does not ship the goods twice.
 
+use super::route::Route;
 use super::rows::{Line, read_lines};
 use super::{totals, weights};
 use crate::files::documents::context::Context;
@@ -12,18 +13,15 @@ use crate::files::rows::group::RowGroup;
 use crate::files::rows::reader::SheetReader;
 use crate::files::types::ImportChange;
 use base::error::Result;
-use base::i18n;
 use formats::cell_value::ImportValue;
-use formats::{places, table, vocabulary};
+use formats::table;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeSet;
 use systems::SubjectType;
-use systems::logistics::records::Leg;
-use systems::shared::goods::Mode;
 use systems::view::RowFilter;
 use trade::packing;
-use trade::packing::types::{PackingDraft, PackingInput, PackingRow};
+use trade::packing::types::{PackingInput, PackingRow};
 use trade::shipments::packing_list;
 use trade::shipments::shipped::shipped;
 use trade::shipments::types::{Container, PackedLine, PackingList, Pallets};
@@ -55,11 +53,6 @@ pub(in crate::files) fn read(
         Ok(draft) => draft,
         Err(error) => return Ok(Some(Document::refused(error))),
     };
-    let legs = if is_planned {
-        Vec::new()
-    } else {
-        route(context, group, &draft)
-    };
     let input = &mut draft.input;
     let proposed_marks = input.marks.clone().filter(|_| !is_planned);
     fill_in(group, rows, input);
@@ -71,6 +64,7 @@ pub(in crate::files) fn read(
         Err(error) => return Ok(Some(Document::refused(error))),
     };
     let mut document = Document::default();
+    let mut lacks_route = false;
     if is_planned {
         let stored = packing_list(workspace, &subject)?;
         if !stored.ranges.is_empty() {
@@ -96,7 +90,9 @@ pub(in crate::files) fn read(
             number.clone().unwrap_or_else(|| group.id.clone()),
         );
         input.number = number.clone().unwrap_or_default();
-        input.legs = legs;
+        let route = Route::read(context, group, &subject)?;
+        lacks_route = !route.is_complete();
+        input.legs = vec![route.leg()];
     }
     // A stored packing is already deducted from what is open for the other lists.
     match document.differences {
@@ -106,7 +102,7 @@ pub(in crate::files) fn read(
     let needs_number = !is_planned && number.is_none();
     document.values = values;
     document.build = Some(build(context, group, draft.input, needs_number)?);
-    Ok(Some(document))
+    Ok((!lacks_route).then_some(document))
 }
 
 /// Checks the stock, and returns the builder of the records. A shipment that `needs_number` gets the next one at
@@ -187,48 +183,6 @@ fn find_order(context: &Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<
         (None, None) => row.add_error("order", "", "import.order-needed"),
     }
     Ok(order)
-}
-
-/// The route of a new shipment: as the sheet has it, else as the form would propose it.
-fn route(context: &mut Context<'_>, group: &mut RowGroup<'_>, draft: &PackingDraft) -> Vec<Leg> {
-    let [from, to] = ["from", "to"].map(|field| group.stating(field).parse_place(field));
-    let row = group.stating("mode");
-    let mode = row.given_text("mode").map(|_| row.parse_mode());
-    let mode = mode.or_else(|| {
-        let options = context.file.options.formats.as_ref();
-        vocabulary::parse_mode(options?.get("mode")?)
-    });
-    let proposed = &draft.input.legs;
-    // A proposed route of several legs is kept only if the sheet says nothing of the route.
-    if proposed.len() > 1 && from.is_none() && to.is_none() && mode.is_none() {
-        for leg in proposed {
-            context.state_default("to", &leg.to.name);
-        }
-        return proposed.clone();
-    }
-    let from = from.unwrap_or_else(|| {
-        let place = draft.from.clone().unwrap_or_else(|| context.own_seat());
-        context.state_default("from", &place.name);
-        place
-    });
-    let to = to.unwrap_or_else(|| {
-        let place = draft.to.clone().unwrap_or_else(|| places::unlisted_place("—", None));
-        context.state_default("to", &place.name);
-        place
-    });
-    let mode = mode.unwrap_or_else(|| {
-        let mode = proposed.first().map_or(Mode::Vessel, |leg| leg.mode);
-        let key = format!("values.mode.{mode:?}").to_lowercase();
-        context.state_default("mode", &i18n::translate(context.language, &key, &[]));
-        mode
-    });
-    vec![Leg {
-        from,
-        to,
-        mode,
-        departs: None,
-        arrives: None,
-    }]
 }
 
 /// Replaces the proposed packing by that of the sheet.

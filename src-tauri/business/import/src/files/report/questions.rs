@@ -17,7 +17,7 @@ const DATE_ORDERS: [(&str, DateOrder); 3] = [
     ("mdy", DateOrder::Mdy),
     ("ymd", DateOrder::Ymd),
 ];
-const MODES: [&str; 5] = ["rail", "sea", "air", "road", "barge"];
+pub(in crate::files) const MODES: [&str; 5] = ["rail", "sea", "air", "road", "barge"];
 /// The currencies offered for orders that state none.
 pub(in crate::files) const CURRENCIES: [&str; 4] = ["USD", "EUR", "CNY", "GBP"];
 /// The Incoterms offered for orders that state none.

@@ -70,6 +70,8 @@ pub(in crate::files) struct FirmClues {
 pub(in crate::files) struct JobProgress {
     pub(in crate::files) events: Vec<StatusEvent>,
     pub(in crate::files) is_cancelled: bool,
+    /// It gives a mode for each leg, and not only for the main carriage.
+    pub(in crate::files) states_each_mode: bool,
     /// The customer's shipment that this job is.
     pub(in crate::files) shared: Option<ledger::Subject>,
     /// Its containers' rows name different vessels or planned dates.

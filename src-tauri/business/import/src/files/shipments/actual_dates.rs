@@ -132,6 +132,7 @@ impl RowParser<'_> {
         };
         let mut progress = JobProgress {
             is_cancelled: meaning.as_deref() == Some("cancelled") || self.is_cancelled_by_remark(),
+            states_each_mode: !self.modes_by_leg().is_empty(),
             ..JobProgress::default()
         };
         if progress.is_cancelled {

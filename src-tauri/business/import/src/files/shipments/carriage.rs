@@ -9,6 +9,7 @@ use formats::spelling::tokenize;
 use formats::vocabulary;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
+use trade::shipments::stated_route::PLACEHOLDER_MODE;
 
 /// FCL is a full container load, and LCL a share of a container.
 const MODE_CHOICES: [&str; 7] = ["sea-fcl", "sea-lcl", "sea", "air", "rail", "road", "barge"];
@@ -42,7 +43,7 @@ fn is_rail_hub(place: &Place) -> bool {
 
 impl RowParser<'_> {
     /// The modes in `Road + Sea + Rail`, as an export writes them; empty for any other text.
-    fn modes_by_leg(&self) -> Vec<Mode> {
+    pub(super) fn modes_by_leg(&self) -> Vec<Mode> {
         let text = self.text("mode").unwrap_or_default();
         if !text.contains(" + ") {
             return Vec::new();
@@ -123,7 +124,7 @@ impl RowParser<'_> {
             answered.mode
         });
         self.replace_cell("load", load.filter(|_| mode != Some(Mode::Air)));
-        mode.unwrap_or(Mode::Truck)
+        mode.unwrap_or(PLACEHOLDER_MODE)
     }
 
     /// The port in a field, unless it is the same place as `end`, the origin or destination of the route.
@@ -142,7 +143,7 @@ impl RowParser<'_> {
         Some(self.parse_place_text(field, &text))
     }
 
-    /// The legs from end to end. Sheets do not say how goods get to and from the ports, so that is taken to be by road.
+    /// The legs from end to end. Those to and from the ports hold a placeholder until `haulage` settles their modes.
     pub(in crate::files) fn parse_legs(&mut self, from: Place, to: Place) -> Vec<Leg> {
         // A row that gives a mode for each leg lists its ports among the stops.
         let modes = self.modes_by_leg();
@@ -178,9 +179,9 @@ impl RowParser<'_> {
             .all(|mode| matches!(mode, Mode::Rail | Mode::Truck));
         let stops = self.parse_stops(&main.from, &main.to, is_by_land);
         // Lists take a shipment's ETD from its first leg, and that of its vessel from the main one.
-        let mut legs = Vec::from_iter(loading.map(|port| leg(&from, &port, Mode::Truck, departs)));
+        let mut legs = Vec::from_iter(loading.map(|port| leg(&from, &port, PLACEHOLDER_MODE, departs)));
         legs.extend(route::split_at_stops(main, stops));
-        legs.extend(discharge.map(|port| leg(&port, &to, Mode::Truck, None)));
+        legs.extend(discharge.map(|port| leg(&port, &to, PLACEHOLDER_MODE, None)));
         if !modes.is_empty() && modes.len() != legs.len() {
             self.add_error("mode", &self.text("mode").unwrap_or_default(), "import.mode-unknown");
         }

@@ -6,6 +6,7 @@ pub(super) mod container;
 pub(super) mod container_lines;
 pub(super) mod firms;
 mod freight_terms;
+pub(super) mod haulage;
 pub(super) mod repeats;
 mod route;
 pub(super) mod shared;
