@@ -78,6 +78,7 @@ async fn deliver(desktop: &Desktop, buyer: &str) -> TestResult {
     desktop.open_page("shipments").await?;
     desktop.click_on(SHIPMENT_ROW).await?;
     desktop.click_action("action-logistics.arrived").await?;
+    desktop.choose("field-place", "DEDUI", "(DEDUI)").await?;
     sign(desktop, "logistics.arrived", 3).await?;
     desktop.click_action("action-logistics.handover-offered").await?;
     desktop.choose("field-to", buyer, buyer).await?;

@@ -154,6 +154,7 @@ impl ScreenshotTour<'_> {
         self.desktop.click_on(SHIPMENT_ROW).await?;
         self.desktop.click_action("action-logistics.arrived").await?;
         self.desktop.wait_for("form-logistics.arrived").await?;
+        self.desktop.choose("field-place", "DEDUI", "(DEDUI)").await?;
         self.screenshot("form").await?;
         self.desktop.click("review").await?;
         self.desktop.wait_for("review-record").await?;

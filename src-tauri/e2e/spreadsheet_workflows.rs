@@ -217,6 +217,7 @@ async fn ship_lot(user: &User) -> TestResult {
     user.count_action()
         .choose("field-legs.1.place", "DEHAM", "(DEHAM)")
         .await?;
+    user.count_action().choose("field-legs.1.mode", "", "海运").await?;
     user.desktop.screenshot("shipment-form").await?;
     user.click("save").await?;
     // The packing form is prefilled with the lot and its quantity.

@@ -207,6 +207,7 @@ impl Company {
         desktop.choose("field-consignee", "Rhein", BUYER_NAME).await?;
         desktop.choose("field-legs.0.place", "CNCGC", "(CNCGC)").await?;
         desktop.choose("field-legs.1.place", "DEDUI", "(DEDUI)").await?;
+        desktop.choose("field-legs.1.mode", "", "铁路").await?;
         self.screenshot("plan").await?;
         self.sign().await?;
         self.wait_until_confirmed("shipment-planned").await
@@ -226,6 +227,7 @@ impl Company {
         self.open_action_form("logistics.departed").await?;
         self.sign_and_confirm("departed").await?;
         self.open_action_form("logistics.arrived").await?;
+        desktop.choose("field-place", "DEDUI", "(DEDUI)").await?;
         self.sign_and_confirm("arrived").await?;
         self.open_action_form("logistics.handover-offered").await?;
         desktop.choose("field-to", "Rhein", BUYER_NAME).await?;

@@ -176,12 +176,13 @@ impl Clerk {
             ),
             Step::BulkArrival(jobs) => self.bulk(
                 jobs,
-                &json!({ "arrive": { "at": event_time(vessel_of(jobs).arrives) } }),
+                &json!({ "arrive": { "at": event_time(vessel_of(jobs).arrives), "at_next_stop": true } }),
             ),
             Step::BulkNextVessel(at, fact) => self.move_vessel_of(&book.containers[*at], *fact),
             Step::BulkMissedVessel(job) => {
                 let missed = &VESSELS[book.vessel_of(*job) - 1];
-                let arrival = json!({ "at": event_time(missed.arrives.min(-1)), "reported": true });
+                let arrival =
+                    json!({ "at": event_time(missed.arrives.min(-1)), "at_next_stop": true, "reported": true });
                 self.bulk(&[*job], &json!({ "arrive": arrival }))
             }
             Step::BulkEta(jobs, day) => self.bulk(jobs, &json!({ "edit": { "eta": end_of(*day) } })),
@@ -225,7 +226,8 @@ impl Clerk {
 
     fn move_vessel_of(&self, container: &Container, fact: Fact) -> Outcome {
         let action = if fact == Fact::Departed { "depart" } else { "arrive" };
-        let movement = json!({ "at": event_time(container.day_of(fact)), "conveyance": vessel(container, fact) });
+        let movement = json!({ "at": event_time(container.day_of(fact)), "conveyance": vessel(container, fact),
+            "at_next_stop": fact != Fact::Departed });
         self.bulk(&[container.job], &json!({ action: movement }))
     }
 

@@ -108,7 +108,7 @@ fn measure_milestone(app: &App) -> Result<Value, UserError> {
     let mut changed = u64::MAX;
     for _ in 0..RUNS {
         let at = json!({ "time": SystemClock.now(), "zone": "+05:00" });
-        let input = json!({ "shipments": shipments, "action": { "arrive": { "at": at } } });
+        let input = json!({ "shipments": shipments, "action": { "arrive": { "at": at, "at_next_stop": true } } });
         let (preview, previewed) = timed(app, json!({ "call": "bulk-preview", "input": input }))?;
         let sign = json!({ "call": "bulk-sign", "input": input, "fingerprint": preview["fingerprint"] });
         let (result, signed) = timed(app, sign)?;

@@ -315,7 +315,13 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
     case "quantity":
       return <QuantityField {...c} />;
     case "place":
-      return <PlaceField {...c} prefers={field.site ? "town" : "port"} />;
+      return (
+        <PlaceField
+          {...c}
+          prefers={field.site ? "town" : "port"}
+          offered={props.detail ? field.offers?.(props.detail) : undefined}
+        />
+      );
     case "when":
     case "time":
       return <DateTimeField {...c} place={placeOfTime(field.path, props.values)} signsOffset={field.type === "when"} />;

@@ -40,7 +40,7 @@ function PlaceOption({ match, all }: { match: PlaceMatch; all: PlaceMatch[] }) {
   );
 }
 
-export function PlaceField(c: FieldControl & { prefers?: PlaceFunction }) {
+export function PlaceField(c: FieldControl & { prefers?: PlaceFunction; offered?: Place[] }) {
   const { t, f } = useLocale();
   const current = c.value as Place | undefined;
   const displayText = current ? f.place(current) : "";
@@ -49,7 +49,9 @@ export function PlaceField(c: FieldControl & { prefers?: PlaceFunction }) {
   const found = useCall({ call: "places", text, limit: 12 }, { enabled: active && text !== "", keepPrevious: true });
   const all = displayText ? likeliestFirst(found.data ?? [], c.prefers ?? "port") : [];
   const matches = new Map(all.map((match) => [f.place(match.place), match]));
+  const offered = new Map(displayText ? [] : c.offered?.map((place) => [f.place(place), place]));
   const change = (next: string) => {
+    if (offered.has(next)) return c.set(offered.get(next));
     const place = matches.get(next)?.place;
     c.set(place ? { ...place, name: f.town(place) } : next ? { name: next } : undefined);
   };
@@ -60,11 +62,11 @@ export function PlaceField(c: FieldControl & { prefers?: PlaceFunction }) {
       onChange={change}
       onFocus={() => setActive(true)}
       onInput={() => setActive(true)}
-      data={[...matches.keys()]}
+      data={[...offered.keys(), ...matches.keys()]}
       filter={({ options }) => options}
       renderOption={({ option }) => {
         const match = matches.get(option.value);
-        return match && <PlaceOption match={match} all={all} />;
+        return match ? <PlaceOption match={match} all={all} /> : option.value;
       }}
       maxDropdownHeight={320}
       placeholder={t("forms.place-hint")}

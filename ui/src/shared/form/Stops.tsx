@@ -101,7 +101,7 @@ function StopButtons({
 
 export function StopsField({ c, problems, field }: FieldsProps & { c: FieldControl; field: Field }) {
   const { t } = useTranslation();
-  const stops = (c.value as FormValues[] | undefined) ?? [{}, { mode: "rail" }];
+  const stops = (c.value as FormValues[] | undefined) ?? [{}, {}];
   const last = stops.length - 1;
   const isDirect = stops.length === 2 && field.folds !== "never";
   const foldOf = useFoldedParts([{ key: "via", name: t("forms.stop.via"), isEmpty: isDirect }]);

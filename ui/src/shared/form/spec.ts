@@ -2,7 +2,7 @@
 // into a record body.
 
 import { type ComponentType, createContext, type ReactNode } from "react";
-import type { Call, Detail, JsonValue, Payload, Table, UserError } from "../../api/generated";
+import type { Call, Detail, JsonValue, Payload, Place, Table, UserError } from "../../api/generated";
 import type { RouteTarget } from "../navigation/route";
 import type { Body } from "../records/payload";
 import type { Conflict } from "./merge";
@@ -114,6 +114,8 @@ export interface Field {
   abroad?: boolean;
   /** `place`: a factory or warehouse, so a town is offered before its port. */
   site?: boolean;
+  /** `place`: the places that are offered before anything is typed. */
+  offers?(detail: Detail): Place[];
   /** `long`: the call takes line breaks. Elsewhere lines are joined, since a record's text has none. */
   keepsLines?: boolean;
   /** `who`: only parties with a key of their own. */

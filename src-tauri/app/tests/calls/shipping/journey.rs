@@ -42,8 +42,8 @@ fn a_rolled_container_does_not_go_with_its_train() {
     let at = |days: i64| morning(&firm, days);
     for action in [
         json!({ "depart": { "at": at(-14), "conveyance": "X8001" } }),
-        json!({ "arrive": { "at": at(-6) } }),
-        json!({ "arrive": { "at": at(-6), "reported": true } }),
+        json!({ "arrive": { "at_next_stop": true, "at": at(-6) } }),
+        json!({ "arrive": { "at_next_stop": true, "at": at(-6), "reported": true } }),
         json!({ "deliver": { "at": at(-5) } }),
     ] {
         assert_eq!(in_bulk(&firm, "JOB1", &action), "bulk.cargo-rolled", "{action}");
@@ -51,7 +51,7 @@ fn a_rolled_container_does_not_go_with_its_train() {
     assert_eq!(on_home(&firm, "rolled"), "TGHU4810373");
     for action in [
         json!({ "depart": { "at": at(-12), "conveyance": "X8002" } }),
-        json!({ "arrive": { "at": at(-3) } }),
+        json!({ "arrive": { "at_next_stop": true, "at": at(-3) } }),
         json!({ "deliver": { "at": at(-2) } }),
     ] {
         assert_eq!(in_bulk(&firm, "JOB1", &action), "", "{action}");
@@ -213,7 +213,7 @@ fn lost_cargo_is_not_awaited_until_it_is_found() {
     assert_eq!(working(&firm, "JOB1")["code"], "lost");
     assert_eq!(is_on_home(), [false, false]);
     assert_eq!(["late", "working-in-transit"].map(|chip| under(&firm, chip)), ["", ""]);
-    let arrive = json!({ "arrive": { "at": morning(&firm, -1) } });
+    let arrive = json!({ "arrive": { "at_next_stop": true, "at": morning(&firm, -1) } });
     assert_eq!(in_bulk(&firm, "JOB1", &arrive), "bulk.cargo-gone");
 
     let found = json!({ "call": "review-cargo-loss", "shipment": shipment, "found": true });

@@ -70,7 +70,10 @@ fn only_what_has_arrived_and_is_free_is_delivered_in_bulk() {
         firm.call(json!({ "call": "bulk-sign", "input": { "shipments": shipments, "action": action } }))
     };
     only_the_rolled_container_takes_the_eta_of_its_vessel(&firm, &shipments);
-    assert_eq!(sign(json!({ "arrive": { "at": at(-4) } }))["changed"], 3);
+    assert_eq!(
+        sign(json!({ "arrive": { "at_next_stop": true, "at": at(-4) } }))["changed"],
+        3
+    );
     take(&firm, statuses(&firm, &[("TGHU4810373,Customs hold,Hamburg,", -3)]));
 
     let result = sign(json!({ "deliver": { "at": at(-1) } }));
@@ -132,7 +135,7 @@ fn the_rolled_container_follows_in_bulk(firm: &Machine) {
     let on_star = |days: i64| json!({ "at": morning(firm, days), "conveyance": "STAR 2W" });
     let unnamed = json!({ "at": morning(firm, -1) });
     let undo = json!({ "note": "Wrong day" });
-    for (action, values, refusal, expected) in [
+    for (action, mut values, refusal, expected) in [
         ("arrive", on_star(-2), "bulk.not-departed", "arrived rolled"),
         ("depart", on_star(-20), "", "arrived in-transit"),
         ("depart", on_star(-20), "bulk.recorded", "arrived in-transit"),
@@ -144,6 +147,9 @@ fn the_rolled_container_follows_in_bulk(firm: &Machine) {
         ("arrive", on_star(-4), "", "arrived arrived"),
         ("deliver", unnamed, "", "delivered delivered"),
     ] {
+        if action == "arrive" {
+            values["place"] = json!({ "name": "Hamburg" });
+        }
         let input = json!({ "shipments": [shipment], "action": { action: values } });
         let result = firm.call(json!({ "call": "bulk-sign", "input": input }));
         assert_eq!(texts(&result["passed_over"], "/passed_over/code"), refusal, "{input}");
@@ -409,7 +415,8 @@ fn no_container_arrives_before_it_has_departed() {
 
     for (job, containers) in [("JOB1", json!(["CSNU6101003"])), ("JOB2", json!([]))] {
         let arrive = |days: i64| {
-            let entry = json!({ "containers": containers, "kind": "arrived", "time": day(&firm, days) });
+            let entry =
+                json!({ "containers": containers, "kind": "arrived", "place": "Hamburg", "time": day(&firm, days) });
             json!({ "call": "review-status", "shipment": firm.subject("shipment", job), "entry": entry })
         };
         assert_eq!(firm.app().call(arrive(-12)).unwrap_err()["code"], "status.order");

@@ -42,10 +42,10 @@ pub(crate) fn draft(
             stops.push(stop.clone());
         }
     }
-    let travelling = || open.iter().filter(|shipment| !shipment.is_at_destination());
+    let travelling = open.iter().filter(|shipment| !shipment.is_at_destination());
     let is_under_way = |shipment: &&Shipment| shipment.view.stage == Stage::UnderWay;
     // A shipment that the ledger has under way can still depart from a later stop at which it was reported.
-    let waiting = travelling()
+    let waiting = travelling
         .filter(|shipment| !is_under_way(shipment) || !is_same_place(shipment.present_place(), shipment.place()));
     let conveyance = open.first().and_then(Shipment::conveyance);
     let is_shared = open.iter().all(|shipment| shipment.conveyance() == conveyance);
@@ -58,7 +58,6 @@ pub(crate) fn draft(
     Ok(BulkDraft {
         shipments,
         departs_from: most_common(waiting.map(Shipment::present_place)),
-        arrives_at: most_common(travelling().filter(is_under_way).map(|shipment| &shipment.leg.to)),
         destination: most_common(open.iter().map(|shipment| &shipment.destination)),
         conveyance: conveyance.filter(|_| is_shared).cloned(),
         rolled_onto: Some(Vec::from_iter(rolled_onto)).filter(|vessels| !vessels.is_empty()),

@@ -118,6 +118,10 @@ fn distinct_shipments(shipments: &[Subject]) -> Result<Vec<Subject>> {
 
 fn check_action(action: &BulkAction) -> Result<()> {
     let (field, value, most) = match action {
+        // A train also arrives at borders, and a vessel in ports, that no route names.
+        BulkAction::Arrive(arrival) if arrival.place.is_none() && arrival.at_next_stop != Some(true) => {
+            return Err(ErrorCode::StatusArrivalPlace.at("place"));
+        }
         BulkAction::Delay(delay) => ("days", delay.days.unwrap_or(0) as usize, MAX_DELAY_DAYS as usize),
         BulkAction::Reroute { stops } => ("stops", stops.len(), route::MAX_STOPS),
         _ => return Ok(()),

@@ -70,8 +70,10 @@ pub enum BulkAction {
 pub struct BulkMovement {
     /// When.
     pub at: EventTime,
-    /// Where; none: each shipment departs from where it is, or arrives at its next stop.
+    /// Where. Without it, each shipment departs from where it is; an arrival needs it, or `at_next_stop`.
     pub place: Option<Place>,
+    /// True if each shipment has arrived at the next stop of its own route.
+    pub at_next_stop: Option<bool>,
     /// None: as each shipment's route says.
     pub mode: Option<Mode>,
     /// For a departure: the train, vessel or vehicle; none: each shipment's own. A departure or arrival that names the
@@ -170,8 +172,6 @@ pub struct BulkDraft {
     pub shipments: Vec<Subject>,
     /// Where most of those that can depart are.
     pub departs_from: Option<Place>,
-    /// The next stop of most of those that are under way.
-    pub arrives_at: Option<Place>,
     /// The destination of most.
     pub destination: Option<Place>,
     /// Their train or vessel, if all have the same.

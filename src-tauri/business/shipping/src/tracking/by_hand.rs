@@ -141,10 +141,10 @@ fn sign_again(intake: &mut Intake<'_, PlanSink<'_>>, original: &Journey, wrong: 
 
 /// The port at which a status is assumed to have happened if the user names no place.
 const fn usual_role(kind: StatusKind) -> Option<PlaceRole> {
-    use StatusKind::{Arrived, Available, Departed, Discharged, EmptyPickedUp, EmptyReturned, GateIn, GateOut, Loaded};
+    use StatusKind::{Available, Departed, Discharged, EmptyPickedUp, EmptyReturned, GateIn, GateOut, Loaded};
     match kind {
         EmptyPickedUp | GateIn | Loaded | Departed => Some(PlaceRole::Loading),
-        Arrived | Discharged | Available | GateOut | EmptyReturned => Some(PlaceRole::Discharge),
+        Discharged | Available | GateOut | EmptyReturned => Some(PlaceRole::Discharge),
         _ => None,
     }
 }
@@ -201,6 +201,9 @@ fn events_of_form(journey: &Journey, entry: &StatusEntry, now: Time) -> Vec<Stat
 /// Takes in the status and ETA of a form for each chosen container.
 fn enter(intake: &mut Intake<'_, PlanSink<'_>>, entry: &StatusEntry) -> Result<()> {
     require_containers(&intake.journey, &entry.containers)?;
+    if entry.kind == Some(StatusKind::Arrived) && filled_in(entry.place.as_deref()).is_none() {
+        return Err(ErrorCode::StatusArrivalPlace.at("place"));
+    }
     let now = intake.setting.now;
     let events = events_of_form(&intake.journey, entry, now);
     let containers = if entry.containers.is_empty() {

@@ -121,7 +121,11 @@ pub fn fill(app: &App, shipments: usize, events: usize) -> Result<(), UserError>
                 _ => ["depart", "arrive"][event % 2],
             };
             let at = json!({ "time": departs.plus_millis(event as i64 * DAY_MILLIS), "zone": "+08:00" });
-            sign_for_all(app, &subjects, &json!({ action: { "at": at } }))?;
+            let mut values = json!({ "at": at });
+            if action == "arrive" {
+                values["at_next_stop"] = json!(true);
+            }
+            sign_for_all(app, &subjects, &json!({ action: values }))?;
         }
     }
     Ok(())

@@ -114,6 +114,14 @@ function BulkForm(props: DialogProps & { draft: BulkDraft }) {
       {(isMovement || name in VESSEL_FIELDS) && draft.rolled_onto && (
         <Hint>{t("bulk.rolled-onto", { vessels: draft.rolled_onto.join(", ") })}</Hint>
       )}
+      {name === "arrive" && (
+        <Checkbox
+          label={t("bulk.at-next-stop")}
+          checked={values.at_next_stop === true}
+          onChange={(event) => setValues({ ...values, at_next_stop: event.currentTarget.checked })}
+          data-testid="field-at_next_stop"
+        />
+      )}
       {isMovement && (
         <Checkbox
           label={t("bulk.reported")}

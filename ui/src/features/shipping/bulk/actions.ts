@@ -18,7 +18,7 @@ const NOTE: Field = { path: "note", type: "text", label: "fields.reason", wide: 
 /** The actions in the order of the menu. */
 const FIELDS = {
   depart: [AT, PLACE, CONVEYANCE],
-  arrive: [AT, PLACE],
+  arrive: [AT, { ...PLACE, optional: false }],
   deliver: [AT],
   eta: [{ ...ETA, optional: false }],
   delay: [{ ...optional("days", "count", "bulk.days"), folds: "never" }, PLACE, AT, NOTE],
@@ -58,13 +58,13 @@ function stopFields(draft: BulkDraft, values: FormValues): Field[] {
 export function fieldsOf(name: ActionName, draft: BulkDraft, values: FormValues): Field[] {
   if (name === "reroute") return stopFields(draft, values);
   const vessel = draft.rolled_onto && VESSEL_FIELDS[name];
-  return vessel ? [...FIELDS[name], vessel] : FIELDS[name];
+  const fields: Field[] = values.at_next_stop ? [AT] : FIELDS[name];
+  return vessel ? [...fields, vessel] : fields;
 }
 
 export function initialValues(name: ActionName, draft: BulkDraft): FormValues {
   const places: { [key in ActionName]?: Place | null } = {
     depart: draft.departs_from,
-    arrive: draft.arrives_at,
     deliver: draft.destination,
   };
   return {
@@ -104,6 +104,7 @@ export function assemble(
     const { load, ...terms } = body;
     return { action: { edit: { freight: { ...terms, is_lcl: load ? load === "LCL" : undefined } } }, problems };
   }
+  if (values.at_next_stop) body.at_next_stop = true;
   if (values.reported) body.reported = true;
   return { action: { [name === "eta" || name === "assign" ? "edit" : name]: body } as BulkAction, problems };
 }

@@ -14,7 +14,6 @@ const NUMBERS = ["S-1", "S-2", "S-3"];
 const DRAFT: BulkDraft = {
   shipments: NUMBERS.map((number) => `shipment:${ME}:${number}`),
   departs_from: XIAN,
-  arrives_at: null,
   destination: DUISBURG,
   conveyance: "X8153",
   stops: [BORDER],
@@ -76,8 +75,11 @@ describe("a train", () => {
 
   it("arrives by name if a container was rolled onto it", () => {
     const draft = { ...DRAFT, rolled_onto: ["X8155"] };
-    const values = { ...initialValues("arrive", draft), conveyance: "X8155" };
-    expect(assemble("arrive", draft, values).action).toMatchObject({ arrive: { conveyance: "X8155" } });
+    expect(assemble("arrive", draft, initialValues("arrive", draft)).action).toBeUndefined();
+    const values = { ...initialValues("arrive", draft), at_next_stop: true, conveyance: "X8155" };
+    expect(assemble("arrive", draft, values).action).toMatchObject({
+      arrive: { at_next_stop: true, conveyance: "X8155" },
+    });
     const delay = { ...values, note: "Snow", rolled_onto: "X8155" };
     expect(assemble("delay", draft, delay).action).toMatchObject({ delay: { rolled_onto: "X8155" } });
   });

@@ -88,7 +88,7 @@ function StatusFields({ texts, isEtaOnly, set }: { texts: Texts; isEtaOnly?: boo
   const example = t("forms.day-hint");
   const hints = {
     time: texts.kind === "last-free-day" ? example : t("containers.now"),
-    place: t("containers.usual-place"),
+    place: texts.kind === "arrived" ? "" : t("containers.usual-place"),
     conveyance: "",
     eta: example,
   };

@@ -23,9 +23,14 @@ const PACKAGES_FIELD: Field = { path: "packages", type: "count" };
 
 const shipmentOf = (from: FormContext) => viewOf(from.detail, "shipment");
 const shipmentRef = (from: FormContext) => ({ shipment: shipmentOf(from)?.subject });
+
+/** The packages that the last holder took over. After a shortage, only a person knows how many are left. */
 function packageCountText(from: FormContext): string {
   const view = shipmentOf(from);
-  return view ? String(countPackages(view.packages) + (view.plan?.cargo?.packages ?? 0)) : "";
+  if (!view || view.exceptions.some(({ code }) => code === "shortage")) return "";
+  const sent = countPackages(view.packages) + (view.plan?.cargo?.packages ?? 0);
+  // The first link of custody comes from the plan, and is no count.
+  return String(Math.min(sent, view.custody.slice(1).at(-1)?.packages ?? sent));
 }
 
 /** The place of the shipment's last movement, or its origin if it has not moved. */
@@ -39,6 +44,15 @@ function nextLeg(view: ShipmentView | null) {
   const isReached = (stop: Place) => view?.movements.some(({ place }) => isSamePlace(place, stop));
   return view?.legs.findLast((leg) => isReached(leg.from)) ?? view?.legs[0];
 }
+
+/** The stops of the route that the shipment has yet to reach, or else its destination. */
+function stopsAhead(detail: Detail): Place[] {
+  const view = viewOf(detail, "shipment");
+  const leg = nextLeg(view);
+  return view && leg ? view.legs.slice(view.legs.indexOf(leg)).map(({ to }) => to) : [];
+}
+
+const nextMode = (from: FormContext) => (from.detail?.is_mode_unknown ? undefined : nextLeg(shipmentOf(from))?.mode);
 
 /** The planned vessel or train is not the truck that brings the goods to it or fetches them. */
 function nextConveyance(view: ShipmentView | null): string | undefined {
@@ -87,16 +101,12 @@ function valuesFromOrder(from: FormContext): FormValues {
   const seller = idOf(view.seller);
   const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
   const { place, incoterm = "" } = view.delivery ?? {};
-  const groups = INCOTERM_GROUPS.find(({ code }) => code === incoterm);
-  const namesOrigin = groups?.names_origin ?? false;
-  const countryOf = (firm: string) => (firm === from.me ? from.country : from.detail?.names[firm]?.country);
-  const overland = countryOf(buyer) && countryOf(buyer) === countryOf(seller) ? "truck" : "rail";
-  const mode = groups?.is_by_sea ? "vessel" : overland;
+  const namesOrigin = INCOTERM_GROUPS.find(({ code }) => code === incoterm)?.names_origin ?? false;
   return {
     orders: [view.subject],
     consignor: isReturn ? buyer : seller,
     consignee: isReturn ? seller : buyer,
-    legs: isReturn === namesOrigin ? [{}, { mode, place }] : [{ place }, { mode }],
+    legs: isReturn === namesOrigin ? [{}, { place }] : [{ place }, {}],
     // The deadline at the origin is none for the arrival.
     due: isReturn || namesOrigin ? undefined : toTimeInput(view.by),
   };
@@ -163,7 +173,7 @@ const planForm: Form = {
   ],
   start: (from) => ({
     consignor: from.me,
-    legs: [{ place: placeOfLot(from) }, { mode: "rail" }],
+    legs: [{ place: placeOfLot(from) }, {}],
     ...valuesFromOrder(from),
   }),
 };
@@ -253,7 +263,7 @@ const departureForm: Form = {
   start: (from) => ({
     place: from.detail?.reported_place ?? lastPlace(shipmentOf(from)),
     at: nowInput(),
-    mode: nextLeg(shipmentOf(from))?.mode ?? "rail",
+    mode: nextMode(from),
     conveyance: nextConveyance(shipmentOf(from)),
     // No field shows it; it gives the ETA its zone.
     legs: [{ to: shipmentOf(from)?.legs.at(-1)?.to }],
@@ -267,11 +277,9 @@ const arrivalForm: Form = {
   kind: "logistics.arrived",
   home: LIST_PATH,
   routine: true,
-  fields: [PLACE_FIELD, AT, MODE_FIELD],
-  start: (from) => {
-    const leg = nextLeg(shipmentOf(from));
-    return { place: leg?.to, at: nowInput(), mode: leg?.mode ?? "rail" };
-  },
+  // Goods also arrive at borders and in ports that no route names, so the place is asked.
+  fields: [{ ...PLACE_FIELD, offers: stopsAhead }, AT, MODE_FIELD],
+  start: (from) => ({ at: nowInput(), mode: nextMode(from) }),
   fixed: shipmentRef,
 };
 

@@ -133,7 +133,19 @@ describe("an imported shipment", () => {
     };
     expect(start("logistics.departed", [])).toMatchObject({ mode: "truck", conveyance: undefined });
     expect(start("logistics.departed", [ningbo])).toMatchObject({ mode: "vessel", conveyance: "MOON 1W" });
-    expect(start("logistics.arrived", [ningbo, singapore])).toMatchObject({ mode: "vessel", place: bremen });
+    expect(start("logistics.arrived", [ningbo, singapore])).toEqual({ mode: "vessel", at: expect.anything() });
+  });
+
+  it.each([
+    ["10", [10], []],
+    ["8", [0, 8], []],
+    ["", [10], [{ code: "shortage" }]],
+  ])("is proposed as delivered with '%s' packages after the counts %j", (packages, counts, exceptions) => {
+    const detail = shipmentDetail();
+    const custody = counts.map((count) => ({ packages: count }));
+    Object.assign(detail.view, { packages: [], plan: { cargo: { packages: 10 } }, custody, exceptions });
+    const form = forms.find(({ kind }) => kind === "logistics.delivered");
+    expect(form?.start?.({ detail, me: ME })).toMatchObject({ packages });
   });
 
   it("is edited by signing only the private fields that were changed or cleared", () => {

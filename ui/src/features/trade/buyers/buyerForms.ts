@@ -68,7 +68,7 @@ const tenderForm: Form = {
     number: `${ownPrefix(listingOf(from) ? "GO" : "RFQ", from.letter)}-${localMinuteDigits()}`,
     target: { unit: listingOf(from)?.unit },
     lines: [{}],
-    delivery: { incoterm: "DAP", by: dateInputInDays(LEAD_DAYS) },
+    delivery: { by: dateInputInDays(LEAD_DAYS) },
     until: dateInputInDays(OPEN_DAYS),
   }),
   fixed: (from): Body => {

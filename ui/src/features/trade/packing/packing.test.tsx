@@ -22,6 +22,7 @@ const DRAFT: PackingDraft = {
   },
   from: { name: "Ningbo" },
   to: { name: "Hamburg" },
+  mode: "vessel",
   consignee: { en: "Hansa" },
   orders: ["SO-1"],
   goods: ["A-1", "B-2"].map((number) => ({

@@ -94,7 +94,7 @@ function gridRow(row: PackingRow, numbers: Map<string, string>): GridRow {
 export const ordersOf = ({ subject, orders }: PackingInput): string[] =>
   orders ?? (subject.startsWith("order:") ? [subject] : []);
 
-export function initialValues({ input, from, to, mode = "vessel", goods }: PackingDraft): ShipValues {
+export function initialValues({ input, from, to, mode, goods }: PackingDraft): ShipValues {
   const numbers = new Map(goods.map((one) => [one.product, one.number]));
   const [leg, further] = input.legs;
   const body = input as unknown as Body;

@@ -367,6 +367,8 @@ describe("prefilled forms:", () => {
     const user = userEvent.setup();
     await user.type(await screen.findByTestId("field-number"), "S-3");
     await user.type(screen.getByTestId("field-legs.0.place"), "Changchun");
+    await user.click(screen.getByTestId("field-legs.1.mode"));
+    await user.click(await screen.findByText("Rail"));
     const { body } = await reviewForm(transport);
     expect(body).toMatchObject({
       orders: [M.ORDER],

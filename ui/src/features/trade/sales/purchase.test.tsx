@@ -41,19 +41,12 @@ it("shows rejected goods and a pending return, and records the supplier's approv
 });
 
 it.each([
-  ["FOB", [{ place: M.DELIVERY.place }, { mode: "vessel" }]],
-  ["DAP", [{}, { mode: "rail", place: M.DELIVERY.place }]],
+  ["FOB", [{ place: M.DELIVERY.place }, {}]],
+  ["DAP", [{}, { place: M.DELIVERY.place }]],
 ] as const)("starts an incoming shipment's route from %s", (incoterm, legs) => {
   const detail = M.orderDetail({ ...PURCHASE, delivery: { ...M.DELIVERY, incoterm } });
   const plan = FORMS.find(({ kind }) => kind === "logistics.shipment-planned");
   expect(plan?.start?.({ detail, me: ME } as never).legs).toEqual(legs);
-});
-
-it("proposes a truck for a domestic purchase", () => {
-  const detail = M.orderDetail(PURCHASE);
-  detail.names = { ...detail.names, [`partner:${ME}:S`]: { ...detail.row, country: "CN" } };
-  const plan = FORMS.find(({ kind }) => kind === "logistics.shipment-planned");
-  expect(plan?.start?.({ detail, me: ME, country: "CN" } as never).legs).toMatchObject([{}, { mode: "truck" }]);
 });
 
 it("shows our article number beside a member's", async () => {

@@ -132,13 +132,27 @@ fn a_train_runs_from_departure_to_delivery() {
     );
     assert_eq!(view(&app, &train[40])["exceptions"], json!([]));
 
-    assert_eq!(draft_of(&app, "X8153")["arrives_at"]["locode"], "CNHRS");
-    assert_eq!(apply(&app, train, json!({ "arrive": { "at": hours_ago(1) } })), all);
+    assert_eq!(draft_of(&app, "X8153")["stops"][0]["locode"], "CNHRS");
+    assert_eq!(
+        apply(
+            &app,
+            train,
+            json!({ "arrive": { "at_next_stop": true, "at": hours_ago(1) } })
+        ),
+        all
+    );
     assert_eq!(apply(&app, train, json!({ "undo": { "note": "Wrong day" } })), all);
-    assert_eq!(apply(&app, train, json!({ "arrive": { "at": hours_ago(70) } })), all);
+    assert_eq!(
+        apply(
+            &app,
+            train,
+            json!({ "arrive": { "at_next_stop": true, "at": hours_ago(70) } })
+        ),
+        all
+    );
     let deliver = json!({ "deliver": { "at": hours_ago(1) } });
     assert_eq!(apply(&app, train, deliver.clone()), json!({ "bulk.not-arrived": 41 }));
-    let mut arrive = json!({ "arrive": { "at": hours_ago(2) } });
+    let mut arrive = json!({ "arrive": { "at_next_stop": true, "at": hours_ago(2) } });
     assert_eq!(apply(&app, train, arrive.clone()), json!({ "bulk.not-departed": 41 }));
     arrive["arrive"]["reported"] = json!(true);
     assert_eq!(apply(&app, train, arrive), all);
@@ -146,6 +160,25 @@ fn a_train_runs_from_departure_to_delivery() {
     assert_eq!(apply(&app, train, deliver), all);
     assert_eq!(view(&app, &train[7])["custody"][1]["packages"], 40);
     assert_eq!(runs(&app, "X8153"), Vec::<Value>::new());
+}
+
+#[test]
+fn an_arrival_is_signed_only_where_somebody_says() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    import_sheet(&app);
+    let train = &draft_of(&app, "X8153")["shipments"];
+    apply(&app, train, json!({ "depart": { "at": hours_ago(48) } }));
+    let mut input = json!({ "shipments": train, "action": { "arrive": { "at": hours_ago(1) } } });
+    let refusal = call_error_code(&app, json!({ "call": "bulk-sign", "input": input }));
+    assert_eq!(refusal, "status.arrival-place");
+    let entry = json!({ "kind": "arrived", "containers": [] });
+    let typed = json!({ "call": "review-status", "shipment": train[0], "entry": entry });
+    assert_eq!(call_error_code(&app, typed), "status.arrival-place");
+
+    input["action"]["arrive"]["place"] = json!({ "name": "Alashankou" });
+    assert_eq!(apply(&app, train, input["action"].take()), json!({ "changed": 41 }));
+    assert_eq!(runs(&app, "X8153")[0]["next"], "depart");
 }
 
 #[test]

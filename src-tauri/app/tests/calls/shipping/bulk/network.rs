@@ -86,7 +86,7 @@ fn import_status(clerk: &Machine) {
 
 /// Counts 38 of 40 cartons at the destination and signs the receipt.
 fn receive(clerk: &Machine, shipment: &Value) {
-    let arrive = json!({ "arrive": { "at": hours_ago(2), "reported": true } });
+    let arrive = json!({ "arrive": { "at_next_stop": true, "at": hours_ago(2), "reported": true } });
     assert_eq!(apply(clerk.app(), &json!([shipment]), arrive), json!({ "changed": 1 }));
     let of = json!({ "shipment": shipment });
     for carton in 1..=38 {

@@ -211,11 +211,10 @@ export function earlierDraftValues(saved: FormValues, label: ProductLabel): Form
 
 /** The values that follow from a customer's terms, or from the lack of any. */
 export function usualValues(usual: CustomerTerms, purpose: OrderPurpose, currency: string): FormValues {
-  const sells = sideOf(purpose) === "buyer";
   const period = purpose === "purchase" || purpose === "quotation" ? netDays(USUAL_PAYMENT_DAYS) : undefined;
   return {
     currency: usual.currency ?? currency,
-    incoterm: usual.incoterm ?? (sells ? "FOB" : "DAP"),
+    incoterm: usual.incoterm,
     place: usual.place,
     ...paymentValues(usual, period),
     language: usual.language,
