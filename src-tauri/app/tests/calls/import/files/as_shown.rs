@@ -295,6 +295,7 @@ fn rows_of_zeros_are_skipped_in_every_kind_of_sheet() {
 fn an_exporter_s_packing_lists_are_taken_as_they_are() {
     let folder = TestFolder::new();
     let app = trader(&folder);
+    run(&app, "lots", "Lot,SKU,Quantity\nB-1,BAT-48,20\n", json!({}));
     for name in ["k-zero-rows.csv", "k-hs-header.csv"] {
         let options = json!({ "as": "packing", "defaults": { "order": "SO-1" },
             "formats": { "mode": "sea", "weights": "per-row" } });
