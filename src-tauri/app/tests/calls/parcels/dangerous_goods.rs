@@ -120,6 +120,28 @@ fn goods_that_are_marked_after_packing_stop_their_whole_box() {
 }
 
 #[test]
+fn a_statement_that_this_computer_lacks_is_not_taken_for_harmless() {
+    let shop = ShopFixture::new();
+    let orders = [shop.order("#1", &[("LAMP", 1)])];
+    act(&shop, "parcels-ship", &orders);
+    state(&shop, "LAMP", "3480", "9");
+    let workspace = shop.workspace();
+    let product = workspace
+        .pending()
+        .find(&shop.subject("product", "LAMP"))
+        .unwrap()
+        .unwrap();
+    let stated = product
+        .records
+        .iter()
+        .rfind(|record| record.payload.product().is_some());
+    workspace.private.withdraw(&stated.unwrap().stored.record.id()).unwrap();
+    assert_stopped(&act(&shop, "parcels-print", &orders), "not reached this computer");
+    let page = shop.call(json!({ "call": "open", "subject": shop.read(&orders[0]).shipment }));
+    assert_eq!(page["freight"]["dangerous_goods"], "UN ?, ?, ?");
+}
+
+#[test]
 fn a_class_without_a_un_number_cannot_be_accepted() {
     let shop = ShopFixture::new();
     state(&shop, "LAMP", "", "9");

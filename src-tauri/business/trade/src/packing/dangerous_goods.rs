@@ -28,6 +28,9 @@ use workspace::signing::types::{ReviewRecord, SigningEffect};
 /// Between the entries in the plan's field `dangerous_goods`.
 pub const SEPARATOR: &str = "; ";
 
+/// The entry of a product whose statement cannot be read here.
+const UNREAD_ENTRY: &str = "UN ?, ?, ?";
+
 /// What a firm has stated of a product.
 #[derive(Clone)]
 pub enum Statement {
@@ -85,9 +88,12 @@ pub fn is_suspect(pending: &PendingView<'_>, product: &Subject) -> Result<bool> 
 pub fn packed(pending: &PendingView<'_>, list: &PackingList) -> Result<Vec<String>> {
     let mut entries = BTreeSet::new();
     for line in &list.lines {
-        if let Statement::Dangerous { entry, .. } = statement(pending, &line.product)? {
-            entries.insert(entry);
-        }
+        entries.extend(match statement(pending, &line.product)? {
+            Statement::Dangerous { entry, .. } => Some(entry),
+            // An empty box on the paper would say that there are none.
+            Statement::Unread => Some(UNREAD_ENTRY.to_owned()),
+            Statement::Unknown | Statement::NotDangerous => None,
+        });
     }
     Ok(Vec::from_iter(entries))
 }
