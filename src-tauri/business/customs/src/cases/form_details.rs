@@ -96,7 +96,7 @@ pub(super) fn apply_details(particulars: &mut Particulars, details: &Declaration
         }
     }
     let transport = text_of(boxes, B::Transport);
-    particulars.transport = mode_of(transport).unwrap_or(particulars.transport);
+    particulars.transport = mode_of(transport).or(particulars.transport);
     // Post is a choice in the transport box but no mode of transport, so it has a flag of its own.
     particulars.by_post = (transport == POST).then_some(true);
     let cells_of = |line: &DeclaredLine| cells.get(line.item.as_deref()?).copied();

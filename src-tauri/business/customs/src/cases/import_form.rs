@@ -21,7 +21,7 @@ use systems::customs::view::FilingView;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::ShipmentView;
-use trade::shipments::stated_route::{is_unknown, stated_mode};
+use trade::shipments::stated_route::{is_located, stated_mode};
 use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
@@ -160,10 +160,10 @@ pub(super) fn propose(
     Ok(form)
 }
 
-/// The terms of delivery, if all orders agree in Incoterm and name the same place.
+/// The terms of delivery, if all orders agree in Incoterm and name the same place. A country is no such place.
 fn common_delivery(cargo: &Cargo) -> Option<&Delivery> {
     let mut all = cargo.shipment_orders.iter().filter_map(|order| order.delivery.as_ref());
-    let first = all.next().filter(|first| !is_unknown(&first.place))?;
+    let first = all.next().filter(|first| is_located(&first.place))?;
     all.all(|other| other.incoterm == first.incoterm && is_same_place(&other.place, &first.place))
         .then_some(first)
 }

@@ -185,11 +185,23 @@ const editableFields = planForm.fields.map((field) =>
   PLANNERS_FIELDS.includes(field.path) ? { ...field, when: isPlanner } : field,
 );
 
-const editForm = withPrivateTexts(
+const amendForm = withPrivateTexts(
   amendmentForm({ ...planForm, fields: editableFields }, "logistics.shipment-amended"),
   EDITABLE_FIELDS,
   (from, path) => shipmentField(from.detail?.timeline ?? [], path),
 );
+
+/** A placeholder is not prefilled as the mode, or saving a date would turn it into a statement. */
+const editForm: Form = {
+  ...amendForm,
+  start(from) {
+    const values = amendForm.start?.(from) ?? {};
+    const details = values.details as FormValues | undefined;
+    if (!from.detail?.is_mode_unknown || !details?.legs) return values;
+    const legs = (details.legs as FormValues[]).map((stop) => ({ ...stop, mode: undefined }));
+    return { ...values, details: { ...details, legs } };
+  },
+};
 
 const packForm: Form = {
   kind: "logistics.packed",

@@ -148,6 +148,17 @@ describe("an imported shipment", () => {
     expect(form?.start?.({ detail, me: ME })).toMatchObject({ packages });
   });
 
+  it("is edited with an empty mode while that is unknown", () => {
+    const form = forms.find((one) => one.kind === "logistics.shipment-amended");
+    const details = { number: "S-1", legs: [{ from: { name: "China" }, to: { name: "Hamburg" }, mode: "truck" }] };
+    const amendment = { kind: "logistics.shipment-amended.1", body: { details } } as unknown as Payload;
+    const modes = [undefined, true].map((is_mode_unknown) => {
+      const values = form?.start?.({ detail: { ...shipmentDetail(), amendment, is_mode_unknown }, me: ME });
+      return (values as { details: { legs: Array<{ mode?: string }> } }).details.legs[1]?.mode;
+    });
+    expect(modes).toEqual(["truck", undefined]);
+  });
+
   it("is edited by signing only the private fields that were changed or cleared", () => {
     const form = forms.find((one) => one.kind === "logistics.shipment-amended");
     const opened = form?.start?.({ detail: shipmentDetail(), me: ME }) ?? {};

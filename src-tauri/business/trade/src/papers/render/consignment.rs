@@ -209,7 +209,7 @@ pub struct Transport {
     #[serde(with = "stored_days")]
     pub packed: Option<NaiveDate>,
     /// The mode of the main leg: the first by sea, else by air, else by rail.
-    pub mode: Mode,
+    pub mode: Option<Mode>,
     /// Where the route begins.
     pub from: Place,
     /// Where the main carriage begins.
