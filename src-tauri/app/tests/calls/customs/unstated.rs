@@ -45,9 +45,13 @@ impl Importer {
     }
 
     fn plan(&self, number: &str, mode: &str, container: Option<&str>) {
+        let order = call_ok(
+            &self.app,
+            json!({ "call": "open", "subject": self.subject("order", "PO-1") }),
+        );
         let from = json!({ "name": "China", "country": "CN" });
         let to = json!({ "name": "Hamburg", "country": "DE", "locode": "DEHAM" });
-        let mut body = json!({ "number": number, "consignor": { "partner": self.subject("partner", "LUX") },
+        let mut body = json!({ "number": number, "consignor": order["view"]["seller"],
             "consignee": { "party": self.app.workspace().unwrap().party() },
             "legs": [{ "from": from, "to": to, "mode": mode }], "orders": [self.subject("order", "PO-1")],
             "cargo": { "description": "PO-1", "packages": 1 } });

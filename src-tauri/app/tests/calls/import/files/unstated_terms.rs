@@ -142,7 +142,7 @@ fn an_open_invoice_without_due_date_or_terms_is_asked_about() {
         let again = look_unaided(&app, kind, &sheet, json!({}));
         assert_eq!(open_questions(&again), [""; 0], "{kind}");
     }
-    assert_eq!(list_table(&app, "invoices", "overdue")["total"], 0);
+    assert_eq!(list_table(&app, "invoices", "late")["total"], 0);
     let due = view(&app, "invoice", "I-1")["due"].take();
     assert_eq!(days::day_of_text(due.as_str().unwrap()), day + chrono::Days::new(30));
 }
