@@ -338,10 +338,15 @@ fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
         "notify": { "name": "Juri Subrilow", "address": "Road 2" } });
     let review = firm.call(json!({ "call": "review", "payloads": [payload], "private": [{ "terms": terms }] }));
     assert_eq!(sign_despite_hits(&firm, &review), 2);
+    import_sheet(
+        firm.app(),
+        "lots",
+        "Lot number,SKU,Quantity,Country of origin\nL-1,P,5,CN\n",
+    );
     import_before_lists(
         &firm,
         "packing",
-        "Order No,Shipment No.,Item No.,CTNS,Qty,Country of origin\nO-1,S,P,1,5,CN\n",
+        "Order No,Shipment No.,Item No.,CTNS,Qty,Country of origin,From,To,Mode\nO-1,S,P,1,5,CN,CNSHG,DEHAM,sea\n",
     );
     for subject in [
         Some(firm.subject("order", "O-1")),
@@ -378,7 +383,7 @@ fn a_control_character_in_a_name_is_no_damage() {
     assert_eq!(names, ["Lan an Trade", "Subrex Oil"]);
     assert_eq!(
         read(b"\xef\xbb\xbfName\nLan\xffan\n").unwrap_err().code,
-        "sanctions.row"
+        "import.encoding"
     );
 }
 

@@ -54,7 +54,10 @@ fn exported_products_keep_their_dangerous_goods() {
                 json!({ "table": "products", "text": "", "chip": "all", "sort": "number", "descending": false });
             let export = json!({ "call": "export-list", "query": query, "format": "csv", "language": language });
             text = String::from_utf8(content(&call_ok(&app, export))).unwrap();
-            assert!(text.replace(';', ",").contains("3469,PAINT,3 (8),II"), "{text}");
+            assert!(
+                text.replace(';', ",").replace('"', "").contains("3469,PAINT,3 (8),II"),
+                "{text}"
+            );
         }
     }
 }
