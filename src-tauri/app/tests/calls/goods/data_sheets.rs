@@ -213,7 +213,7 @@ fn a_spreadsheet_is_taken_whole_or_not_at_all() {
     let units = "Seriennummer;Gewicht (kg);荷电状态\nS1;2,9;30 %\nS2;2,875;\n";
     assert_eq!(
         import(&firm, "L", units.as_bytes()).unwrap(),
-        json!({ "values": 3, "goods": 2 })
+        json!({ "values": 3, "goods": 2, "notes": [] })
     );
     import(
         &firm,

@@ -292,7 +292,16 @@ impl Column {
 
     fn named(&self, name: &str) -> Option<(Certainty, Meanings)> {
         let found = |certainty, meanings: Meanings| (!meanings.is_empty()).then_some((certainty, meanings));
-        let composed = || found(Certainty::Composed, self.composed(name));
+        let composed = || {
+            let mut meanings = self.composed(name);
+            // `Commodity code` has the concepts of an article number, but is listed as the tariff code.
+            let listed = HEADER_TABLE.headers.get(&spelling_key(name)).into_iter().flatten();
+            let mut general = listed.filter(|meaning| meaning.requires_header.is_none());
+            if general.any(|meaning| meaning.field == "hs") {
+                meanings.retain(|meaning| meaning.field != "product");
+            }
+            found(Certainty::Composed, meanings)
+        };
         // `Qty (ctns)` counts the cartons, where a sheet has them.
         let in_packages = self.header.unit.is_some_and(Measure::is_package);
         (in_packages.then(composed).flatten())

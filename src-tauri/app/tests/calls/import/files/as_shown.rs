@@ -15,7 +15,7 @@ struct Sample {
     /// Names that people give to a worksheet of this kind.
     names: [&'static str; 3],
     text: &'static str,
-    /// A cell with a number format, and the plain cell that means the same.
+    /// A cell with a number format, and the typed cell that means the same.
     cells: &'static [(&'static str, &'static str)],
 }
 
@@ -49,7 +49,7 @@ const SAMPLES: [Sample; 12] = [
         kind: "orders",
         names: ["Sales orders", "销售订单", "Aufträge"],
         text: "Order No|Customer|Item No|Qty|Price|Currency|Incoterm\nSO-2|Weber|CUP|{}|2|EUR|FOB Ningbo",
-        cells: &[("10~0\" ctns\"", "240"), ("3~0\" doz\"", "36")],
+        cells: &[("10~0\" ctns\"", "10 ctns"), ("3~0\" doz\"", "3 doz")],
     },
     Sample {
         kind: "orders",
@@ -120,6 +120,8 @@ fn trader(folder: &TestFolder) -> App {
     let order = "Order No,Customer,Item No,Qty,Price,Currency,Incoterm\nSO-1,Weber,CUP,9000,1,EUR,FOB Ningbo\n\
         SO-1,Weber,BAT-48,20,1,,\n";
     run(&app, "orders", order, json!({}));
+    let supplier = "Name,Country,City\nZwirn KG,DE,Hof\n";
+    run(&app, "partners", supplier, json!({}));
     let job = "Shipment,Shipper,Consignee,From,To,Mode,ETD\nS-9,Maker,Shop,Ningbo,Hamburg,sea,2025-03-01\n";
     run(&app, "shipments", job, json!({}));
     app
@@ -297,7 +299,7 @@ fn an_exporter_s_packing_lists_are_taken_as_they_are() {
     let app = trader(&folder);
     run(&app, "lots", "Lot,SKU,Quantity\nB-1,BAT-48,20\n", json!({}));
     for name in ["k-zero-rows.csv", "k-hs-header.csv"] {
-        let options = json!({ "as": "packing", "defaults": { "order": "SO-1" },
+        let options = json!({ "as": "packing", "defaults": { "order": "SO-1", "to": "Hamburg" },
             "formats": { "mode": "sea", "weights": "per-row" } });
         let seen = call_ok(&app, preview_request(&read_fixture(name), &options));
         let report = &seen["report"];
@@ -317,6 +319,7 @@ fn the_exact_half_of_a_bilingual_header_says_which_number_it_is() {
         ("packing", "商品编码 HS Code", None),
         ("packing", "Zolltarifnummer 商品编号", None),
         ("lots", "产品编码 Commodity code", None),
+        ("packing", "Commodity code", None),
         ("orders", "商品编码 (HS Code)", None),
         ("products", "产品编码 Tariff code", Some("hs")),
         ("products", "商品编码 HS Code", Some("hs")),
@@ -362,7 +365,7 @@ fn order_lines_from_a_workbook_are_those_that_it_shows() {
             json!({ "call": "order-lines", "source": { "file": encode_base64(file) } }),
         )
     };
-    let expected = lines(b"SKU,Qty,Price\nTEA,2000,3\n");
+    let expected = lines(b"SKU,Qty,Price\nTEA,2 t,3/kg\n");
     let order = "SKU|Qty|!!Price|Price\nTEA|2~0\" t\"|9|3~0.00\"/kg\"\n!CUP|5|1|1\n0|0|0|0";
     let read = lines(&xlsx(&[("Sheet1", "SKU|Qty|Price\nCUP|1|1"), ("Order", order)]));
     let figures = |read: &Value| {
