@@ -17,6 +17,7 @@ use serde_json::json;
 use shipping::freight::facts::Freight;
 use std::collections::BTreeMap;
 use systems::logistics::plan::plan_of;
+use systems::sealed_texts::is_token;
 use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::money::Money;
 use systems::view::Row;
@@ -175,10 +176,8 @@ fn standard_prices(pending: &PendingView<'_>, rows: &[Row]) -> Result<BTreeMap<S
     Ok(prices)
 }
 
-/// A sealed text that was erased, or not opened to us, leaves its cell empty.
 fn text(text: impl Into<String>) -> Option<ImportValue> {
-    let known = Some(text.into()).filter(|text| !text.is_empty() && !systems::sealed_texts::is_token(text));
-    known.map(ImportValue::Text)
+    Some(text.into()).filter(|text| !text.is_empty()).map(ImportValue::Text)
 }
 
 fn day(time: &str) -> ImportValue {
@@ -260,6 +259,9 @@ impl Reader<'_> {
             ImportValue::Number(digits) | ImportValue::Mass(digits) => return Ok(Cell::Number(digits.clone())),
             ImportValue::Day(day) => return Ok(day.parse().map_or(Cell::Empty, Cell::Day)),
             ImportValue::Time(at) => return Ok(Cell::Day(days::day_of_event(at))),
+            // A sealed text that was erased, or not opened to us, is unknown.
+            ImportValue::Text(text) if is_token(text) => String::new(),
+            ImportValue::Place(at) if is_token(&at.name) => at.locode.clone().unwrap_or_default(),
             ImportValue::Text(text) => text.clone(),
             ImportValue::Place(at) => place(at),
             ImportValue::Unit(unit) => self.label("units", unit),

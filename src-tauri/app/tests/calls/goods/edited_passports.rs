@@ -121,8 +121,8 @@ fn the_page_of_each_release_verifies_until_it_is_edited() {
     let mut pages = 0;
     for entry in std::fs::read_dir(folder).unwrap().map(Result::unwrap) {
         let name = entry.file_name().into_string().unwrap();
-        // The first release had no passports, and the fixtures of rule sets are from before their releases.
-        if !name.ends_with(".zip") || name.starts_with("set-") || name == "302a253.zip" {
+        // A release's archive is named by its commit alone. The first had no passports.
+        if !name.ends_with(".zip") || name.contains('-') || name == "302a253.zip" {
             continue;
         }
         let mut archive = zip::ZipArchive::new(std::fs::File::open(entry.path()).unwrap()).unwrap();
@@ -138,5 +138,5 @@ fn the_page_of_each_release_verifies_until_it_is_edited() {
         }
         pages += 1;
     }
-    assert!(pages >= 4);
+    assert!(pages >= 5);
 }
