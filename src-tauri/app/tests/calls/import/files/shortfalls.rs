@@ -14,9 +14,9 @@ fn firm_with(folder: &TestFolder, lots: &[&str]) -> App {
     let products = "SKU,Name,Unit,Country of origin\nKET,Kettle,pcs,CN\nLID,Lid,pcs,\n";
     run(&app, "products", products, json!({}));
     add_lots(&app, lots);
-    let mut orders = "Order No,Customer,Item No,Qty,Price,Currency,Incoterm\n".to_owned();
-    orders.extend((1..=3).map(|order| format!("SO-{order},Weber,KET,100,1,EUR,FOB Ningbo\n")));
-    orders.push_str("SO-4,Weber,LID,100,1,EUR,FOB Ningbo\n");
+    let mut orders = "Order No,Customer,Customer country,Item No,Qty,Price,Currency,Incoterm\n".to_owned();
+    orders.extend((1..=3).map(|order| format!("SO-{order},Weber,DE,KET,100,1,EUR,FOB Ningbo\n")));
+    orders.push_str("SO-4,Weber,DE,LID,100,1,EUR,FOB Ningbo\n");
     assert_accepted(&run(&app, "orders", &orders, json!({})), 4);
     app
 }
