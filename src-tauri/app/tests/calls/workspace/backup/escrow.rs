@@ -52,12 +52,15 @@ fn neither_a_replaced_kit_nor_one_that_was_only_named_opens_anything() {
     let firm = firm();
     let replaced = phrase::parse(&new_kit(firm.app(), &firm.folder)).unwrap().seed;
     let file = encode_base64(b"report");
-    firm.call(json!({ "call": "document-attach", "name": "report.txt", "media_type": "", "file": file }));
+    let attach = json!({ "call": "document-attach", "name": "report.txt", "media_type": "", "file": file });
+    firm.call(attach.clone());
     assert_eq!(ask(&firm, "backup")["warnings"], Value::Null);
 
     let untested = [7; 32];
     let named = json!({ "key": SecretKey::from_seed(&untested).public() });
     firm.sign("parties.recovery-named.1", named, json!({}));
+    // The ledger was opened anew, which drops the files of forms that have no draft.
+    firm.call(attach);
     for call in ["backup", "fsck"] {
         assert_eq!(
             ask(&firm, call)["warnings"][0]["code"],
