@@ -2270,7 +2270,7 @@ offers?: OfferFilter,
  * `rolled` / `back-in-terminal` / `eta-slipped` / `last-free-day` / `demurrage` / `empty-to-return` for shipments,
  * `expired` for certificates, `unpaid` for invoices, `business` / `consumer` / `unpaid` / `to-ship` / `shipped` for orders,
  * `sales` / `purchases` / `unshipped` / `due-to-ship` (within 7 days) / `unreceived` / `uninvoiced` for business orders,
- * else a status. `working-departing`, `working-in-transit`, `working-arriving` and `working-in-house` go by a
+ * else a status; any other word is an error. `working-departing`, `working-in-transit`, `working-arriving` and `working-in-house` go by a
  * shipment's containers, as the board does. `working-exception` leaves out the delays that are over.
  */
 chip: string, 
@@ -2846,7 +2846,11 @@ file: string,
 /**
  * That of the errors.
  */
-language: string, }
+language: string, 
+/**
+ * An error that asks names one of these as its field, and has the possible answers in `choices`, one on each line.
+ */
+choices?: DataSheetChoices, }
 | { "call": "data-sheet-file", 
 /**
  * Our product or lot.
@@ -9200,6 +9204,20 @@ rows?: Array<Attribute>,
  */
 values?: { [key in string]: string }, };
 
+export type DataSheetChoices = { 
+/**
+ * The worksheet to read.
+ */
+sheet?: string, 
+/**
+ * The heading of the column of values.
+ */
+column?: string, 
+/**
+ * The encoding of a text file.
+ */
+encoding?: string, };
+
 export type DataSheetImport = { 
 /**
  * The values that were read.
@@ -9208,7 +9226,11 @@ values: number,
 /**
  * The products, lots and units that they describe.
  */
-goods: number, };
+goods: number, 
+/**
+ * What the file holds besides, and was left out.
+ */
+notes: Array<string>, };
 
 export type DataSheetLine = { 
 /**
@@ -10589,7 +10611,8 @@ values: Array<string>,
  */
 versions: number, 
 /**
- * Other private fields and documents of ours that mention them; each is destroyed only if chosen.
+ * Other private fields, sealed texts, messages and documents that mention them; each is destroyed only if chosen.
+ * A sealed text is listed for each subject that has it, and choosing one destroys it in all.
  */
 mentions: Array<Mention>, 
 /**
@@ -10608,9 +10631,13 @@ in_clear: boolean,
  * The number of backups in the data folder. They are not changed.
  */
 backups: number, 
+/**
+ * The folders that a rollback or repair has set aside and that hold the person. Their private data is deleted.
+ */
 set_aside: Array<string>, 
 /**
- * The numbers of the business that still needs the partner's address, under `recall` and `unbilled`.
+ * The numbers of the business that still needs the partner's address, under `recall` and `unbilled`; under
+ * `connection`, that of a connected partner, whose connection ends.
  */
 unfinished: { [key in string]: Array<string> }, };
 
@@ -11321,11 +11348,11 @@ presets: Record<string, FeedSetting>, };
 
 export type FieldId = { 
 /**
- * The field's name.
+ * The field's name; of a sealed text, its token.
  */
 name: string, 
 /**
- * RecordId.
+ * RecordId; of a message, its id.
  */
 record: string, };
 
@@ -12261,7 +12288,11 @@ lines?: Array<IssueLine>,
 /**
  * Country of origin of lots that are made because stock is short; none: the product's.
  */
-origin?: string, };
+origin?: string, 
+/**
+ * Where the goods come from that the stock lacks. Without it, a shortfall is refused with that question.
+ */
+shortfall?: ShortfallAnswer, };
 
 export type GoodsReceipt = { 
 /**
@@ -12375,6 +12406,10 @@ origin: string | null,
  */
 lacks_packages: boolean, 
 /**
+ * Present if a count has found packages missing. Nobody knows what they held, so the lines propose nothing.
+ */
+is_counted_short?: boolean, 
+/**
  * Whether the goods come from overseas, and neither a shipment nor the Incoterm says how.
  */
 lacks_mode: boolean, 
@@ -12444,6 +12479,10 @@ lines: Array<GoodsReceiptLine>,
  * The rejected goods were damaged in transit, at our risk. They are blocked, but the supplier owes no others.
  */
 transit_damage?: boolean, 
+/**
+ * Confirms a receipt of all that was sent, or of nothing, although a count has found packages missing.
+ */
+despite_count?: boolean, 
 /**
  * The supplier reads it too.
  */
@@ -13379,7 +13418,7 @@ reason: string, };
 
 export type ImportOptions = { 
 /**
- * Name of the sheet of a workbook; none: the first visible one with the needed columns.
+ * Name of the sheet of a workbook; none: the one named for the type, else the first with the needed columns.
  */
 sheet?: string, 
 /**
@@ -14149,7 +14188,7 @@ product: string,
  */
 quantity: Quantity, 
 /**
- * The number of the lot; none: those that expire first, then the oldest, then a new one.
+ * The number of the lot; none: those that expire first, then the oldest.
  */
 lot?: string | null, };
 
@@ -14715,6 +14754,20 @@ counted: Quantity,
  * What the books had then.
  */
 booked: Quantity, };
+
+export type LeftOut = { 
+/**
+ * The other visible sheets that are not empty.
+ */
+sheets: Array<string>, 
+/**
+ * Hidden or filtered rows, by their numbers.
+ */
+hidden_rows: Array<number>, 
+/**
+ * Hidden columns, each by its letter and first text.
+ */
+hidden_columns: Array<string>, };
 
 export type Leg = { 
 /**
@@ -15650,6 +15703,20 @@ numbers: Array<string>,
  * What it says; null if it concerns an input. It is recognised by its reason.
  */
 terms: RecallTerms | null, };
+
+export type LotAnswer = { 
+/**
+ * The product that is short.
+ */
+product: string, 
+/**
+ * The number of the lot.
+ */
+lot: string, 
+/**
+ * If so, the lot is packed as far as it reaches. Of a recalled lot this also says that the goods have left.
+ */
+is_source: boolean, };
 
 export type LotDetails = { 
 /**
@@ -18099,6 +18166,10 @@ marks?: string | null,
  */
 origin?: string | null, 
 /**
+ * Where the goods come from that the stock lacks. Without it, a shortfall is refused with that question.
+ */
+shortfall?: ShortfallAnswer, 
+/**
  * When it was packed; none: now, or when the packing that it replaces was.
  */
 at?: EventTime | null, };
@@ -18165,7 +18236,7 @@ shipment: string,
  */
 list: PackingList, 
 /**
- * The lots that are made because stock is short.
+ * The lots that are made for unrecorded goods.
  */
 made: Array<LotToMake>, };
 
@@ -20214,6 +20285,10 @@ columns: Array<[string, LineColumn]>,
  * The headers of columns of figures that are not understood, and so not read.
  */
 unread?: Array<string>, 
+/**
+ * The sheets, rows and columns of a workbook that were not looked at.
+ */
+left_out?: LeftOut, 
 /**
  * The rows that were not read as lines, other than header and totals.
  */
@@ -25903,6 +25978,20 @@ pieces: number,
  */
 is_first: boolean, };
 
+export type ShortfallAnswer = { 
+/**
+ * An answer for each lot that the error `stock.short-held` names, until the goods are explained.
+ */
+lots?: Array<LotAnswer>, 
+/**
+ * Allows a new lot for the goods that are from no lot in the books.
+ */
+rest?: Unrecorded, 
+/**
+ * By product, the country of origin of its new lot. It goes before any other.
+ */
+origins?: Record<string, string>, };
+
 export type ShownCorrection = { 
 /**
  * `void`, `origin` or `details`.
@@ -27832,6 +27921,8 @@ rows: number, };
 
 export type Unrated = "no-trade" | "no-vouched-partner" | "no-operator-trade";
 
+export type Unrecorded = "new-lot" | "no-stock";
+
 export type UnsettledConcerns = { 
 /**
  * The filings that are on Home for the same concerns, this one included; 0 if it is not.
@@ -28359,9 +28450,12 @@ label?: LabelAnswer,
  */
 recalled_since?: boolean, 
 /**
- * For a passport: whether its page is the one that its evidence gives.
+ * For a passport: whether it is as Sealroad wrote it. An edited one is refused, and only its recalls are given.
  */
 page?: PageMatch, 
+/**
+ * For a passport of an earlier release: the address that it names for later recalls, which nothing proves.
+ */
 unsigned_url?: string, };
 
 export type VerifyCheck = { name: string, passed: boolean, reason: string | null, };
