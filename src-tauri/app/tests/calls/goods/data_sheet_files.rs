@@ -45,6 +45,12 @@ fn the_value_is_the_one_that_the_sheet_shows_for_the_product() {
     // The file, a key with its value, and what the reply must name as left out.
     for (file, key, expected, left_out) in [
         (fixture("d-unit-in-format.xlsx"), "capacity", "2.6", ""),
+        (
+            one("No.|Parameter|Unit|Value\n1|Rated capacity|Ah|19"),
+            "capacity",
+            "19",
+            "No.",
+        ),
         (fixture("d-two-models.csv"), "capacity", "20", "BAT-36"),
         (fixture("d-min-typ-max.csv"), "voltage", "48", "Min, Max"),
         (

@@ -126,7 +126,7 @@ struct Column {
 }
 
 impl Column {
-    fn new(index: usize, header: &[Cell], body: &[(Vec<Cell>, usize)], own: &OwnNames) -> Self {
+    fn new(index: usize, names: usize, header: &[Cell], body: &[(Vec<Cell>, usize)], own: &OwnNames) -> Self {
         let heading = text_at(header, index).unwrap_or_default();
         let (name, unit) = split_unit(heading).filter(|_| !own.has(heading)).unzip();
         let roles = [
@@ -142,8 +142,10 @@ impl Column {
         let mut texts = body.iter().filter_map(|(cells, _)| text_at(cells, index));
         let role = match named {
             Some((_, role)) => role,
-            None if heading.is_empty() && index == 1 => Role::Value,
-            None if heading.is_empty() && !texts.any(|text| text.starts_with(char::is_numeric)) => Role::Unit,
+            None if heading.is_empty() && index == names + 1 => Role::Value,
+            None if heading.is_empty() && index > names && !texts.any(|text| text.starts_with(char::is_numeric)) => {
+                Role::Unit
+            }
             None => Role::Unknown,
         };
         let is_unique = !heading.is_empty() && header.iter().filter(|cell| cell.text == heading).count() == 1;
@@ -212,9 +214,13 @@ impl Grid {
         }
     }
 
-    fn is_tall(&self, own: &OwnNames) -> bool {
-        text_at(&self.header, 0).is_some_and(|first| is_among(first, ATTRIBUTE_HEADERS))
-            || self.header.iter().skip(1).any(|cell| own.has(&cell.text))
+    /// The column that names the attributes, if the file is tall.
+    fn name_column(&self, own: &OwnNames) -> Option<usize> {
+        let headed = self
+            .header
+            .iter()
+            .position(|cell| is_among(&cell.text, ATTRIBUTE_HEADERS));
+        headed.or_else(|| self.header.iter().skip(1).any(|cell| own.has(&cell.text)).then_some(0))
     }
 
     fn value(&self, (cells, row): &(Vec<Cell>, usize), column: usize, name: Option<&str>) -> Option<FiledValue> {
@@ -250,7 +256,12 @@ impl Grid {
     }
 
     /// The values, and the headings of the columns that hold others.
-    fn tall_values(&self, own: &OwnNames, chosen: Option<&str>) -> Result<(Vec<FiledValue>, Vec<String>)> {
+    fn tall_values(
+        &self,
+        names: usize,
+        own: &OwnNames,
+        chosen: Option<&str>,
+    ) -> Result<(Vec<FiledValue>, Vec<String>)> {
         let width = self.body.iter().map(|(cells, _)| cells.len()).max().unwrap_or(0);
         // Our own column counts even if it is empty, so that no other takes its place.
         let counts = |column: &usize| {
@@ -258,8 +269,10 @@ impl Grid {
             !self.naming.contains(&Some(*column))
                 && (is_filled || text_at(&self.header, *column).is_some_and(|heading| own.has(heading)))
         };
-        let indices = (1..width.max(self.header.len())).filter(counts);
-        let columns = Vec::from_iter(indices.map(|index| Column::new(index, &self.header, &self.body, own)));
+        let indices = (0..width.max(self.header.len()))
+            .filter(|column| *column != names)
+            .filter(counts);
+        let columns = Vec::from_iter(indices.map(|index| Column::new(index, names, &self.header, &self.body, own)));
         let main = choose_column(&columns, own, chosen)?;
         let unit_column = columns.iter().find(|column| column.role == Role::Unit);
         let mut values = Vec::new();
@@ -276,7 +289,7 @@ impl Grid {
                 Some(FiledValue {
                     units,
                     limit,
-                    ..self.value(row, column.index, text_at(&row.0, 0))?
+                    ..self.value(row, column.index, text_at(&row.0, names))?
                 })
             };
             let limits = Vec::from_iter(columns.iter().filter_map(|column| match column.role {
@@ -306,8 +319,8 @@ pub(super) fn read(bytes: &[u8], own: &OwnNames, choices: &DataSheetChoices) -> 
     let sheets = raw::read_shown(bytes, usize::MAX, choices.encoding.as_deref(), if_unsure)?;
     let sheet = choose_sheet(sheets, own, choices.sheet.as_deref())?;
     let grid = Grid::new(sheet.rows);
-    let (values, unread_columns) = if grid.is_tall(own) {
-        grid.tall_values(own, choices.column.as_deref())?
+    let (values, unread_columns) = if let Some(names) = grid.name_column(own) {
+        grid.tall_values(names, own, choices.column.as_deref())?
     } else {
         (grid.wide_values(), Vec::new())
     };
