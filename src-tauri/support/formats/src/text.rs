@@ -44,7 +44,7 @@ pub fn decode(bytes: &[u8], chosen: Option<&str>, if_unsure: IfUnsure<'_>) -> Re
         return Err(question(bytes, encoding));
     }
     let (text, has_misfits) = encoding.decode_with_bom_removal(bytes);
-    if has_misfits {
+    if has_misfits || (encoding.is_single_byte() && text.contains(is_misfit)) {
         return Err(misfit(&text, encoding));
     }
     Ok(DecodedText {
@@ -54,9 +54,14 @@ pub fn decode(bytes: &[u8], chosen: Option<&str>, if_unsure: IfUnsure<'_>) -> Re
     })
 }
 
+/// What a decoder gives for bytes that mean nothing. A single-byte encoding turns them into control characters.
+const fn is_misfit(c: char) -> bool {
+    matches!(c, char::REPLACEMENT_CHARACTER | '\u{80}'..='\u{9f}')
+}
+
 /// Refuses a decoded text for bytes that do not fit. Its encoding may be another one, which would garble the rest too.
 pub fn misfit(text: &str, encoding: &'static Encoding) -> UserError {
-    let before = text.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default();
+    let before = text.split(is_misfit).next().unwrap_or_default();
     let error = ErrorCode::ImportEncoding.at("encoding").with("value", encoding.name());
     error.with("line", before.matches('\n').count() + 1)
 }

@@ -413,6 +413,8 @@ fn bytes_that_do_not_fit_refuse_the_whole_file() {
         let error = app.call(request).unwrap_err();
         assert_eq!([&error["code"], &error["values"]["line"]], ["import.encoding", "3"]);
     }
+    let western = preview_request(&damaged, &json!({ "encoding": "windows-1252" }));
+    assert_eq!(call_error_code(&app, western), "import.encoding");
     for request in [preview_request(&damaged, &json!({})), lines(&damaged)] {
         assert_eq!(call_error_code(&app, request), "import.encoding-unsure");
     }
