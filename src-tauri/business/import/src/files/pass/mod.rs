@@ -121,11 +121,19 @@ fn is_answered(file: &ImportFile, sheet: SheetKind, header: &str) -> bool {
         .has_answer(&question_id(COLUMN, &column_value(sheet, header)))
 }
 
-/// The unread columns that hold information but are neither suspects nor known milestones.
+/// The unread columns that hold information but are neither suspects, known milestones nor tariff codes.
 fn other_columns(file: &ImportFile, sheet: SheetKind, table: &Table, suspects: &[Suspect]) -> Vec<Suspect> {
     let known = milestones::headers_without_field(file);
+    // The tariff code belongs to the product, so it changes nothing in a row that names one.
+    let is_tariff_code = |header: &str| {
+        sheet.public_field("product").is_some() && {
+            let as_product = SheetKind::Products.guess_mapping(&[header.to_owned()]).columns;
+            as_product.values().any(|field| field == "hs")
+        }
+    };
     let is_other = |column: usize| {
-        suspects.iter().all(|suspect| suspect.column != column) && !known.contains(&table.headers[column])
+        let header = &table.headers[column];
+        suspects.iter().all(|suspect| suspect.column != column) && !known.contains(header) && !is_tariff_code(header)
     };
     unread_columns::informative(sheet, table, &file.mapping, is_other)
 }
