@@ -1,14 +1,12 @@
 //! Keeps what a dry run has composed, so that signing need not compose it again.
 
-use super::compose::{Composer, PrivateValues, SaltedFields, Signer, commit_private_fields};
-use super::pieces;
+use super::compose::{Composer, SaltedFields, Signer, commit_private_fields};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Kind, Party, Record, RecordDraft, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
-use systems::Payload;
 
 /// A record without its times, nonce, salts and signature. If its subjects move on before it is signed, the rules
 /// refuse it.
@@ -38,18 +36,6 @@ impl CheckedDraft {
             body: body.map_err(|error| ErrorCode::BadRecord.with("what", error))?,
             fields: salted.into_iter().map(|(name, _, value)| (name, value)).collect(),
         })
-    }
-
-    /// What it was composed of.
-    pub fn content(&self) -> Result<(Payload, PrivateValues)> {
-        let fields = self
-            .fields
-            .iter()
-            .map(|(name, field)| (name.clone(), field["value"].clone()));
-        Ok((
-            Payload::parse(&self.kind, self.body.get())?,
-            pieces::join(fields.collect()),
-        ))
     }
 
     pub fn sign(self, composer: &Composer<'_>, signer: &Signer<'_>, claimed: Time) -> Result<(Record, SaltedFields)> {

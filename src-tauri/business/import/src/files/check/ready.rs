@@ -78,15 +78,6 @@ impl ReadyRows {
         Self::pack(self.take(self.count)?)
     }
 
-    /// Visits all rows, unpacking one list at a time.
-    pub(in crate::files) fn visit(&self, mut visit: impl FnMut(&DraftedRow) -> Result<()>) -> Result<()> {
-        self.unpacked.iter().try_for_each(&mut visit)?;
-        for bytes in &self.packed {
-            unpack(bytes)?.iter().try_for_each(&mut visit)?;
-        }
-        Ok(())
-    }
-
     /// Removes up to `count` rows from the front.
     pub(in crate::files) fn take(&mut self, count: usize) -> Result<Vec<DraftedRow>> {
         while self.unpacked.len() < count

@@ -208,7 +208,7 @@ fn plan_pass(
             };
             let mut plan = planner.plan(corrections, report)?;
             duplicates::warn(workspace, &mut plan, language)?;
-            sanctions::with_warnings(workspace, plan, language)
+            Ok(plan)
         }
     }
 }

@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 use workspace::records::compose::PrivateValues;
 
-/// Screens the firms of every record that the plan will sign, and puts a note first for each name with an open hit.
+/// Screens the firms of every document that the plan will sign, and puts a note first for each name with an open hit.
 /// These are the hits that stop nothing, such as that of a new partner: the guard has refused the other rows.
 pub(super) fn with_warnings(workspace: &Workspace, mut plan: ImportPlan, language: Language) -> Result<ImportPlan> {
     let screening = screen_firms(workspace, |firms, pending| {
@@ -28,18 +28,12 @@ pub(super) fn with_warnings(workspace: &Workspace, mut plan: ImportPlan, languag
             }
             add_concerned(firms, pending, payload, private)
         };
-        for partner in &plan.partners {
-            add(partner, None)?;
-        }
         for document in plan.documents.iter().flat_map(|documents| &documents.ready) {
             for (payload, private) in changes_of(workspace, std::slice::from_ref(document))? {
                 add(&payload, Some(&private))?;
             }
         }
-        plan.ready.visit(|row| {
-            let (payload, private) = row.draft.content()?;
-            add(&payload, Some(&private))
-        })
+        Ok(())
     })?;
     let mut seen = BTreeSet::new();
     let hits = screening
