@@ -103,6 +103,12 @@ fn enlarge_store(data: &str, mib: u64) -> PathBuf {
     store
 }
 
+fn product_sheet(folder: &TempFolder) -> String {
+    let file = folder.path_of("products.csv");
+    std::fs::write(&file, "SKU,Name,Unit\n007,Lamp,pcs\n").unwrap();
+    file
+}
+
 fn assert_finished(data: &str, mib: u64) {
     let count = |space: &str| -> u32 {
         let store = super::open_database(Path::new(data).join("desk.db"));
@@ -145,8 +151,8 @@ fn erasure_of_a_large_store_survives_a_kill_and_needs_less_memory_than_the_store
     let left = String::from_utf8_lossy(&std::fs::read(&copy).unwrap()).into_owned();
     assert!(!left.contains("filler") && !left.contains("SQLite"), "it is plain");
 
-    // Any command that unlocks finishes the erasure.
-    let mut resumed = start(&["clock", "--confirm"]);
+    // Any command that signs finishes the erasure first.
+    let mut resumed = start(&["import", &product_sheet(&folder), "--as", "products"]);
     let mut peak = 0;
     while resumed.try_wait().unwrap().is_none() {
         peak = peak.max(peak_mib(resumed.id()).unwrap_or(0));
@@ -174,9 +180,13 @@ fn erasure_on_a_full_disk_loses_nothing_and_is_finished_later() {
         command.args(["-rm", "sh", "-c", &script, env!("CARGO_BIN_EXE_sealroad")]);
         command.env("SEALROAD_PASSPHRASE", super::PASSPHRASE).env("LC_ALL", "C");
         let output = command.current_dir(&folder.0).output().unwrap();
-        assert!(String::from_utf8_lossy(&output.stderr).contains("full"), "{output:?}");
+        assert!(
+            String::from_utf8_lossy(&output.stderr).contains("Free up space"),
+            "{output:?}"
+        );
         assert!(!Path::new(&data).join("desk.db.scrubbing").exists());
-        assert!(sealroad(&["clock", "--confirm", "--data", &data]).status.success());
+        let later = sealroad(&["import", &product_sheet(&folder), "--as", "products", "--data", &data]);
+        assert!(later.status.success(), "{later:?}");
         assert_finished(&data, STORE_MIB);
     }
 }

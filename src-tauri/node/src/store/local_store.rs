@@ -56,6 +56,7 @@ const SCHEMA: &str =
              PRIMARY KEY(space, key))";
 
 pub(crate) fn connect(folder: &Path) -> Result<Connection> {
+    let _left_by_a_crash = super::scrub::remove_copy(&folder.join(LOCAL_STORE_FILE));
     let connection = open_database(&folder.join(LOCAL_STORE_FILE), LOCAL_STORE_FILE, 1, &[SCHEMA])?;
     connection.pragma_update(None, "cache_size", -BULK_CACHE_KIB)?;
     Ok(connection)
@@ -81,7 +82,6 @@ impl LocalStore {
     /// # Errors
     /// If the file cannot be created or is damaged.
     pub fn open(folder: &DataFolder) -> Result<Self> {
-        let _left_by_a_crash = super::scrub::remove_copy(&folder.path().join(LOCAL_STORE_FILE));
         match connect(folder.path()) {
             Err(NodeError::Locked) => Self::locked(folder),
             connection => Ok(Self::with_connection(connection?, folder.path())),

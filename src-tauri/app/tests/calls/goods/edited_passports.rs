@@ -129,7 +129,7 @@ fn the_page_of_each_release_verifies_until_it_is_edited() {
         let html = read_to_string(archive.by_name("passport.html").unwrap()).unwrap();
         for sound in [html.clone(), html.replace('\n', "\r\n")] {
             let verdict = verify(&firm, &sound);
-            assert_eq!(verdict["page"], "other-program", "{name}");
+            assert_eq!(verdict["page"], "other-program", "{name}: is ui/dist up to date?");
             assert_eq!(verdict["report"]["verdict"], "consistent", "{name}");
             assert!(verdict["unsigned_url"].as_str().unwrap().starts_with(SITE), "{name}");
         }
