@@ -353,7 +353,8 @@ fn the_rest_completes_a_sale_that_was_delivered_in_part() {
     let shipments = [("S-1", 69), ("S-2", 1)];
     for (shipment, pieces) in shipments {
         let list = format!(
-            "Order No,Shipment No,Item,Batch,Cartons,Qty per carton\nSO-1,{shipment},LAMP-1,B-2609,1,{pieces}\n"
+            "Order No,Shipment No,Item,Batch,Cartons,Qty per carton,From,Mode\n\
+             SO-1,{shipment},LAMP-1,B-2609,1,{pieces},Hamburg,road\n"
         );
         bring(&app, "packing", &list, json!({}));
         assert_status("agreed", 1);
@@ -508,7 +509,9 @@ fn a_packing_makes_no_lot_of_unknown_origin() {
         SO-1,Auer Licht GmbH,LAMP-1,4,10,EUR,DAP Kassel\nSO-3,Auer Licht GmbH,LAMP-3,4,10,EUR,DAP Kassel\n";
     run(&app, "orders", orders, json!({}));
     let list = |order: &str, product: &str| {
-        format!("Order No,Shipment No,Item,Cartons,Qty per carton\n{order},S-{order},{product},1,4\n")
+        format!(
+            "Order No,Shipment No,Item,Cartons,Qty per carton,From,Mode\n{order},S-{order},{product},1,4,Hamburg,road\n"
+        )
     };
     let refused = look(&app, "packing", &list("SO-3", "LAMP-3"), json!({}))["report"]["refused"].take();
     assert_eq!(refused[0]["code"], "packing.origin", "{refused}");

@@ -39,7 +39,7 @@ fn merged(rows: &str) -> String {
 
 /// Imports a file without a question. The form must then propose exactly what was signed.
 fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
-    let options = json!({ "defaults": { "order": "SO-1", "shipment": number, "origin": "CN" } });
+    let options = json!({ "defaults": { "order": "SO-1", "shipment": number, "origin": "CN", "to": "Hamburg" } });
     let file = STANDARD.encode(file);
     let seen = call_ok(
         app,

@@ -451,7 +451,7 @@ fn a_packing_outdates_none_of_the_earlier_ones_from_its_lot() {
 }
 
 #[test]
-fn a_domestic_sale_goes_by_road_also_after_an_export() {
+fn a_sale_does_not_take_its_mode_from_an_export() {
     let factory = Factory::new(1);
     let mut export = factory.order("SO-1", &[10]);
     export["legs"] = sea_route();
@@ -462,5 +462,6 @@ fn a_domestic_sale_goes_by_road_also_after_an_export() {
         "delivery": { "incoterm": "DAP", "place": { "name": "Gate 3" }, "by": "2099-01-01T00:00:00.000Z" } });
     let prices = json!([{ "prices": { "currency": "USD", "freight": 0, "lines": [1] } }]);
     factory.sign(json!([record("marketplace.order-entered", order)]), prices);
-    assert_eq!(factory.draft("order", "SO-2")["legs"][0]["mode"], "truck");
+    let draft = factory.call(json!({ "call": "packing-draft", "subject": factory.own("order", "SO-2") }));
+    assert_eq!([&draft["mode"], &draft["input"]["legs"]], [&Value::Null, &json!([])]);
 }
