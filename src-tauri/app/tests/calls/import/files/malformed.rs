@@ -127,7 +127,7 @@ fn corrupt_sheets_fail_with_import_errors() {
 }
 
 #[test]
-fn rejects_undecodable_row_and_accepts_the_rest() {
+fn one_undecodable_byte_puts_the_whole_file_in_doubt() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let mut file = "SKU,Name,Unit\nA-1,被套,件\nA-2,枕?套,件\nA-3,床单,件\n"
@@ -135,14 +135,13 @@ fn rejects_undecodable_row_and_accepts_the_rest() {
         .to_vec();
     let at = file.iter().position(|byte| *byte == b'?').unwrap();
     file[at] = 0xff;
-    let previewed = preview(&app, "a.csv", &file, Some("products"));
-    assert_eq!(previewed["report"]["accepted"], 2, "{}", previewed["report"]);
-    let fault = &previewed["report"]["refused"][0];
-    assert_eq!(
-        (&fault["row"], &fault["code"]),
-        (&json!(3), &json!("import.cell-unreadable"))
-    );
-    assert_eq!(previewed["sample"][0][1], "被套");
+    let refusal = |options: Value| {
+        app.call(super::file_types::preview_request(&file, &options))
+            .unwrap_err()
+    };
+    assert_eq!(refusal(json!({}))["code"], "import.encoding-unsure");
+    let as_utf8 = refusal(json!({ "encoding": "utf-8" }));
+    assert_eq!([&as_utf8["code"], &as_utf8["values"]["line"]], ["import.encoding", "3"]);
 }
 
 #[test]

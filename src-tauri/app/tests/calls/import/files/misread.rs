@@ -142,7 +142,7 @@ fn a_colleague_corrects_what_another_computer_has_imported() {
 fn the_imports_of_a_changed_column_are_offered_until_they_are_undone() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let products = |number: &str| format!("SKU,Name,Description\n{number},Lamp {number},Shelf 4\n");
+    let products = |number: &str| format!("SKU,Name,Description,Unit\n{number},Lamp {number},Shelf 4,pcs\n");
     import_with(&app, products("A"), json!({ "confirm": true }));
     import_with(&app, products("B"), json!({}));
     change_reading(&app, "description", "ignore");
