@@ -25,6 +25,7 @@ fn products_without_a_unit_wait_for_one_answer_unless_they_are_stored() {
     let app = app_with_firm(&folder);
     for (file, answer, product, expected) in [
         ("SKU,Name\nTEA,Green tea\nRICE,Rice\n", "kg", "RICE", "KGM"),
+        ("Title,Variant SKU\nTowels,T-1\nSheets,T-2\n", "set", "T-1", "SET"),
         ("货号,品名\nSOCK,袜子\nSHOE,鞋\n", "双", "SHOE", "PR"),
         ("Artikelnummer,Bezeichnung\nK-1,Kabel\nK-2,Litze\n", "m", "K-1", "MTR"),
     ] {
