@@ -228,7 +228,6 @@ fn lots_need_three_columns_and_name_their_errors() {
     assert_eq!(
         problems(&run(&app, "lots", bad, json!({}))["refused"]),
         [
-            "2 number import.stored-differs 0042",
             "3 product import.product-unknown L-9",
             "4 quantity import.unit-differs 2 kg",
             "5 quantity import.not-whole 1.5",
@@ -236,6 +235,8 @@ fn lots_need_three_columns_and_name_their_errors() {
             "8 number import.lot-twice B-7",
         ]
     );
+    let kept = call_ok(&app, json!({ "call": "open", "subject": own(&app, "lot", "0042") }));
+    assert_eq!(kept["view"]["left"]["value"], 500, "only new lots were to be taken");
 }
 
 #[test]

@@ -513,9 +513,14 @@ fn a_packing_makes_no_lot_of_unknown_origin() {
             "Order No,Shipment No,Item,Cartons,Qty per carton,From,Mode\n{order},S-{order},{product},1,4,Hamburg,road\n"
         )
     };
-    let refused = look(&app, "packing", &list("SO-3", "LAMP-3"), json!({}))["report"]["refused"].take();
-    assert_eq!(refused[0]["code"], "packing.origin", "{refused}");
-    bring(&app, "packing", &list("SO-1", "LAMP-1"), json!({}));
+    let unrecorded = json!({ "stock-short:all": "new-lot" });
+    let refused = look(&app, "packing", &list("SO-3", "LAMP-3"), unrecorded.clone())["report"]["refused"].take();
+    assert_eq!(
+        [&refused[0]["code"], &refused[0]["field"]],
+        ["import.question-open", "origin"],
+        "{refused}"
+    );
+    bring(&app, "packing", &list("SO-1", "LAMP-1"), unrecorded);
     let lot = page(&app, "lot", "S-SO-1-1");
     assert_eq!(
         (&lot["view"]["origin"], &lot["stocktaking"]["day"]),

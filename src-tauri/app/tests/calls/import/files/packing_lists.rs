@@ -31,6 +31,12 @@ fn with_order(folder: &TestFolder) -> App {
     app
 }
 
+fn with_order_and_stock(folder: &TestFolder) -> App {
+    let app = with_order(folder);
+    run(&app, "lots", "Lot,SKU,Qty\nD,DV-100,9000\nP,PC-200,9000\n", json!({}));
+    app
+}
+
 /// A table in HTML, in which `^` marks a cell that is merged with the one below.
 fn merged(rows: &str) -> String {
     let cells = rows.replace('\n', "<tr><td>").replace('|', "<td>");
@@ -61,7 +67,7 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
 #[test]
 fn each_carton_and_weight_is_signed_once() {
     let folder = TestFolder::new();
-    let app = with_order(&folder);
+    let app = with_order_and_stock(&folder);
     for (name, cartons, kilograms, path, value) in [
         (
             "k-two-containers.csv",
@@ -118,7 +124,7 @@ fn each_carton_and_weight_is_signed_once() {
 #[test]
 fn figures_that_contradict_each_other_are_asked_about() {
     let folder = TestFolder::new();
-    let app = with_order(&folder);
+    let app = with_order_and_stock(&folder);
     for (rows, topic) in [
         ("1-5,5,DV-100,10,20,100\n1-5,5,PC-200,10,20,100\nTotal,5,,,,100", None),
         (

@@ -50,7 +50,7 @@ impl Stock {
     }
 
     /// The lots of a product that are held back, one for each carton number, the gravest first.
-    pub(in crate::packing) fn held_back(
+    pub(crate) fn held_back(
         &self,
         workspace: &Workspace,
         product: &Subject,
@@ -78,12 +78,7 @@ impl Stock {
     }
 
     /// Puts a lot at the end of the picking order. Fails for one that no packing can take.
-    pub(in crate::packing) fn release(
-        &mut self,
-        workspace: &Workspace,
-        product: &Subject,
-        lot: &HeldLot,
-    ) -> Result<()> {
+    pub(crate) fn release(&mut self, workspace: &Workspace, product: &Subject, lot: &HeldLot) -> Result<()> {
         let refusal = match lot.reason {
             HeldBecause::Failed => Some(ErrorCode::PackingLotFailed),
             HeldBecause::Younger => Some(ErrorCode::PackingLotYounger),
@@ -121,7 +116,7 @@ impl Stock {
     }
 
     /// Whether a lot was released that a recall keeps from being packed.
-    pub(in crate::packing) const fn has_released_blocked(&self) -> bool {
+    pub(crate) const fn has_released_blocked(&self) -> bool {
         self.has_released_blocked
     }
 }
