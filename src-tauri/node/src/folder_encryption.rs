@@ -4,6 +4,7 @@
 //! Each file is replaced by one rename, and is read as it is found. So the work can end at any point, and the next
 //! unlocking goes on with it.
 
+use crate::blob_store::BlobStore;
 use crate::cipher::{self, Content, PageKey, flush_drive_cache};
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, LOG_SUFFIXES, remove_database, remove_logs, rename_durably};
@@ -14,7 +15,6 @@ use crate::key_note::{KEY_NOTE_FILE, KeyNote};
 use crate::keystore::KEYSTORE_FILE;
 use crate::snapshot::{BACKUP_FOLDER, CONTENTS_FILE, Manifest, hash_file};
 use crate::storage_key::StorageKey;
-use crate::store::blob_store::BlobStore;
 use std::path::{Path, PathBuf};
 
 /// In a copy from before the present storage key, whose own key file lacks it: a key file that has it.

@@ -9,6 +9,7 @@
 
 mod bench;
 mod bft;
+mod blob_store;
 pub mod calendar;
 mod chain;
 mod cipher;
@@ -51,6 +52,7 @@ pub use bench::baseline::{Baseline, measure_baseline};
 pub use bench::chain_fixture::ChainFixture;
 pub use bench::disk::table_bytes;
 pub use bft::PeerHeights;
+pub use blob_store::{BlobStore, picture_type, seal};
 pub use chain::{AwaitedConfirmation, RuleStatus};
 pub use cipher::{FILE_SYSTEM, is_encrypted, is_locked, open_connection};
 pub use clock::{Clock, SimulatedClock, SystemClock};
@@ -113,7 +115,6 @@ pub use stamp::{Stamp, StampSearch, StampTerms, stamping_time};
 pub use storage_key::StorageKey;
 pub use store::archive::ArchivedRecord;
 pub use store::archive_writer::{ARCHIVE_DRAFT_FILE, ArchiveWriter};
-pub use store::blob_store::{BlobStore, picture_type, seal};
 pub use store::compression::decompress;
 pub use store::journal::JournalPosition;
 pub use store::local_store::LocalStore;

@@ -1,6 +1,7 @@
 //! A copy of a closed data folder, file by file, with a list of their hashes. It understands no format, so it works on
 //! those of every version and on damaged files.
 
+use crate::blob_store::BlobStore;
 use crate::cipher;
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
@@ -10,7 +11,6 @@ use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
 use crate::key_note::KEY_NOTE_FILE;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
-use crate::store::blob_store::BlobStore;
 use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};

@@ -2,6 +2,7 @@
 
 use super::encrypted::{self, EncryptedBackup};
 use super::losses::{DocumentUse, EntryReader, Loss};
+use crate::blob_store::BlobStore;
 use crate::cipher::{self, copy_database};
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
@@ -13,7 +14,6 @@ use crate::key_note::KEY_NOTE_FILE;
 use crate::keystore::KEYSTORE_FILE;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::snapshot::{CONTENTS_FILE, MANIFEST_FILE, Manifest, hash_file, is_intact_document, listed_document};
-use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::store::restores::note_restored;
 use crate::store::{LEDGER_FILE, Store};

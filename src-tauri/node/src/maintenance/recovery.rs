@@ -4,6 +4,7 @@
 use super::encrypted::EncryptedBackup;
 use super::fsck::is_intact_file;
 use super::losses::{EntryReader, FieldGroup, Loss};
+use crate::blob_store::BlobStore;
 use crate::error::Result;
 use crate::folder::DataFolder;
 use crate::membership::INVITATION_FILE;
@@ -12,7 +13,6 @@ use crate::private::attachments::ATTACHMENTS_SPACE;
 use crate::private::fields::OPENINGS_SPACE;
 use crate::private::openings::ERASED_SPACE;
 use crate::private::stored_openings::StoredOpenings;
-use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{Change, LocalStore};
 use ledger::{Hash, Opening, Record};
 use serde_json::{Value, json};

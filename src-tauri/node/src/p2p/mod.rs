@@ -35,13 +35,13 @@ pub use mailbox::wire::{MailboxAction, MailboxRequest, MailboxResponse};
 pub use stamped_batch::StampBacklog;
 pub use takeover::forget_takeover;
 
+use crate::blob_store::picture_type;
 use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
 use crate::membership::ValidatorDescriptor;
 use crate::private::attachments::AttachmentIndex;
 use crate::private::fields::PrivateFields;
 use crate::runtime::Node;
-use crate::store::blob_store::picture_type;
 use broadcast::ValidatorLinks;
 use bytes::Bytes;
 pub use contacts::ContactStatus;

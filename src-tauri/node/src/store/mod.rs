@@ -3,7 +3,6 @@
 pub mod archive;
 mod archive_deals;
 pub mod archive_writer;
-pub mod blob_store;
 mod blocks;
 mod bloom;
 mod changes;

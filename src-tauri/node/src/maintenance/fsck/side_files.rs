@@ -1,12 +1,12 @@
 //! Checks the files stored next to the ledger: vote log, local store, documents, mailbox and keys.
 
 use super::{Checker, FsckFault, describe_fault};
+use crate::blob_store::BlobStore;
 use crate::error::{NodeError, Result};
 use crate::folder_move::ARCHIVE_FILE;
 use crate::keystore::Keystore;
 use crate::maintenance::losses::{DocumentUse, Loss};
 use crate::membership::Invitation;
-use crate::store::blob_store::BlobStore;
 use crate::store::compression::Decompressed;
 use crate::store::local_store::LOCAL_STORE_FILE;
 use crate::store::mailbox::MAILBOX_FILE;

@@ -1,8 +1,8 @@
 //! The open applications at a validator: a bounded queue, sealed to its own reading key in the local store.
 
 use super::wire::{Applicant, MAX_CODES, Purpose};
+use crate::blob_store::seal;
 use crate::error::{NodeError, Result};
-use crate::store::blob_store::seal;
 use crate::store::local_store::LocalStore;
 use ledger::sealing::{self, RecipientSecret};
 use ledger::{Party, Time};

@@ -1,8 +1,8 @@
 //! The devices to which we seal: every certificate that any validator has shown us, checked against the ledger.
 
+use crate::blob_store::seal;
 use crate::error::Result;
 use crate::runtime::Node;
-use crate::store::blob_store::seal;
 use crate::store::local_store::LocalStore;
 use crate::store::mailbox::MAX_DEVICES_PER_KEY;
 use ledger::{DeviceCertificate, Hash, Party, PublicKey, Subject};

@@ -2,8 +2,8 @@
 //! each keeps it sealed to its own reading key.
 
 use super::AttachmentIndex;
+use crate::blob_store::seal;
 use crate::error::{NodeError, Result};
-use crate::store::blob_store::seal;
 use ledger::Hash;
 use ledger::sealing::{self, RecipientSecret};
 use serde_json::Value;

@@ -6,6 +6,7 @@ mod metadata;
 
 pub use metadata::{ATTACHMENT_PREFIX, DocumentMetadata, normalize_media_type, sanitize_file_name};
 
+use crate::blob_store::BlobStore;
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, OpeningVerdict};
@@ -13,7 +14,6 @@ use crate::private::openings::{
     MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
 };
 use crate::runtime::Node;
-use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use ledger::{Hash, Opening, Party, PublicKey, Time};
 use parking_lot::Mutex;
