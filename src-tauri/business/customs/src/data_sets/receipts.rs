@@ -34,7 +34,11 @@ pub fn read(bytes: &[u8]) -> Result<Vec<CustomsReceipt>> {
     }
     // Only China Customs writes these files, and their few words are too short to detect an encoding by.
     let encoding = std::str::from_utf8(bytes).is_err().then_some("gb18030");
-    let text = formats::text::decode(bytes, encoding, formats::text::IfUnsure::Detect)?.text;
+    let text = match formats::text::decode(bytes, encoding, formats::text::IfUnsure::Detect) {
+        // A picture is no receipt in a wrong encoding.
+        Err(_) if !bytes.trim_ascii_start().starts_with(b"<") => return Err(ErrorCode::FilingsNoReceipts.into()),
+        decoded => decoded?.text,
+    };
     if !text.trim_start().starts_with('<') {
         return Err(ErrorCode::FilingsNoReceipts.into());
     }
