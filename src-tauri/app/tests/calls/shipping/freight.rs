@@ -1,6 +1,7 @@
 //! Tests a sea forwarder's day: job sheets, finding a consolidation, free time, and the customer's report.
 
 use super::waybills::{cells, make, pages};
+use crate::import::files::preview::import_with;
 use crate::import::files::run::{import, preview};
 use crate::testing::network::Machine;
 use crate::testing::{TestFolder, app_with_firm, read_model};
@@ -23,6 +24,17 @@ pub(super) fn take(firm: &Machine, sheet: impl AsRef<[u8]>) -> Value {
         .take();
     let remarks = ["refused", "doubtful", "questions"].map(|list| &report[list][0]);
     assert_eq!(remarks, [&Value::Null; 3], "{report}");
+    report
+}
+
+/// Like [`take`], for new jobs whose goods get to and from the ports by road. Only that may be asked.
+fn take_trucked(firm: &Machine, sheet: impl AsRef<[u8]>) -> Value {
+    let by_road = json!({ "answers": { "pre-carriage:all": "road", "on-carriage:all": "road" } });
+    let report = import_with(firm.app(), sheet, by_road)["report"].take();
+    let remarks = ["refused", "doubtful"].map(|list| &report[list][0]);
+    assert_eq!(remarks, [&Value::Null; 2], "{report}");
+    let mut questions = report["questions"].as_array().unwrap().iter();
+    assert!(questions.all(|question| question["answer"] == "road"), "{report}");
     report
 }
 
@@ -87,7 +99,7 @@ pub(super) fn export(firm: &Machine) -> Vec<u8> {
 fn a_job_sheet_goes_in_whole_and_its_consolidation_is_found() {
     let firm = forwarder();
     let sheet = include_bytes!("../../../../../tests/fixtures/import/values/sea-jobs.xlsx");
-    assert_eq!(take(&firm, sheet)["accepted"], 80);
+    assert_eq!(take_trucked(&firm, sheet)["accepted"], 80);
     for (job, fields, expected) in [
         (
             "05",
@@ -135,7 +147,7 @@ fn chinese_and_german_sheets_give_ports_lines_and_cancellations() {
              A3,蓝威,Weber,,宁波,汉堡,,EVER ACE 012W,M3,,,,灯,5,,,退关\n"
         )
     };
-    take(&firm, chinese("杜伊斯堡", ""));
+    take_trucked(&firm, chinese("杜伊斯堡", ""));
     assert_eq!(take(&firm, chinese("", "已取消"))["accepted"], 1);
     assert_eq!(
         signed(&firm, "A1", "seal volume free_days"),
@@ -280,7 +292,7 @@ fn home_board_cards_and_report_agree_on_what_is_late() {
         Destination,Goods,Free days,ETD,Delivery date\n"
         .to_owned()
         + &rows.map(|row| row + &rest).concat();
-    take(&firm, &sheet);
+    take_trucked(&firm, &sheet);
     assert_eq!(take(&firm, &sheet)["accepted"], 0);
     let mut watched = firm.call(json!({ "call": "home" }))["watch"].take();
     watched.as_array_mut().unwrap().retain(|entry| entry["code"] == "late");

@@ -167,19 +167,16 @@ fn a_refusal_names_the_line_with_its_old_and_new_value() {
             "Lux",
             "“Customer” is Lux in the file; stored is Weber.",
         ),
-        (
-            "lots",
-            lot,
-            "10",
-            "12",
-            "Row 2, B: “Quantity” is 12 pcs in the file; stored is 10 pcs.",
-        ),
         ("lots", lot, "007", "L-2", "is L-2 in the file; stored is 007."),
     ] {
         let seen = look(&app, kind, &file.replace(old, new), json!({}));
         let reason = seen["report"]["refused"][0]["reason"].as_str().unwrap();
         assert!(reason.contains(expected), "{reason}");
     }
+    // Another quantity of a lot in stock may be a count.
+    let seen = super::documents::look_unaided(&app, "lots", &lot.replace("10", "12"), json!({}));
+    assert_eq!(seen["report"]["questions"][0]["id"], "stock-list:all");
+    assert_eq!(seen["report"]["accepted"], 0);
 }
 
 #[test]

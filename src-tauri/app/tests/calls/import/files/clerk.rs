@@ -51,10 +51,9 @@ pub(crate) fn completed_preview(app: &App, mut request: Value) -> Value {
     }
 }
 
-/// The questions of a report, without those that the clerk answers about unread columns and units.
+/// The questions of a report, without those that the clerk answers about unread columns, units and due dates.
 pub(crate) fn own_questions(report: &Value) -> Vec<Value> {
     let all = report["questions"].as_array().into_iter().flatten();
-    all.filter(|one| one["topic"] != "other-columns" && one["topic"] != "no-unit")
-        .cloned()
-        .collect()
+    let is_clerks = |one: &Value| matches!(one["topic"].as_str(), Some("other-columns" | "no-unit" | "no-due-date"));
+    all.filter(|one| !is_clerks(one)).cloned().collect()
 }

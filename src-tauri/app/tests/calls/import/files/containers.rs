@@ -10,13 +10,18 @@ const A: &str = "CSNU6101003";
 const B: &str = "CSNU6101019";
 const C: &str = "CSNU6101024";
 
+/// The options of a job sheet whose goods leave the port of discharge by road.
+fn trucked_on() -> Value {
+    json!({ "answers": { "on-carriage:all": "road" } })
+}
+
 /// Each job is `number,containers,master,final destination`.
 pub(super) fn jobs(app: &App, jobs: &[&str]) -> Value {
     let header = "Job No.,Container No.,MBL No.,Final Destination,Mode,Shipper,Consignee,POL,POD,Vessel,Commodity,PKGS,G.W. (KGS),ETD,ETA\n";
     let rows = jobs
         .iter()
         .map(|job| format!("{job},Sea,Maker,Shop,Ningbo,Hamburg,ONE 1W,Lamps,90,900,2025-03-05,2025-04-10\n"));
-    import_with(app, format!("{header}{}", String::from_iter(rows)), json!({}))
+    import_with(app, format!("{header}{}", String::from_iter(rows)), trucked_on())
 }
 
 /// Imports rows of `event,place,day[,vessel[,ETA]]`, separated by `;`, under some numbers. Returns the report.
@@ -449,7 +454,7 @@ fn a_carriers_sheet_follows_a_forwarders_jobs() {
     import_with(
         &app,
         include_bytes!("../../../../../../tests/fixtures/import/values/sea-jobs.xlsx"),
-        json!({}),
+        trucked_on(),
     );
     let sheet = include_bytes!("../../../../../../tests/fixtures/import/values/sea-status.xlsx");
     let refused = import_with(&app, sheet, json!({}))["report"]["refused"].take();
