@@ -154,13 +154,13 @@ fn a_firm_alone_misses_certificates_only_once_it_has_entered_one() {
 fn a_reported_hold_ends_with_the_delivery() {
     let firm = exporter();
     let shipments = [firm.subject("shipment", "S1")];
-    let record = |action: &str, days: i64| {
-        let input = json!({ "shipments": shipments, "action": { action: { "at": at(&firm, days) } } });
+    let record = |action: Value| {
+        let input = json!({ "shipments": shipments, "action": action });
         let preview = firm.call(json!({ "call": "bulk-preview", "input": input }));
         firm.call(json!({ "call": "bulk-sign", "input": input, "fingerprint": preview["fingerprint"] }));
     };
-    record("depart", -9);
-    record("arrive", -5);
+    record(json!({ "depart": { "at": at(&firm, -9) } }));
+    record(json!({ "arrive": { "at_next_stop": true, "at": at(&firm, -5) } }));
     let hold = json!({ "shipment": shipments[0], "code": "held", "packages": [], "place": place("Hamburg", "DEHAM"),
         "at": at(&firm, -4), "note": "X-ray" });
     sign(&firm, "logistics.exception-raised", hold);

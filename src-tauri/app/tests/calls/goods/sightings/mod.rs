@@ -219,7 +219,8 @@ fn passport_file_is_answered_from_its_evidence() {
     assert_eq!(factory.verify(&listed)["label"]["state"], "genuine");
     assert_eq!(factory.verify(&item)["label"]["state"], "destroyed");
     let renumbered = listed.replace(r#""serial":"Q7""#, r#""serial":"Q8""#);
-    assert_eq!(factory.verify(&renumbered)["label"]["state"], "unknown");
+    let edited = factory.verify(&renumbered);
+    assert_eq!((&edited["page"], &edited["label"]), (&json!("edited"), &Value::Null));
     let altered = factory.verify(&listed.replace("Thing", "Thong"));
     assert_eq!(
         (&altered["report"]["verdict"], &altered["label"]),

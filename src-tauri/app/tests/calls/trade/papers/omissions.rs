@@ -65,8 +65,7 @@ const IMPORTED: &[Omission] = &[
     ("packing Container No.", ""),
     ("packing Shipping marks", ""),
     ("packing From", ""),
-    // The customer's country.
-    ("packing To", "france"),
+    ("packing To", ASKED),
     ("packing Mode", ""),
     ("shipments Mode", ""),
     ("shipments ETD", ""),
@@ -76,8 +75,7 @@ const IMPORTED: &[Omission] = &[
     ("shipments Gross weight", ""),
     ("invoices Invoice date", ASKED),
     ("invoices Currency", ASKED),
-    // Without payment terms an invoice is due at once.
-    ("invoices Due date", "2026-03-02"),
+    ("invoices Due date", ASKED),
 ];
 
 /// How often each word occurs.
