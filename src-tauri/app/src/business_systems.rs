@@ -130,6 +130,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         carton_number: supply_chain::lot_identity::carton_number,
         may_repeat_receipt: trade::purchases::ahead::is_undecided,
         shipments_outside_invoice: marketplace::invoiced_shipments::others,
+        awaits_lots: |pending, shipment| Ok(!trade::dispatches::unknown::of_shipment(pending, shipment)?.is_empty()),
         last_container_eta: logistics::last_container_eta,
         awaits_container: logistics::awaits_container,
         containers_behind: shipping::freight::delivery::containers_behind,

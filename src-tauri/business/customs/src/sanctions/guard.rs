@@ -89,7 +89,9 @@ pub(crate) fn refusals(guarded: &GuardedRecords<'_>) -> Result<Vec<Refusal>> {
             firms.remove(&known_on_same_journey(&pending, &shipment, &amendment.details)?);
         }
         let warnings = warn_once_for_each_name(screener.open_hits(&firms)?);
-        refusals.extend(warnings.iter().map(|warning| (at, sanctions::refusal(warning))));
+        if !warnings.is_empty() && !guarded.is_late_packing(&payload)? {
+            refusals.extend(warnings.iter().map(|warning| (at, sanctions::refusal(warning))));
+        }
     }
     Ok(refusals)
 }

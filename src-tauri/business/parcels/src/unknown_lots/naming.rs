@@ -87,7 +87,7 @@ fn journey(pending: &PendingView<'_>, packed: Packed, movements: Vec<Payload>, t
     let workspace = pending.workspace;
     let shipment = packed.shipment.clone();
     let mut changes = Vec::from_iter([Payload::Packed(packed)].into_iter().chain(movements).map(public));
-    // Only the steps of a correction are checked for recalls.
+    // The guard lets a late packing pass, but the steps of a correction are checked for recalls one by one.
     let is_correction = taken.is_counted_since || taken.has_returns || taken.replaces_packing;
     if is_correction && !recalled_at(workspace, taken.products.keys(), workspace.clock.now())?.is_empty() {
         changes.insert(0, details::change(workspace, &shipment, &CarriesRecalled(true))?);

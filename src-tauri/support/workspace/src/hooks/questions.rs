@@ -24,6 +24,8 @@ pub struct Questions {
     pub may_repeat_receipt: fn(&Workspace, shipment: &Subject) -> Result<bool>,
     /// The shipments of an order that are known to carry none of an invoice's goods.
     pub shipments_outside_invoice: fn(&PendingView<'_>, invoice: &Subject, &OrderView) -> Result<Vec<Subject>>,
+    /// Whether goods have left with this shipment whose lots nobody has named yet.
+    pub awaits_lots: fn(&PendingView<'_>, shipment: &Subject) -> Result<bool>,
     /// The latest ETA of a shipment's containers. A derivation may ask.
     pub last_container_eta: fn(&PendingView<'_>, shipment: &Subject) -> Result<Option<Time>>,
     /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.

@@ -55,6 +55,20 @@ impl<'a> GuardedRecords<'a> {
         Ok((payload, fields))
     }
 
+    /// Whether a record is a packing that only names goods which have left already: with their lots unknown, or as
+    /// these records report. A recall must learn where such goods have gone.
+    pub fn is_late_packing(&self, payload: &Payload) -> Result<bool> {
+        let Payload::Packed(packed) = payload else {
+            return Ok(false);
+        };
+        for at in self.of_kinds(&[KindId::Departed, KindId::Arrived]) {
+            if self.records[at].subjects().contains(&packed.shipment) && self.payload(at)?.is_reported() {
+                return Ok(true);
+            }
+        }
+        (self.workspace.systems.questions.awaits_lots)(&self.workspace.pending(), &packed.shipment)
+    }
+
     /// The positions of the records of these kinds.
     pub fn of_kinds(&self, kinds: &[KindId]) -> Vec<usize> {
         let has_kind = |record: &Record| kinds.iter().any(|kind| kind.text() == record.kind().as_str());

@@ -22,7 +22,11 @@ pub(crate) fn refusals(guarded: &GuardedRecords<'_>) -> Result<Vec<Refusal>> {
     }
     let mut refusals = Vec::new();
     for (at, payload) in takings {
-        refusals.extend(find_blocked(workspace, &payload, &guarded.records[..at])?.map(|refusal| (at, refusal)));
+        if let Some(refusal) = find_blocked(workspace, &payload, &guarded.records[..at])?
+            && !guarded.is_late_packing(&payload)?
+        {
+            refusals.push((at, refusal));
+        }
     }
     Ok(refusals)
 }
