@@ -221,6 +221,15 @@ fn passport_file_is_answered_from_its_evidence() {
     let renumbered = listed.replace(r#""serial":"Q7""#, r#""serial":"Q8""#);
     let edited = factory.verify(&renumbered);
     assert_eq!((&edited["page"], &edited["label"]), (&json!("edited"), &Value::Null));
+    factory.make_labels();
+    let PassportReply::Page(served) = factory.request("Q8", PassportVisit::Robot, "", "") else {
+        panic!("no page");
+    };
+    let never_made = factory.verify(&served);
+    assert_eq!(
+        [&never_made["page"], &never_made["label"]["state"]],
+        ["same", "unknown"]
+    );
     let altered = factory.verify(&listed.replace("Thing", "Thong"));
     assert_eq!(
         (&altered["report"]["verdict"], &altered["label"]),
