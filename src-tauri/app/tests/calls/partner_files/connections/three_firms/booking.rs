@@ -192,7 +192,7 @@ fn a_replaced_forwarder_neither_hears_nor_changes_anything() {
 #[test]
 fn a_usually_dangerous_product_is_asked_about_until_it_is_stated() {
     let seller = firm("Foshan Cells", "CN");
-    let sheet = |un: &str| format!("Product number,Product name,HS code,UN number\nBAT,Battery,850760,{un}\n");
+    let sheet = |un: &str| format!("Product number,Product name,Unit,HS code,UN number\nBAT,Battery,pcs,850760,{un}\n");
     let to = partner(&seller, "B", "Fiets Import", "NL");
     let shipment = plan(&seller, "S-1", &to, None);
     let refused = import_with(seller.app(), sheet("34800"), json!({}));
