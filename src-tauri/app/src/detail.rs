@@ -24,6 +24,7 @@ use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 use systems::{HasSubjectType, KindId, State, SubjectType};
 use trade::billing;
+use trade::shipments::stated_packages::has_unknown_cargo;
 use trade::shipments::stated_route::stated_mode;
 use ts_rs::TS;
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
@@ -52,6 +53,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_mode_unknown: Option<bool>,
+    /// True if nobody has stated a shipment's number of packages, so that its cargo is a placeholder.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_cargo_unknown: Option<bool>,
     /// The partners on other ledgers with which it was exchanged by file.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<PartnerCopy>>", optional)]
@@ -184,6 +189,10 @@ pub(crate) fn open(workspace: &Workspace, subject: Subject) -> Result<Detail> {
         reported_place: position.map(|position| position.place),
         is_mode_unknown: match &view {
             View::Shipment(shipment) => stated_mode(&pending, shipment)?.is_none().then_some(true),
+            _ => None,
+        },
+        is_cargo_unknown: match &view {
+            View::Shipment(shipment) => has_unknown_cargo(workspace, shipment)?.then_some(true),
             _ => None,
         },
         received: first_received(workspace, &subject)?,
@@ -332,6 +341,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods, row: Row) -> Res
         stocktaking,
         reported_place: None,
         is_mode_unknown: None,
+        is_cargo_unknown: None,
         freight: BTreeMap::new(),
         twins: None,
         copies: Vec::new(),

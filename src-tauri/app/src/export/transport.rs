@@ -41,9 +41,16 @@ pub(super) fn export(workspace: &Workspace, subject: Option<&str>, kind: &str) -
         return Err(unknown());
     };
     let progress = shipping::containers::progress(&pending, &subject)?;
+    let is_mode_known = stated_mode(&pending, &view)?.is_some();
     let text = format!(
         "{:#}\n",
-        dcsa::write_events(workspace.party(), &view, &found.records, progress.as_ref())
+        dcsa::write_events(
+            workspace.party(),
+            &view,
+            &found.records,
+            progress.as_ref(),
+            is_mode_known
+        )
     );
     findings.scan_json(text.as_bytes());
     export_reply(workspace, file_name(&subject, "dcsa.json"), text.as_bytes(), findings)

@@ -26,6 +26,7 @@ use trade::billing::query::invoice::read_invoice;
 use trade::orders::rest::Outstanding;
 use trade::orders::types::{CustomerTerms, OrderSheetLine, PriceLists};
 use trade::pricing::unit_price::UnitPrice;
+use trade::shipments::stated_packages::is_cargo_unknown;
 use trade::shipments::stated_route::is_mode_unknown;
 use trade::{consumers, payables};
 use workspace::backup::{losses, types::LossKind};
@@ -395,6 +396,9 @@ impl Reader<'_> {
         };
         if is_mode_unknown(self.pending, subject, &plan.consignee, &plan.legs)? {
             line.remove("mode");
+        }
+        if is_cargo_unknown(self.pending.workspace, subject, plan)? {
+            line.remove("packages");
         }
         let fields = PlanFields::read(self.pending.workspace, &found.records)?;
         let freight = Freight::of(self.pending, subject, found, &fields)?;

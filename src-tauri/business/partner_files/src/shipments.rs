@@ -29,6 +29,7 @@ use systems::shared::goods::PartyRef;
 use systems::view::Stage;
 use systems::{Payload, State, SubjectType};
 use trade::purchases::advised_packing::{AdvisedMass, AdvisedPacking};
+use trade::shipments::stated_route::{AdvisedWithoutMode, is_planned_without_mode};
 use workspace::query::{names, shipments};
 use workspace::records::details;
 
@@ -141,10 +142,15 @@ fn create(
         "orders": Some(&orders).filter(|orders| !orders.is_empty()),
         "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
     });
-    let planned = Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?);
+    let planned = patched(plan, shipment.plan.clone())?;
+    let lacks_mode = is_planned_without_mode(&names::number_of(&shipment.ids.id), &planned.legs);
+    let planned = Payload::ShipmentPlanned(planned);
     intake.plan.add(vec![(planned, plans::freight_in(&shipment.plan))])?;
     adopt(intake, shipment, &shipment.plan)?;
     let ours = own_subject(intake.plan.after(), SubjectType::Shipment, &number)?;
+    if lacks_mode {
+        intake.store(&ours, &AdvisedWithoutMode(true))?;
+    }
     intake.store(
         &foreign_key(intake.plan.after(), &shipment.thread.to_string())?,
         &Target(ours.clone()),

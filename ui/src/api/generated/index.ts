@@ -9748,6 +9748,10 @@ reported_place?: Place,
  */
 is_mode_unknown?: boolean, 
 /**
+ * True if nobody has stated a shipment's number of packages, so that its cargo is a placeholder.
+ */
+is_cargo_unknown?: boolean, 
+/**
  * The partners on other ledgers with which it was exchanged by file.
  */
 copies?: Array<PartnerCopy>, 
@@ -12460,7 +12464,7 @@ origin?: string,
  */
 made_on?: string, 
 /**
- * How many packages came, if the shipment does not say; without it, one.
+ * How many packages came, if the shipment does not say; without it, their number stays unknown.
  */
 packages?: number, 
 /**

@@ -105,6 +105,24 @@ fn a_goods_receipt_from_overseas_asks_how_the_goods_came() {
 }
 
 #[test]
+fn a_receipt_gives_a_declaration_only_the_packages_that_it_states() {
+    for packages in [Value::Null, json!(1), json!(4)] {
+        let importer = Importer::buying("FOB Ningbo");
+        let mut receipt = importer.receipt();
+        receipt["input"]["packages"] = packages.clone();
+        importer.receive(receipt);
+        let shipment = importer.subject("shipment", "IN-PO-1-1");
+        let request = json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" });
+        assert_eq!(
+            call_ok(&importer.app, request)["body"]["declaration"]["packages"],
+            packages
+        );
+        let page = call_ok(&importer.app, json!({ "call": "open", "subject": shipment }));
+        assert_eq!(page["is_cargo_unknown"] == true, packages.is_null());
+    }
+}
+
+#[test]
 fn the_road_leg_that_an_earlier_receipt_has_stored_is_no_border_mode() {
     let importer = Importer::buying("DAP Hamburg");
     for (number, codes, is_unknown) in [

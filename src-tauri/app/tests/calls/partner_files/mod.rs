@@ -21,6 +21,7 @@ mod sanctions;
 mod stock_places;
 mod stocktaking;
 mod trade;
+mod unstated_mode;
 
 use crate::testing::TestFolder;
 use crate::testing::network::{Machine, profile};

@@ -27,6 +27,19 @@ fn arrivals(firm: &Machine, number: &str) -> Vec<String> {
 }
 
 #[test]
+fn a_typed_status_needs_its_place_where_the_route_has_several() {
+    let firm = forwarder();
+    let sheet = "Job No,Mode,Shipper,Consignee,From,Via,To,Goods,Pkgs\n\
+        JOB1,Road + Sea + Sea,Lux,Weber,Suzhou,Shanghai; Singapore,Hamburg,Lamps,900\n";
+    import_with(firm.app(), sheet, json!({}));
+    for kind in ["departed", "discharged"] {
+        let entry = json!({ "containers": [], "kind": kind });
+        let request = json!({ "call": "review-status", "shipment": firm.subject("shipment", "JOB1"), "entry": entry });
+        assert_eq!(firm.app().call(request).unwrap_err()["code"], "status.arrival-place");
+    }
+}
+
+#[test]
 fn a_rolled_container_does_not_go_with_its_train() {
     let firm = forwarder();
     let rest = "rail,Lux,Weber,Chengdu,Duisburg,X8001,Lamps,900";

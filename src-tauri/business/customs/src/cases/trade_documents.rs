@@ -456,7 +456,7 @@ fn waybill_document(
 ) -> Result<Waybill> {
     let packages = &shipment.packages;
     let plan = shipment.plan.as_deref();
-    let cargo = plan.and_then(|plan| plan.cargo.as_ref());
+    let cargo = trade::shipments::stated_packages::stated_cargo(pending.workspace, shipment)?;
     let masses = packages.iter().map(Package::total_gross_grams);
     // The plan's `cargo` is freight that is not recorded as packages. One unknown mass makes the sum unknown.
     let weighed =

@@ -8,6 +8,7 @@ use super::types::StatusEntry;
 use crate::containers::types::CargoStatus;
 use crate::containers::walk;
 use crate::journey::log::Report;
+use crate::journey::route::main_carriage;
 use crate::journey::types::StatusEvent;
 use crate::journey::{Journey, Step};
 use base::error::{ErrorCode, Result};
@@ -149,6 +150,18 @@ const fn usual_role(kind: StatusKind) -> Option<PlaceRole> {
     }
 }
 
+/// Whether the route leaves open where a status has happened. Goods also arrive at borders that no route names.
+fn needs_place(journey: &Journey, kind: StatusKind) -> bool {
+    let legs = &journey.plan.legs;
+    let main = main_carriage(legs);
+    match kind {
+        StatusKind::Arrived => true,
+        StatusKind::Departed => main.first() != legs.first(),
+        StatusKind::Discharged => main.len() > 1,
+        _ => false,
+    }
+}
+
 /// The trimmed text of a form's field, unless it is blank.
 fn filled_in(text: Option<&str>) -> Option<String> {
     text.map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned)
@@ -201,11 +214,12 @@ fn events_of_form(journey: &Journey, entry: &StatusEntry, now: Time) -> Vec<Stat
 /// Takes in the status and ETA of a form for each chosen container.
 fn enter(intake: &mut Intake<'_, PlanSink<'_>>, entry: &StatusEntry) -> Result<()> {
     require_containers(&intake.journey, &entry.containers)?;
-    if entry.kind == Some(StatusKind::Arrived) && filled_in(entry.place.as_deref()).is_none() {
-        return Err(ErrorCode::StatusArrivalPlace.at("place"));
-    }
     let now = intake.setting.now;
     let events = events_of_form(&intake.journey, entry, now);
+    let lacks_place = |event: &StatusEvent| event.place.is_none() && needs_place(&intake.journey, event.kind);
+    if events.iter().any(lacks_place) {
+        return Err(ErrorCode::StatusArrivalPlace.at("place"));
+    }
     let containers = if entry.containers.is_empty() {
         vec![None]
     } else {

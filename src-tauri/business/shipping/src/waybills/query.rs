@@ -73,6 +73,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
         _ => None,
     });
     let count = outcome::final_count(workspace, shipment, &view)?;
+    let has_cargo = !trade::shipments::stated_packages::has_unknown_cargo(workspace, &view)?;
     // A log that is still on its way from another device must not stop a document.
     let freight = if_on_this_device(Freight::of(pending, shipment, &found, &fields))?.unwrap_or_default();
     Ok(Waybill {
@@ -102,7 +103,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
         delivered_packages: count
             .as_ref()
             .map(CountedPackages::counted)
-            .or(delivered.map(|(_, packages)| packages)),
+            .or(delivered.map(|(_, packages)| packages).filter(|_| has_cargo)),
         count,
         goods_found,
         is_shortage_resolved: crate::receiving::shortage::is_resolved(&view, &found.records),

@@ -5,6 +5,7 @@
 use super::entry::Entry;
 use super::purchase::Purchase;
 use crate::orders::overland::is_overland;
+use crate::shipments::stated_packages::{StatedOnePackage, has_unknown_cargo, receipt_cargo};
 use crate::shipments::stated_route::{RECEIPT_PREFIX, StatedMode, looks_like_placeholder, mode_by_terms};
 use crate::shipments::steps::{country_of, delivery_steps, explain, plain_plan, route, shipment_state};
 use base::error::{ErrorCode, Result};
@@ -12,7 +13,7 @@ use formats::gazetteer::known_country;
 use formats::incoterms::names_origin;
 use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{Subject, Time};
-use systems::logistics::records::{Arrived, Cargo, Delivered, ShipmentPlanned, ShipmentReceived};
+use systems::logistics::records::{Arrived, Delivered, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::Stage;
@@ -20,6 +21,7 @@ use systems::{KindId, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::shipments::shipment_view;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 use workspace::signing::plan::Plan;
@@ -39,14 +41,6 @@ pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Su
 fn add(plan: &mut Plan, steps: Vec<Payload>) -> Result<()> {
     let changes = steps.into_iter().map(|step| (step, PrivateValues::new()));
     plan.add(changes.collect()).map(drop)
-}
-
-fn cargo(order: &Subject, packages: u32) -> Cargo {
-    Cargo {
-        description: number_of(order),
-        packages,
-        gross_grams: None,
-    }
 }
 
 /// Numbers a receipt's shipment after its order. Two computers that enter the same delivery while apart choose the same
@@ -91,7 +85,7 @@ pub(super) fn add_shipment(plan: &mut Plan, purchase: &Purchase, packages: u32, 
     let stated = mode.filter(|_| looks_like_placeholder(&leg)).map(StatedMode);
     let planned = ShipmentPlanned {
         orders: Some(vec![purchase.subject.clone()]),
-        cargo: Some(cargo(&purchase.subject, packages)),
+        cargo: Some(receipt_cargo(&purchase.subject, packages)),
         ..plain_plan(number_of(&shipment), sides, leg)
     };
     add(plan, vec![Payload::ShipmentPlanned(planned)])?;
@@ -120,12 +114,22 @@ pub(super) fn deliver(plan: &mut Plan, shipment: &Subject, entry: &mut Entry, pa
         plan.explain(effect_message("consequence.purchase-containers", []).with_value("containers", behind.join(", ")));
         return Ok(());
     }
-    let cargo = packages.map(|packages| cargo(&entry.order, packages));
+    let cargo = packages.map(|packages| receipt_cargo(&entry.order, packages));
     match delivery_steps(plan.after(), shipment, at, cargo).and_then(|steps| add(plan, steps)) {
         Ok(()) => entry.delivered = Some(at.time),
         Err(error) if error.is_storage_failure() => return Err(error),
         // This key may not sign for shipments, or the receipt precedes their last event.
         Err(_) => explain(plan, "consequence.purchase-open", shipment),
+    }
+    Ok(())
+}
+
+/// Notes that a shipment really was one package, if its cargo would otherwise pass for a placeholder.
+pub(super) fn confirm_one_package(plan: &mut Plan, shipment: &Subject) -> Result<()> {
+    let view = shipment_view(&plan.after().pending(), shipment)?;
+    if has_unknown_cargo(plan.after(), &view)? {
+        let change = details::change(plan.after(), shipment, &StatedOnePackage(true))?;
+        plan.add(vec![change])?;
     }
     Ok(())
 }

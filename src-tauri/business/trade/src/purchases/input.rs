@@ -6,6 +6,7 @@ use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line, total};
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptInput, GoodsReceiptLine, LotSource};
+use crate::shipments::stated_packages::PLACEHOLDER_PACKAGES;
 use crate::shipments::steps::shipment_state;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -35,7 +36,7 @@ pub(super) fn travels_at_our_risk(purchase: &Purchase) -> bool {
 }
 
 pub(super) fn packages(input: &GoodsReceiptInput) -> Result<u32> {
-    let packages = input.packages.unwrap_or(1);
+    let packages = input.packages.unwrap_or(PLACEHOLDER_PACKAGES);
     if (1..=MAX_PACKAGES).contains(&packages) {
         return Ok(packages);
     }

@@ -41,6 +41,8 @@ use workspace::signing::types::SigningEffect;
 pub const DETAILS: &[Declaration] = &[
     Declaration::of::<entry::Entry>(),
     Declaration::of::<entry::FormerEntries>(),
+    Declaration::of::<crate::shipments::stated_packages::StatedOnePackage>(),
+    Declaration::of::<crate::shipments::stated_route::AdvisedWithoutMode>(),
     Declaration::of::<crate::shipments::stated_route::StatedMode>(),
     Declaration::of::<warnings::KeptStock>(),
 ];

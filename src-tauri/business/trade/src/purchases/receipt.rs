@@ -17,6 +17,7 @@ use super::entry::{Entry, Line};
 use super::purchase::{Article, Purchase};
 use super::types::{GoodsReceiptInput, LotSource};
 use super::{ahead, draft, expected, input, lots, warnings};
+use crate::shipments::stated_packages::PLACEHOLDER_PACKAGES;
 use crate::shipments::steps::{explain, shipment_state};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::receipts::{self, Receipt};
@@ -181,6 +182,9 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
         clear_dates(&mut plan, &delivery, &mut entry)?;
     }
     arrival::deliver(&mut plan, &shipment, &mut entry, Some(packages))?;
+    if input.packages == Some(PLACEHOLDER_PACKAGES) {
+        arrival::confirm_one_package(&mut plan, &shipment)?;
+    }
     count(&mut plan, &shipment, &entry)?;
     // A key without signing authority for goods still counts the receipt, but leaves the stock as it is.
     if may_book(plan.after())? {

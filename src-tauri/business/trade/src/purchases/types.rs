@@ -44,7 +44,7 @@ pub struct GoodsReceiptInput {
     pub origin: Option<String>,
     /// The day on which new lots were made, if it is known.
     pub made_on: Option<String>,
-    /// How many packages came, if the shipment does not say; without it, one.
+    /// How many packages came, if the shipment does not say; without it, their number stays unknown.
     pub packages: Option<u32>,
     /// How the goods came, if the receipt makes their shipment. It is needed where the draft has `lacks_mode`.
     pub mode: Option<Mode>,

@@ -11,6 +11,7 @@ pub(crate) mod ranges;
 pub mod return_numbers;
 mod shares;
 pub mod shipped;
+pub mod stated_packages;
 pub mod stated_route;
 pub mod steps;
 mod totals;
@@ -40,7 +41,7 @@ pub fn packing_list(workspace: &Workspace, shipment: &Subject) -> Result<Packing
     details.containers = current_containers(&view, details.containers);
     let mut catalogue = Catalogue::default();
     catalogue.add_shipment(&pending, shipment, &view.packages)?;
-    let cargo = view.plan.as_ref().and_then(|plan| plan.cargo.clone());
+    let cargo = stated_packages::stated_cargo(workspace, &view)?.cloned();
     let mut list = build_list(&view.packages, &details, &catalogue, cargo);
     add_expiry_dates(&pending, &mut list)?;
     Ok(list)

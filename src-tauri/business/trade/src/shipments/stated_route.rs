@@ -58,6 +58,16 @@ impl Details for StatedMode {
     const MERGE: Merge = Merge::Latest;
 }
 
+/// Sealed details of a shipment from a partner's file, if the partner's own leg holds a placeholder.
+#[derive(Serialize, Deserialize)]
+pub struct AdvisedWithoutMode(pub bool);
+
+impl Details for AdvisedWithoutMode {
+    const NAME: &'static str = "advised_without_mode";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
 /// Whether a goods receipt or a goods issue makes such a leg without being told its mode.
 pub(crate) fn looks_like_placeholder(leg: &Leg) -> bool {
     let ends = [&leg.from, &leg.to];
@@ -72,20 +82,31 @@ fn is_receipt_number(number: &str) -> bool {
     counted.is_some_and(|(_, count)| count.parse::<u16>().is_ok())
 }
 
+/// The only leg of a route, unless somebody has given it a date.
+fn bare_leg(legs: &[Leg]) -> Option<&Leg> {
+    let [leg] = legs else { return None };
+    leg.departs.or(leg.arrives).is_none().then_some(leg)
+}
+
+/// Whether a goods receipt, a goods issue or a return has planned this route without being told its mode. Number and
+/// route suffice, so the recipient of a file can tell it too.
+pub fn is_planned_without_mode(number: &str, legs: &[Leg]) -> bool {
+    let books_stock = is_receipt_number(number) || is_issue_number(number);
+    bare_leg(legs).is_some_and(|leg| is_return_number(number) || (books_stock && looks_like_placeholder(leg)))
+}
+
 /// Whether a shipment's mode is a placeholder: a goods receipt, a goods issue, a return or a parcel has planned its one
-/// leg, and nobody has since given that a date or another mode.
+/// leg, here or at a partner, and nobody has since given that a date or another mode.
 pub fn is_mode_unknown(
     pending: &PendingView<'_>,
     shipment: &Subject,
     consignee: &PartyRef,
     legs: &[Leg],
 ) -> Result<bool> {
-    let [leg] = legs else { return Ok(false) };
-    let number = number_of(shipment);
-    let is_parcel = is_shop(&subject_of(consignee));
-    let books_stock = (is_receipt_number(&number) || is_issue_number(&number)) && looks_like_placeholder(leg);
-    let is_dated = leg.departs.or(leg.arrives).is_some();
-    if is_dated || !(is_parcel || books_stock || is_return_number(&number)) {
+    let Some(leg) = bare_leg(legs) else { return Ok(false) };
+    let is_ours = is_shop(&subject_of(consignee)) || is_planned_without_mode(&number_of(shipment), legs);
+    let advised = if_on_this_device(details::read::<AdvisedWithoutMode>(pending.workspace, shipment))?.flatten();
+    if !is_ours && !advised.is_some_and(|advised| advised.0) {
         return Ok(false);
     }
     let history = pending.history(shipment)?;

@@ -10,7 +10,8 @@ import type { SubjectNames } from "../../../shared/records/RecordBody";
 import { useWorksAlone } from "../../../shared/session/session";
 import { SourceCount } from "../../../shared/subject/State";
 
-export function CustodyChain({ view, names }: { view: ShipmentView; names: SubjectNames }) {
+export function CustodyChain(props: { view: ShipmentView; names: SubjectNames; isCargoUnknown?: boolean }) {
+  const { view, names, isCargoUnknown } = props;
   const { t, f } = useLocale();
   const name = (who: PartyRef) => nameOf(idOf(who), names, f.language);
   const worksAlone = useWorksAlone();
@@ -40,7 +41,7 @@ export function CustodyChain({ view, names }: { view: ShipmentView; names: Subje
             <span>
               {/* The first link is the plan, which may have been entered long after the departure. */}
               {link.from ? f.when(link.at) : t("shipments.entered", { time: f.zoned(link.at.time) })}
-              {link.packages > 0 && ` · ${t("shipments.count", { count: link.packages })}`}
+              {link.packages > 0 && !isCargoUnknown && ` · ${t("shipments.count", { count: link.packages })}`}
               {link.remark && ` · ${link.remark}`}
             </span>
             {link.from && !worksAlone && <SourceCount count={link.single_sourced ? 1 : 2} />}

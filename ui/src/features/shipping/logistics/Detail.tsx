@@ -186,7 +186,7 @@ function ShipmentFacts({ view, detail }: Pick<DetailProps, "detail"> & { view: S
   const { names, timeline } = detail;
   const { t, f } = useLocale();
   const { plan } = view;
-  const cargo = plan?.cargo;
+  const cargo = detail.is_cargo_unknown ? undefined : plan?.cargo;
   const zone = useTimeZone(view.legs.at(-1)?.to);
   const imported = (name: string) => detail.freight?.[name] ?? shipmentField(timeline, name);
   const containers = useCall({ call: "shipment-progress", shipment: view.subject }).data?.containers ?? [];
@@ -431,7 +431,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
       <TemperatureSection detail={detail} />
       {!isAwaited(view) && (view.custody.length > 1 || view.offer) && (
         <Section title={t("shipments.custody")} id="custody">
-          <CustodyChain view={view} names={names} />
+          <CustodyChain view={view} names={names} isCargoUnknown={detail.is_cargo_unknown} />
         </Section>
       )}
       <ConversationSection detail={detail} />

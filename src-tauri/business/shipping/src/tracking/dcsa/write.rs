@@ -17,12 +17,13 @@ use systems::view::ShipmentView;
 use workspace::query::timeline::DecodedRecord;
 
 /// The body of `POST /events`, which is also a response to `GET /events`, container by container. An event's id stays
-/// the same in later exports, so that a correction overrides it.
+/// the same in later exports, so that a correction overrides it. Unless the mode is known, no event names one.
 pub fn write_events(
     sender: Party,
     view: &ShipmentView,
     records: &[DecodedRecord],
     progress: Option<&ShipmentProgress>,
+    is_mode_known: bool,
 ) -> Value {
     let prefix = format!("{:.16}", Hash::of(view.subject.as_str().as_bytes()).to_string());
     let port = progress.and_then(|progress| progress.port_of_discharge.as_ref());
@@ -38,6 +39,9 @@ pub fn write_events(
             event["eventRouting"] = json!({ "originatingParty": { "partyCode": sender, "codeListProvider": "W3C", "codeListName": "DID" } });
             event["equipmentDetails"]["equipmentReference"] = json!(container.container);
             add_references(&mut event["shipmentDetails"], view, sender);
+            if !is_mode_known {
+                event["transportDetails"] = Value::Null;
+            }
             written.push(event);
         }
     }
