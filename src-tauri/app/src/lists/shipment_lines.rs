@@ -7,6 +7,7 @@ use shipping::freight::facts::Freight;
 use shipping::journey::route::main_carriage;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::Mode;
+use trade::shipments::stated_route::is_located;
 use workspace::query::days::day_of_event;
 use workspace::query::freight_types::FreePeriod;
 use workspace::query::plan_fields::PlanFields;
@@ -62,7 +63,9 @@ fn container_values(freight: &Freight, plan: &ShipmentPlanned, language: Languag
         let last = main.last()?;
         if matches!(first.mode, Mode::Vessel | Mode::Air) {
             let ports = [("loading", &first.from), ("discharge", &last.to)];
-            entries.extend(ports.map(|(field, port)| (field, Some(ImportValue::Place(port.clone())))));
+            // A country, as at the far end of a goods receipt's leg, is no port.
+            entries
+                .extend(ports.map(|(field, port)| (field, is_located(port).then(|| ImportValue::Place(port.clone())))));
         }
         Some(field_values::collect(entries))
     });

@@ -123,6 +123,18 @@ fn a_receipt_gives_a_declaration_only_the_packages_that_it_states() {
 }
 
 #[test]
+fn the_export_of_a_receipt_s_shipment_names_no_country_as_a_port() {
+    let importer = Importer::buying("FOB Ningbo");
+    importer.receive(importer.receipt());
+    let query = json!({ "table": "shipments", "text": "", "chip": "all", "sort": "number", "descending": false });
+    let request = json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" });
+    let file = call_ok(&importer.app, request);
+    let sheet = base::convert::decode_base64(file["content"].as_str().unwrap(), "file").unwrap();
+    let sheet = String::from_utf8(sheet).unwrap();
+    assert_eq!(sheet.matches("Germany").count(), 1, "only as the destination: {sheet}");
+}
+
+#[test]
 fn the_road_leg_that_an_earlier_receipt_has_stored_is_no_border_mode() {
     let importer = Importer::buying("DAP Hamburg");
     for (number, codes, is_unknown) in [

@@ -85,6 +85,8 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
         {joinParts(
           shipment.arrived &&
             place &&
+            // Which of the two sentences is true depends on the shipment's movements.
+            (!isAtOrigin || sent !== undefined) &&
             t(lacksDeparture ? "orders.there-by" : "orders.there-since", {
               place: f.town(place),
               time: f.zoned(shipment.arrived, placeZone),
