@@ -7,7 +7,7 @@ use super::erased_texts::{self, MentioningText};
 use super::mentions::PersonalValues;
 use super::statements::{MAX_FIELDS, Request, Signed};
 use super::types::{ErasureLine, ErasurePreview, FieldId, Mention};
-use super::{SharedProgress, destroy, receipts, set_aside};
+use super::{SharedProgress, destroy, receipts, set_aside, shipping_marks};
 use crate::mailbox::messages;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
@@ -264,11 +264,16 @@ fn field_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>
         }
         let about = record.as_ref().map(main_subject).transpose()?;
         let holders = destroy::holders(workspace, std::slice::from_ref(&field))?;
+        // Contact persons, plain texts and shipping marks are no business documents.
+        let retained = record.as_ref().is_some_and(|record| {
+            !field.name.starts_with(CONTACT_PREFIX)
+                && !destroy::is_text(&opening)
+                && !shipping_marks::is_only_mention(workspace, record, &opening, &person.values)
+        });
         mentions.push(Mention {
             row: about.map(|about| names::row(workspace, &about)).transpose()?,
             text: excerpt(&text),
-            // Other readers erase contact persons and plain texts, but keep business documents.
-            retained: record.is_some() && !field.name.starts_with(CONTACT_PREFIX) && !destroy::is_text(&opening),
+            retained,
             readers: party_names(workspace, holders.into_iter().chain(readers).collect::<BTreeSet<_>>())?,
             field,
         });
@@ -391,8 +396,9 @@ pub(crate) fn erase(
         further.extend(text.fields());
     }
     let fields: Vec<FieldId> = person.fields.iter().cloned().chain(further).collect();
-    // Signing and archiving may be refused, so both come before anything is destroyed.
+    // Signing and archiving may be refused, so they come before anything is destroyed.
     let requests = sign_requests(workspace, &person.subject, contact.is_some(), &fields)?;
+    shipping_marks::replace(workspace, &fields, &person.values)?;
     if contact.is_none() {
         signed_from_receipts(submit_with_timeout(workspace, archiving_record(workspace, &person)?)?)?;
     }

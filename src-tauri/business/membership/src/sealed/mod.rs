@@ -11,6 +11,7 @@ mod mentions;
 mod receipts;
 mod set_aside;
 mod sharing;
+mod shipping_marks;
 pub mod statements;
 mod texts;
 pub mod types;

@@ -3,7 +3,7 @@
 
 use super::types::{Container, Dimensions, Pallets, UsualPacking};
 use base::error::{ErrorCode, Result};
-use ledger::Subject;
+use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -13,6 +13,7 @@ use systems::shared::goods::PartyRef;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{Details, DetailsReader, Merge};
+use workspace::records::private::find_record;
 use workspace::records::shape::Shape;
 
 /// Maximum mass of a carton or pallet: 100 tonnes.
@@ -180,6 +181,7 @@ pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &Shi
                 if details.containers.iter().any(has_seal_or_type)
                     && let Some(packed) = reader.written_at::<PackingDetails>(&author, shipment)?
                 {
+                    let packed = before_erasure(workspace, &reader, shipment)?.unwrap_or(packed);
                     super::plan_edits::apply(workspace, shipment, packed, &mut details.containers)?;
                 }
                 return Ok(details);
@@ -191,4 +193,16 @@ pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &Shi
         }
     }
     Ok(PackingDetails::default())
+}
+
+/// When the first of our erased versions of a packing was signed. An erasure signs the details again as they were,
+/// which must not undo the edits of the plan since.
+fn before_erasure(workspace: &Workspace, reader: &DetailsReader<'_>, shipment: &Subject) -> Result<Option<Time>> {
+    let mut times = Vec::new();
+    for version in reader.versions::<PackingDetails>(shipment)? {
+        if workspace.private.is_erased(&version, PackingDetails::NAME)? {
+            times.extend(find_record(workspace, &version)?.as_ref().map(Record::claimed));
+        }
+    }
+    Ok(times.into_iter().min())
 }

@@ -82,6 +82,36 @@ impl Factory {
 }
 
 #[test]
+fn an_erased_customer_leaves_the_marks_and_the_measures_stay() {
+    let factory = Factory::new(1);
+    factory.lot("L", "P1", 100, 5);
+    let mut input = factory.order("A", &[40]);
+    input["rows"][0]["gross_grams"] = json!(5_000);
+    factory.ship_as("S", input);
+    let list = || factory.call(json!({ "call": "packing-list", "shipment": factory.own("shipment", "S") }));
+    let mut expected = list();
+    let marks = expected["marks"].as_str().unwrap().to_owned();
+    expected["marks"] = json!(marks.strip_prefix("TEST FIRM\n").unwrap());
+
+    let customer = factory.own("partner", "K");
+    let preview = factory.call(json!({ "call": "erase-preview", "subject": customer }));
+    let mentions = preview["mentions"].as_array().unwrap().iter();
+    let by_default = mentions.filter(|mention| mention["retained"] == false);
+    let chosen = Vec::from_iter(by_default.map(|mention| &mention["field"]));
+    factory.call(json!({ "call": "erase", "subject": customer, "mentions": chosen }));
+    assert_eq!(list(), expected);
+    let workspace = factory.app.workspace().unwrap();
+    let has_name = |opening: &ledger::Opening| opening.value.to_string().contains("TEST FIRM").then_some(());
+    assert!(
+        workspace
+            .private
+            .find_own(&workspace.party(), has_name)
+            .unwrap()
+            .is_empty()
+    );
+}
+
+#[test]
 fn short_load_is_corrected_before_departure_on_the_way_and_after_delivery() {
     let factory = Factory::new(1);
     factory.lot("A", "P1", 100, 1);
