@@ -142,11 +142,19 @@ fn a_statement_that_this_computer_lacks_is_not_taken_for_harmless() {
 }
 
 #[test]
-fn a_class_without_a_un_number_cannot_be_accepted() {
-    let shop = ShopFixture::new();
-    state(&shop, "LAMP", "", "9");
-    let orders = [shop.order("#1", &[("LAMP", 1)])];
-    assert_stopped(&act(&shop, "parcels-ship", &orders), "UN number");
+fn goods_without_un_number_name_or_class_wait_although_their_shop_accepts_them() {
+    for (cells, entry) in [
+        (",GAS CARTRIDGES,2.1", "UN ?, GAS CARTRIDGES, 2.1"),
+        ("2037,,2.1", "UN 2037, ?, 2.1"),
+        ("2037,GAS CARTRIDGES,", "UN 2037, GAS CARTRIDGES, ?"),
+    ] {
+        let shop = ShopFixture::new();
+        let sheet = format!("SKU,Name,UN number,Proper shipping name,Hazard class\nLAMP,Desk lamp,{cells}\n");
+        assert_accepted(&run(&shop.app, "products", &sheet, json!({})), 1);
+        shop.call(accepting(&shop, "2037"));
+        let orders = [shop.order("#1", &[("LAMP", 1)])];
+        assert_stopped(&act(&shop, "parcels-ship", &orders), &format!("incomplete ({entry})"));
+    }
 }
 
 #[test]

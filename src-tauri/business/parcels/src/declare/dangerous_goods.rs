@@ -95,10 +95,15 @@ impl<'a> Inspector<'a> {
         let (un_number, entry) = match self.statement(product)? {
             Statement::Unknown | Statement::NotDangerous => return Ok(Ok(BTreeSet::new())),
             Statement::Unread => return Ok(Err(self.text("unread", &[("product", &number)]))),
-            Statement::Dangerous { un_number, entry } => (un_number, entry),
-        };
-        let Some(un_number) = un_number else {
-            return Ok(Err(self.text("no-number", &[("product", &number)])));
+            Statement::Dangerous {
+                un_number: Some(un_number),
+                has_name_and_class: true,
+                entry,
+            } => (un_number, entry),
+            Statement::Dangerous { entry, .. } => {
+                let values = [("product", number.as_str()), ("entry", entry.as_str())];
+                return Ok(Err(self.text("incomplete", &values)));
+            }
         };
         if !self.shops.contains_key(shop) {
             let settings = consumers::shop(self.pending.workspace, shop)?.unwrap_or_default();

@@ -40,6 +40,7 @@ pub enum Statement {
     NotDangerous,
     Dangerous {
         un_number: Option<String>,
+        has_name_and_class: bool,
         /// For a transport document: `UN 1263, PAINT, 3, PG II`.
         entry: String,
     },
@@ -52,9 +53,12 @@ pub fn statement(pending: &PendingView<'_>, product: &Subject) -> Result<Stateme
     let stored = private_fields(pending.workspace, &found.records)?;
     let values = FIELDS.map(|field| stored.get(field).and_then(|value| value.as_str()));
     if let Some(entry) = entry(values) {
-        let [un_number, ..] = values;
-        let un_number = un_number.filter(|number| *number != NOT_DANGEROUS).map(str::to_owned);
-        return Ok(Statement::Dangerous { un_number, entry });
+        let [un_number, name, class, _] = values.map(|value| value.filter(|text| *text != NOT_DANGEROUS));
+        return Ok(Statement::Dangerous {
+            un_number: un_number.map(str::to_owned),
+            has_name_and_class: name.is_some() && class.is_some(),
+            entry,
+        });
     }
     // Another firm's private fields are not meant for us.
     if product.owner() == Some(pending.workspace.party()) && lacks_newest_fields(pending.workspace, &found.records)? {
