@@ -234,6 +234,8 @@ fn the_token_alone_changes_no_key_kit_or_bank_account() {
 fn the_first_command_leaves_a_backup_that_restores_and_mends_the_key_file() {
     let computer = Computer::new();
     computer.run("set-up --name Okapiwerke --country DE");
+    // Without the backup of the founding, the import is the day's first command.
+    std::fs::remove_dir_all(computer.backups().remove(0)).unwrap();
     computer.import(SHEETS[0]);
     computer.import(SHEETS[1]);
     let backups = computer.backups();
