@@ -82,11 +82,11 @@ fn all_mail(workspace: &Workspace) -> Result<Vec<Mail>> {
     Ok(all)
 }
 
-/// The messages, sent or received, whose text matches.
-pub(crate) fn matching(workspace: &Workspace, matches: impl Fn(&str) -> bool) -> Result<Vec<FoundMessage>> {
+/// The messages, sent or received, whose id and text match.
+pub(crate) fn matching(workspace: &Workspace, matches: impl Fn(&Hash, &str) -> bool) -> Result<Vec<FoundMessage>> {
     let found = all_mail(workspace)?.into_iter().filter_map(|mail| {
         let Body { subject, text } = Body::deserialize(&mail.body).ok()?;
-        matches(&text).then_some(FoundMessage {
+        matches(&mail.id, &text).then_some(FoundMessage {
             id: mail.id,
             subject,
             text,

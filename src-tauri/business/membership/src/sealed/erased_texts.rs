@@ -110,11 +110,12 @@ fn left_by_earlier_erasures(workspace: &Workspace, subject: &Subject) -> Result<
     Ok(left)
 }
 
-/// The texts held here that mention a person of this profile, whoever wrote them.
+/// The texts held here that mention a person of this profile, whoever wrote them, and the `spared` ones.
 pub(super) fn mentioning(
     workspace: &Workspace,
     subject: &Subject,
     values: &PersonalValues,
+    spared: &BTreeSet<FieldId>,
 ) -> Result<Vec<MentioningText>> {
     let mut found = texts::search(workspace, |text| values.occur_in(text))?;
     let listed = find_openings(workspace, |opening| {
@@ -124,6 +125,9 @@ pub(super) fn mentioning(
     })?;
     found.extend(listed.into_iter().flatten());
     found.extend(left_by_earlier_erasures(workspace, subject)?);
+    for token in spared.iter().map(|field| &field.name).filter(|name| is_token(name)) {
+        found.extend(texts::find(workspace, token)?.map(|sealed| (token.clone(), sealed)));
+    }
     let mut records = records_with(workspace, &found.keys().cloned().collect())?;
     let texts = found.into_iter().map(|(token, sealed)| MentioningText {
         records: records.remove(&token).unwrap_or_default(),

@@ -12,8 +12,9 @@ use crate::mailbox::messages;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use formats::spelling::spelling_key;
-use ledger::{Opening, Party, Record, Subject};
+use ledger::{Hash, Opening, Party, Record, Subject};
 use node::PrivateValue;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility};
@@ -32,6 +33,8 @@ use workspace::signing::sign;
 
 /// Characters shown of a text that mentions a person.
 const MAX_EXCERPT_CHARS: usize = 200;
+/// Local store namespace of the mentions that were not chosen when a partner was erased, by partner.
+const SPARED_NAMESPACE: &str = "erasure-spared";
 
 /// A person in one of our profiles.
 struct Person {
@@ -43,6 +46,17 @@ struct Person {
     /// Those that hold other persons of the same name.
     namesakes: Vec<FieldId>,
     values: PersonalValues,
+    /// The mentions that an earlier erasure has left. They can no longer be found by the person's values.
+    spared: BTreeSet<FieldId>,
+}
+
+impl Person {
+    fn was_spared(&self, record: &Hash, name: &str) -> bool {
+        self.spared.contains(&FieldId {
+            name: name.to_owned(),
+            record: *record,
+        })
+    }
 }
 
 /// How much two contact entries of one name agree. Fields compare in this order: an e-mail address counts most,
@@ -154,7 +168,9 @@ fn find_person(
         }
     }
     let values = destroy::personal_values(workspace, subject, contact.is_some(), &fields)?;
+    let spared: Option<BTreeSet<FieldId>> = workspace.local_store.get_as(SPARED_NAMESPACE, subject.as_str())?;
     Ok(Person {
+        spared: spared.filter(|_| contact.is_none()).unwrap_or_default(),
         subject: subject.clone(),
         versions,
         fields,
@@ -190,7 +206,8 @@ fn find_mentions(workspace: &Workspace, person: &Person, texts: &[MentioningText
     for text in texts {
         mentions.extend(text_mentions(workspace, text)?);
     }
-    for message in messages::matching(workspace, |text| person.values.occur_in(text))? {
+    let is_mention = |id: &Hash, text: &str| person.values.occur_in(text) || person.was_spared(id, messages::FIELD);
+    for message in messages::matching(workspace, is_mention)? {
         mentions.push(Mention {
             field: FieldId {
                 name: messages::FIELD.to_owned(),
@@ -233,13 +250,16 @@ fn field_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>
     let us = workspace.party();
     let mentioning = |opening: &Opening| {
         let private = PrivateValue::from_opening(opening).filter(|_| opening.name != TEXTS_FIELD)?;
-        let text = person.values.find(&private.value)?.to_owned();
+        let spared = person.was_spared(&opening.record, &opening.name);
+        let spared = spared.then(|| private.value.as_str().unwrap_or(opening.name.as_str()));
+        let text = person.values.find(&private.value).or(spared)?.to_owned();
         Some((opening.clone(), text, private.readers))
     };
     let mut found = workspace.private.find_readable(&us, mentioning)?;
     let documents = workspace.attachments().into_iter().flat_map(|index| index.all());
     let documents = documents.filter(|attachment| {
-        attachment.document.readers.contains(&us) && person.values.occur_in(&attachment.document.name)
+        let was_spared = person.was_spared(&attachment.opening.record, &attachment.opening.name);
+        attachment.document.readers.contains(&us) && (was_spared || person.values.occur_in(&attachment.document.name))
     });
     found.extend(documents.map(|attachment| {
         (
@@ -322,7 +342,7 @@ pub(crate) fn preview_erasure(
     let of_profile = person.fields.iter().filter(|field| is_sealed_field(&field.name));
     let records: BTreeSet<_> = of_profile.map(|field| field.record).collect();
     let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
-    let texts = erased_texts::mentioning(workspace, subject, &person.values)?;
+    let texts = erased_texts::mentioning(workspace, subject, &person.values, &person.spared)?;
     let copies = set_aside::holding(workspace, &person.values, &person.fields)?;
     Ok(ErasurePreview {
         name: match contact {
@@ -381,7 +401,7 @@ pub(crate) fn erase(
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();
     let person = find_person(workspace, subject, contact, meant)?;
-    let texts = erased_texts::mentioning(workspace, subject, &person.values)?;
+    let texts = erased_texts::mentioning(workspace, subject, &person.values, &person.spared)?;
     let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person, &texts)?
         .into_iter()
         .map(|mention| mention.field)
@@ -389,6 +409,11 @@ pub(crate) fn erase(
     if let Some(other) = chosen.iter().find(|field| !mentions.contains(field)) {
         let error = ErrorCode::ErasureUnknownMention.at("mentions");
         return Err(error.with("value", format!("{} {}", other.record, other.name)));
+    }
+    if contact.is_none() {
+        let spared = &mentions - &BTreeSet::from_iter(chosen.iter().cloned());
+        let store = &workspace.local_store;
+        store.put(SPARED_NAMESPACE, subject.as_str(), &json!(spared))?;
     }
     let (chosen_texts, mut further): (BTreeSet<_>, _) = chosen.into_iter().partition(|field| is_token(&field.name));
     let tokens = BTreeSet::from_iter(chosen_texts.into_iter().map(|field| field.name));

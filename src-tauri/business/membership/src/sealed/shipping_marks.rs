@@ -30,6 +30,7 @@ fn without_person(workspace: &Workspace, record: &Record, opening: &Opening, val
     let is_details = matches!(parse_payload(record), Some(Payload::LogisticsAnnotated(_)));
     let private = PrivateValue::from_opening(opening).filter(|_| is_details && *record.party() == workspace.party());
     let mut value = private?.value;
+    values.find(&value)?;
     let lines = value.get_mut(MARKS_MEMBER)?.as_array_mut()?;
     lines.retain(|line| values.find(line).is_none());
     let is_clean = values.find(&value).is_none();

@@ -102,6 +102,9 @@ fn a_text_that_is_not_chosen_stays_beside_one_that_is() {
     firm.call(json!({ "call": "erase", "subject": partner, "mentions": [name["field"]] }));
     assert!(shown(&firm, &[&shipment]).contains(STREET));
     assert_no_trace(&firm, &["Quandt"]);
+    // It is offered again, although the address by which it was found is gone.
+    assert_eq!(erase(&firm, &partner, None)["mentions"][0]["text"], STREET);
+    assert_no_trace(&firm, &[STREET]);
 }
 
 #[test]
