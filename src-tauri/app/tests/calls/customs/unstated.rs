@@ -100,8 +100,19 @@ fn a_goods_receipt_from_overseas_asks_how_the_goods_came() {
         assert_eq!(importer.border("IN-PO-1-1"), codes);
     }
     let importer = Importer::buying("FOB Ningbo");
+    let review = call_ok(&importer.app, importer.receipt()).to_string();
+    assert!(review.contains("consequence.purchase-by-sea"), "{review}");
     importer.receive(importer.receipt());
     assert_eq!(importer.border("IN-PO-1-1"), ["1", "N705"]);
+}
+
+#[test]
+fn our_own_low_value_import_is_no_consumer_s() {
+    let importer = Importer::buying("FOB Ningbo");
+    importer.receive(importer.receipt());
+    let shipment = importer.subject("shipment", "IN-PO-1-1");
+    let request = json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h7" });
+    assert_eq!(call_ok(&importer.app, request)["private"]["persons"]["consumer"], false);
 }
 
 #[test]

@@ -322,10 +322,17 @@ impl DraftBuilder<'_> {
         };
         let exporter = person(&consignor, "exporter", |persons| persons.exporter.as_ref())?;
         let consignee = person(&consignee, "consignee", |persons| persons.consignee.as_ref())?;
+        // H7 is also for a firm's low-value imports, such as our own purchase or that of a firm with an EORI number.
+        let is_for_us = self.cargo.shipment.consignee == PartyRef::Party(self.workspace.party());
+        let is_firm = (is_for_us || consignee.number.is_some()) && !sold_to_consumers(self.workspace, &self.cargo)?;
+        let is_consumer = match self.regime {
+            Regime::EuH7 => !is_firm,
+            regime => matches!(regime, Regime::Cn9610 | Regime::Cn1210),
+        };
         Ok(Persons {
             exporter: Some(exporter),
             consignee: Some(consignee),
-            consumer: Some(matches!(self.regime, Regime::EuH7 | Regime::Cn9610 | Regime::Cn1210)),
+            consumer: Some(is_consumer),
             euro: None,
             // The number for the Import One-Stop Shop applies only to low-value imports.
             ioss: previous

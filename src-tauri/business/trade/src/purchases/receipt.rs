@@ -18,6 +18,7 @@ use super::purchase::{Article, Purchase};
 use super::types::{GoodsReceiptInput, LotSource};
 use super::{ahead, draft, expected, input, lots, warnings};
 use crate::shipments::stated_packages::PLACEHOLDER_PACKAGES;
+use crate::shipments::stated_route::mode_by_terms;
 use crate::shipments::steps::{explain, shipment_state};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::receipts::{self, Receipt};
@@ -190,6 +191,10 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     if may_book(plan.after())? {
         book(&mut plan, &delivery, &mut entry)?;
         input::set_expiry_dates(&mut plan, &purchase, &shipment, input)?;
+    }
+    let implied_mode = purchase.view.delivery.as_ref().and_then(mode_by_terms);
+    if known.is_none() && input.mode.is_none() && implied_mode.is_some() {
+        explain(&mut plan, "consequence.purchase-by-sea", &shipment);
     }
     Ok(plan)
 }

@@ -510,14 +510,14 @@ fn days_without_times_and_trucks_leave_the_main_carriage_right() {
         shown(&app, "S2", "/status /place/name /discharged/time /legs/1"),
         "delivered Bremen 04-10 -"
     );
-    // What released programs read of the log. The truck's departure is a line of text.
+    // The log has all that is no movement on the ledger. The truck's departure is a line of text.
     let log = workspace::records::details::read::<shipping::journey::log::StatusLog>(
         &app.workspace().unwrap(),
         &subject(&app, "S2").parse().unwrap(),
     );
     assert_eq!(
         listed(&json!(log.unwrap())["entries"], "/kind"),
-        "other, loaded, gate-in, gate-out, discharged"
+        "empty-picked-up, other, arrived, loaded, gate-in, gate-out, discharged, delivered"
     );
 }
 
