@@ -51,6 +51,8 @@ pub(super) struct Planned {
     pub(super) left_out: Vec<SigningEffect>,
     /// The lots of the packed products that have expired or may hold recalled goods, whether packed or not.
     pub(super) doubtful: BTreeMap<Subject, Doubt>,
+    /// By product and number, the recalled lots that rows name and that may be packed only if the goods have left.
+    pub(super) admitted: BTreeSet<(Subject, String)>,
 }
 
 impl Planned {
@@ -63,6 +65,7 @@ impl Planned {
             draws: Vec::new(),
             left_out: Vec::new(),
             doubtful: BTreeMap::new(),
+            admitted: BTreeSet::new(),
         }
     }
 }
@@ -327,6 +330,10 @@ pub(super) fn pack(
     // Load the stock, and adjust it for what this signature frees or has taken already.
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
     check_recalled(workspace, target, cartons, &mut stock)?;
+    let is_proposal = target.is_proposal;
+    planned.admitted = stock.admit_named(workspace, cartons, |product, lot| {
+        is_proposal || input.shortfall.iter().any(|answer| answer.has_source(product, lot))
+    })?;
     planned.doubtful = stock.doubtful();
     stock.ask_about_counts(workspace, cartons);
     let taken = target.has_left.iter().flat_map(|left| &left.taken);

@@ -100,6 +100,8 @@ pub struct StockCheck {
     pub doubtful: BTreeMap<Subject, Doubt>,
     /// The recalled lots that its rows name.
     pub recalled: BTreeSet<Subject>,
+    /// By product and number, those of them that need the answer that the goods have left.
+    pub blocked: BTreeSet<(Subject, String)>,
 }
 
 /// Compares an input with the stock, whether or not that covers it.
@@ -115,6 +117,7 @@ pub fn check_stock(workspace: &Workspace, input: &PackingInput) -> Result<StockC
     doubtful.retain(|lot, _| taken.contains(lot));
     Ok(StockCheck {
         draws: planned.draws,
+        blocked: planned.admitted,
         doubtful,
         recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
     })

@@ -60,6 +60,12 @@ impl ShortfallAnswer {
         Some(answer.is_source)
     }
 
+    /// Whether it says that goods are from this lot, and so of a recalled one that they have left.
+    pub(super) fn has_source(&self, product: &Subject, lot: &str) -> bool {
+        let mut answers = self.lots.iter().flatten();
+        answers.any(|answer| answer.is_source && answer.product == *product && answer.lot == lot)
+    }
+
     /// The origin of a product's stand-in lot: as answered for it, as `stated` for all, or else the product's.
     pub(super) fn origin(
         &self,

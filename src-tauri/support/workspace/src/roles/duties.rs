@@ -63,7 +63,8 @@ const FIELDS: &[(Duty, &str)] = &[
         Duty::Common,
         "receipt receipt_entry receipt_lines receipt_lots receipt_stock_kept",
     ),
-    (Duty::Common, "goods_answered goods_issues issued_for"),
+    (Duty::Common, "goods_answered goods_issues issued_for keeps_no_stock"),
+    (Duty::Common, "stated_mode stated_one_package advised_without_mode"),
     (Duty::Common, "arrives_in received_with carton_expiry rejected_disposal"),
     (
         Duty::Common,

@@ -119,7 +119,27 @@ fn a_list_asks_for_what_an_earlier_list_of_the_file_has_taken() {
     let report = pack(&app, &["SO-1,KET", "SO-2,KET"], json!({}));
     assert_eq!(report["tally"], json!({ "imported": 1, "waiting": 1 }));
     assert_eq!(open_questions(&report), ["stock-short:all"]);
+    let text = report["questions"][0]["text"].as_str().unwrap();
+    assert!(text.contains("50 × KET (SO-2)"), "{text}");
     assert_eq!(lots(&app), ["A"]);
+}
+
+#[test]
+fn a_list_that_names_a_recalled_lot_asks_whether_the_goods_have_left() {
+    let folder = TestFolder::new();
+    let app = firm_with(&folder, &["L-KET,100,", "GOOD,100,"]);
+    recall(&app, "L-KET");
+    let question = "recalled-left:l-ket (ket, so-1)";
+    let file = "Order,SKU,Lot,Cartons,Quantity\nSO-1,KET,L-KET,10,100\n";
+    let look = |answers: Value| {
+        let route = json!({ "from": "Ningbo", "to": "Hamburg", "mode": "sea" });
+        look_unaided(&app, "packing", file, json!({ "defaults": route, "answers": answers }))
+    };
+    assert_eq!(open_questions(&look(json!({}))["report"]), [question]);
+    let refused = look(json!({ question: "no" }));
+    assert_eq!(refused["report"]["refused"][0]["code"], "packing.recalled");
+    assert_accepted(&import(&app, &look(json!({ question: "yes" })), json!([]))["report"], 1);
+    assert!(reaches_customer(&app, "L-KET"));
 }
 
 #[test]

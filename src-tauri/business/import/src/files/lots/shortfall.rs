@@ -8,6 +8,7 @@ use base::error::Result;
 use formats::answers::{Question, question_id};
 use formats::countries;
 use formats::decimal::Decimal;
+use formats::table::join_names;
 use goods::supply_chain::lots::origin::of_product;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -75,11 +76,12 @@ fn ask_about_lots(group: &mut RowGroup<'_>, draw: &StockDraw, short: i64, answer
     rest
 }
 
-/// One answer holds for the whole file.
-fn ask_about_unrecorded(row: &mut RowParser<'_>) -> Option<Unrecorded> {
+/// One answer holds for the whole file. The question names what the first list is `lacking`.
+fn ask_about_unrecorded(row: &mut RowParser<'_>, lacking: &str) -> Option<Unrecorded> {
     let question = Question {
         topic: "stock-short",
         value: "all",
+        column: lacking,
         choices: &["new-lot", "no-stock"],
         ..Question::default()
     };
@@ -115,7 +117,7 @@ pub(super) fn ask(
     draws: &[StockDraw],
 ) -> Result<ShortfallAnswer> {
     let mut answer = ShortfallAnswer::default();
-    let mut is_unexplained = false;
+    let mut unexplained = Vec::new();
     for draw in draws {
         let needed = context.stock_needed.entry(draw.product.clone()).or_default();
         *needed = needed.saturating_add(draw.needed);
@@ -130,23 +132,23 @@ pub(super) fn ask(
         let quantity = Decimal::from_minor(rest.millionths, 6);
         let product = number_of(&draw.product);
         let line = format!("{quantity} × {product} ({})", number_of(&input.subject));
-        context.note("import.stock-short", line);
+        context.note("import.stock-short", line.clone());
         // Another firm's product gets no lot of ours, which the check of the document reports.
         if rest.is_open || draw.product.owner() != Some(context.workspace.party()) {
             continue;
         }
         if rest.is_unrecorded {
             answer.rest = Some(Unrecorded::NewLot);
-        } else {
-            is_unexplained |= !draw.is_unstocked;
+        } else if !draw.is_unstocked {
+            unexplained.push(line);
         }
         if let Some(country) = read_origin(context, group, input, &draw.product)? {
             let origins = answer.origins.get_or_insert_default();
             origins.insert(draw.product.clone(), country);
         }
     }
-    if is_unexplained {
-        answer.rest = ask_about_unrecorded(group.first());
+    if !unexplained.is_empty() {
+        answer.rest = ask_about_unrecorded(group.first(), &join_names(unexplained.into_iter()));
     }
     Ok(answer)
 }

@@ -20,7 +20,7 @@ use goods::supply_chain::lot_identity::carton_number;
 use node::model::ReadModel;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use trade::packing::types::{PackingInput, ShortfallAnswer};
+use trade::packing::types::{LotAnswer, PackingInput, ShortfallAnswer};
 use trade::packing::{self, Doubt, StockCheck};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -159,5 +159,16 @@ pub(in crate::files) fn check_packing(
     if !packing.draws.is_empty() {
         warn_of_stock(context.workspace, group.first(), input, &packing)?;
     }
-    shortfall::ask(context, group, input, &packing.draws).map(Some)
+    let mut answer = shortfall::ask(context, group, input, &packing.draws)?;
+    for (product, lot) in packing.blocked {
+        let value = format!("{lot} ({}, {})", number_of(&product), group.id);
+        if ask(group.first(), "recalled-left", &value) == Some(true) {
+            answer.lots.get_or_insert_default().push(LotAnswer {
+                product,
+                lot,
+                is_source: true,
+            });
+        }
+    }
+    Ok(Some(answer))
 }

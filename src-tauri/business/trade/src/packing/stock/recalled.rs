@@ -2,10 +2,13 @@
 //! already left, because the recall must learn where they went.
 
 use super::{Stock, StockLot};
+use crate::packing::rows::Cartons;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::recalls::recall_cases;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::Subject;
+use std::collections::BTreeSet;
 use workspace::open_ledger::Workspace;
 use workspace::signing::late_entry::{self, LaterCount};
 
@@ -63,6 +66,29 @@ impl Stock {
         for entry in self.recalled.values_mut().flatten() {
             entry.may_be_named = true;
         }
+    }
+
+    /// Admits the blocked lots that rows name, if `has_left` says so of a product and lot number. Returns those.
+    pub(crate) fn admit_named(
+        &mut self,
+        workspace: &Workspace,
+        cartons: &[Cartons],
+        has_left: impl Fn(&Subject, &str) -> bool,
+    ) -> Result<BTreeSet<(Subject, String)>> {
+        let pending = workspace.pending();
+        let mut admitted = BTreeSet::new();
+        for (product, entries) in &mut self.recalled {
+            for entry in entries.iter_mut().filter(|entry| !entry.may_be_named) {
+                let number = carton_number(&pending, &entry.held.lot)?;
+                let mut named = cartons.iter().filter_map(|range| range.lots.get(product));
+                if named.any(|lot| lot.number == number) && has_left(product, &number) {
+                    entry.may_be_named = true;
+                    admitted.insert((product.clone(), number));
+                }
+            }
+        }
+        self.has_released_blocked |= !admitted.is_empty();
+        Ok(admitted)
     }
 
     /// Deducts what voided packages gave back to a recalled lot of ours. `prefer_freed` lists that amount as free.
