@@ -37,10 +37,11 @@ fn recalled_goods_that_come_back_by_file_stay_recalled_and_count_once() -> Outco
     let mut row = packing_row(&product, "", 90);
     row["lot"].take();
     let order = json!(supplier.numbered("order", "Other"));
-    // The packing makes a new lot, since it finds nothing to pick.
+    // The packing makes a new lot, since it finds nothing to pick and the goods are not from the recalled one.
     let mut packing = supplier.packing(&order, "Other", vec![row], TODAY)?;
     packing["input"]["origin"] = json!("CN");
-    packing["input"]["shortfall"] = json!({ "rest": "new-lot" });
+    let other_goods = json!({ "product": product, "lot": "N0", "is_source": false });
+    packing["input"]["shortfall"] = json!({ "lots": [other_goods], "rest": "new-lot" });
     supplier.sign(packing)?;
 
     game.finish(&[Step::MailReturn(0), Step::Update]).map(drop)
