@@ -144,12 +144,14 @@ fn create(
     });
     let planned = patched(plan, shipment.plan.clone())?;
     let lacks_mode = is_planned_without_mode(&names::number_of(&shipment.ids.id), &planned.legs);
+    // Our own number for it may look like that of a goods receipt's shipment.
+    let seems_to_lack_mode = is_planned_without_mode(&number, &planned.legs);
     let planned = Payload::ShipmentPlanned(planned);
     intake.plan.add(vec![(planned, plans::freight_in(&shipment.plan))])?;
     adopt(intake, shipment, &shipment.plan)?;
     let ours = own_subject(intake.plan.after(), SubjectType::Shipment, &number)?;
-    if lacks_mode {
-        intake.store(&ours, &AdvisedWithoutMode(true))?;
+    if lacks_mode || seems_to_lack_mode {
+        intake.store(&ours, &AdvisedWithoutMode(lacks_mode))?;
     }
     intake.store(
         &foreign_key(intake.plan.after(), &shipment.thread.to_string())?,

@@ -58,7 +58,7 @@ impl Details for StatedMode {
     const MERGE: Merge = Merge::Latest;
 }
 
-/// Sealed details of a shipment from a partner's file, if the partner's own leg holds a placeholder.
+/// Sealed details of a shipment from a partner's file: whether the partner's own leg holds a placeholder.
 #[derive(Serialize, Deserialize)]
 pub struct AdvisedWithoutMode(pub bool);
 
@@ -106,7 +106,7 @@ pub fn is_mode_unknown(
     let Some(leg) = bare_leg(legs) else { return Ok(false) };
     let is_ours = is_shop(&subject_of(consignee)) || is_planned_without_mode(&number_of(shipment), legs);
     let advised = if_on_this_device(details::read::<AdvisedWithoutMode>(pending.workspace, shipment))?.flatten();
-    if !is_ours && !advised.is_some_and(|advised| advised.0) {
+    if !advised.map_or(is_ours, |advised| advised.0) {
         return Ok(false);
     }
     let history = pending.history(shipment)?;
