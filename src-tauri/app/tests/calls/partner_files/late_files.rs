@@ -146,11 +146,7 @@ impl Deal {
         let bytes = decode_base64(file.as_str().unwrap(), "file").unwrap();
         let advice = json!(::partner_files::file::PartnerFile::read(bytes).unwrap().advice);
         let receipt = &advice["advice_shipment"]["receipt"];
-        // Release 0.2.0 reads only `orders`, and books those on one shipment.
-        assert!(
-            receipt["further"].is_null() || receipt["orders"] == json!([]),
-            "{receipt}"
-        );
+        assert!(receipt["combined"].is_null(), "{receipt}");
         take(&self.seller, &file);
         let sale = open(&self.seller, self.sale.as_ref().unwrap());
         let sent = open(&self.seller, &json!(self.seller.subject("shipment", "S-1")));
