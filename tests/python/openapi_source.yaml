@@ -152,7 +152,7 @@ ignore_unknown_members:
    SellingUnit]
 
 # The maps whose keys are subjects.
-keyed_by_subject: [OrderStepReviewRequest.goods]
+keyed_by_subject: [OrderStepReviewRequest.goods, ShortfallAnswer.origins]
 
 # The members of requests that have one of the `schemas` below. `*` is any type. Other numbers are a `Count`.
 formats:
@@ -172,6 +172,7 @@ formats:
   Stars: [OfferFilter.stars]
   Subject:
     ["*.subject", "*.subjects", "*.shipment", "*.orders", "*.former_codes", CommercialLine.product, IssueLine.product,
+     LotAnswer.product,
      LineProduct.known, ListFilter.party, LotMade.product, LotOutput.product, LotUse.lot, LotUse.received_in,
      OrderInput.order, OrderSheetRequest.order, PackingRow.product, PartyRef.partner, Processed.reservations,
      OrderReviewRequest.articles, TraceRequest.also, GoodsReceiptInput.order, GoodsReceiptLine.product,
