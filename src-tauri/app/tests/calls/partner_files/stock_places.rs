@@ -485,7 +485,8 @@ fn a_suppliers_notice_blocks_picking_until_the_goods_are_released() {
         input["legs"] = json!([sea_leg()]);
         input["rows"][0]["per_carton"] = json!("10");
         input["origin"] = json!("CN");
-        input["shortfall"] = json!({ "rest": "new-lot" });
+        let other_goods = json!({ "product": buyer.subject("product", "LAMP"), "lot": "YB", "is_source": false });
+        input["shortfall"] = json!({ "lots": [other_goods], "rest": "new-lot" });
         let reply = buyer.call(json!({ "call": "packing-review", "input": input }));
         reply["review"]["records"].to_string().contains(&bought.lot)
     };
