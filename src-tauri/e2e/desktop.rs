@@ -307,7 +307,10 @@ impl Desktop {
     pub async fn choose(&self, testid: &str, typed: &str, wanted: &str) -> Result<()> {
         self.click(testid).await?;
         let field = self.wait_for(testid).await?;
-        field.send_keys(typed).await?;
+        // The driver refuses an empty text, and a short list needs none.
+        if !typed.is_empty() {
+            field.send_keys(typed).await?;
+        }
         // Find and click in one step: the list re-renders with every response to the typed text.
         let script = "const [field, wanted] = arguments;
             const list = document.getElementById(field.getAttribute('aria-controls'));
