@@ -134,7 +134,8 @@ fn each_role_imports_and_books_only_what_it_covers() {
         main.call(json!({ "call": "colleague-save", "key": key, "name": "", "role": role }));
         clerk.wait_until(&json!({ "call": "keys" }), role, |page| page["keys"][0]["role"] == role);
         let shipments = import_shipment(&clerk, role, "Rhine Home");
-        let sheet = format!("Invoice No,Date,Customer,Amount (EUR),Balance\n{role},2025-03-03,Weber,5,5\n");
+        let sheet =
+            format!("Invoice No,Date,Due date,Customer,Amount (EUR),Balance\n{role},2025-03-03,2025-04-02,Weber,5,5\n");
         let invoices = import_with(clerk.app(), sheet, json!({ "as": "invoices" }))["report"]["refused"].take();
         let save = json!({ "call": "lending-limit-save", "firm": { "partner": partner }, "currency": "EUR",
             "amount": role.len() });
