@@ -4,10 +4,13 @@ use base::error::{ErrorCode, Result, UserError};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{BIG5, Encoding, GBK, UTF_8, WINDOWS_1250, WINDOWS_1252};
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// The bytes that are no UTF-8, in distinct words, from which the detector is trusted. Of generated lists of Chinese
 /// words in GBK it misjudged 1 in 4 below 8 bytes, 1 in 300 from 24 to 31, and none of 1,800 from 32 on.
 const ENOUGH_EVIDENCE: usize = 32;
+/// The bytes of the common Chinese characters in GBK that are valid UTF-8 too: `皮鞋` is also `ƤЬ`.
+const UTF_8_AND_GBK: Range<u8> = 0xa1..0xe0;
 /// The encodings in which a question shows its example, besides the detected one.
 const USUAL_ENCODINGS: [&Encoding; 4] = [GBK, BIG5, WINDOWS_1252, WINDOWS_1250];
 /// Bytes of that example.
@@ -24,7 +27,7 @@ pub struct DecodedText {
 /// What happens to a file that has too few characters to tell its encoding.
 #[derive(Clone, Copy, Debug, Default)]
 pub enum IfUnsure<'a> {
-    /// The reader has no way to ask.
+    /// The detector is trusted, since the reader only looks for known words, and shows what it has read.
     #[default]
     Detect,
     /// The user is asked, unless the answer for an earlier file bears the detector out.
@@ -40,7 +43,7 @@ pub fn decode(bytes: &[u8], chosen: Option<&str>, if_unsure: IfUnsure<'_>) -> Re
     let stated = marked.or(chosen.map(encoding_named).transpose()?);
     let encoding = stated.unwrap_or_else(|| detect(bytes));
     let is_detected = stated.is_none() && encoding != UTF_8;
-    if is_detected && has_too_few_characters(bytes) && !is_settled(bytes, encoding, if_unsure) {
+    if stated.is_none() && has_too_few_characters(bytes, encoding) && !is_settled(bytes, encoding, if_unsure) {
         return Err(question(bytes, encoding));
     }
     let (text, has_misfits) = encoding.decode_with_bom_removal(bytes);
@@ -102,17 +105,23 @@ fn detect(bytes: &[u8]) -> &'static Encoding {
     detector.guess(None, Utf8Detection::Allow)
 }
 
-/// The words that are not ASCII. No encoding has a digit, a space or common punctuation as the second byte of a
-/// character.
-fn words(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
+/// No encoding has a digit, a space or common punctuation as the second byte of a character.
+fn non_ascii_words(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     bytes.split(|byte| *byte < b'@').filter(|word| !word.is_ascii())
 }
 
-/// A repeated word tells no more, and neither do bytes that could be UTF-8.
-fn has_too_few_characters(bytes: &[u8]) -> bool {
+/// Whether the characters do not bear the detector out. A repeated word tells no more, and neither do bytes that fit
+/// both UTF-8 and another encoding.
+fn has_too_few_characters(bytes: &[u8], detected: &'static Encoding) -> bool {
+    if detected == UTF_8 {
+        return !bytes.is_ascii()
+            && non_ascii_words(bytes)
+                .flatten()
+                .all(|byte| UTF_8_AND_GBK.contains(byte));
+    }
     let mut seen = BTreeSet::new();
     let mut evidence = 0;
-    words(bytes).filter(|word| seen.insert(*word)).all(|word| {
+    non_ascii_words(bytes).filter(|word| seen.insert(*word)).all(|word| {
         evidence += word.utf8_chunks().map(|chunk| chunk.invalid().len()).sum::<usize>();
         evidence < ENOUGH_EVIDENCE
     })
@@ -125,12 +134,12 @@ fn is_settled(bytes: &[u8], detected: &'static Encoding, if_unsure: IfUnsure<'_>
         IfUnsure::Ask { last_answer } => last_answer.and_then(|label| encoding_named(label).ok()),
     };
     expected.is_some_and(|expected| expected.decode(bytes).0 == detected.decode(bytes).0)
-        && words(bytes).all(|word| std::str::from_utf8(word).is_err())
+        && (detected == UTF_8 || non_ascii_words(bytes).all(|word| std::str::from_utf8(word).is_err()))
 }
 
 /// Shows the longest word in each likely encoding that fits the file. `choices` has their names, one on each line.
 fn question(bytes: &[u8], detected: &'static Encoding) -> UserError {
-    let word = words(bytes).max_by_key(|word| word.len()).unwrap_or_default();
+    let word = non_ascii_words(bytes).max_by_key(|word| word.len()).unwrap_or_default();
     let others = USUAL_ENCODINGS.into_iter().filter(|usual| *usual != detected);
     let mut fitting = Vec::from_iter([detected].into_iter().chain(others));
     fitting.retain(|encoding| !encoding.decode(bytes).2);
@@ -162,7 +171,7 @@ mod tests {
     #[test]
     fn a_short_name_is_asked_about() {
         for (encoding, names) in [
-            (GBK, "被套|枕套|不锈钢保温杯|螺丝|茶杯"),
+            (GBK, "被套|枕套|不锈钢保温杯|螺丝|茶杯|皮鞋|毛毯"),
             (BIG5, "純棉被套|不鏽鋼保溫杯"),
             (WINDOWS_1252, "Größe|Müller|Füße"),
         ] {
@@ -183,6 +192,8 @@ mod tests {
         );
         assert!(read(&file(WINDOWS_1252, "Größe"), Some("GBK")).is_err());
         assert!(read(&file(GBK, "被套"), Some("windows-1252")).is_err());
+        assert!(read(&file(UTF_8, "½"), Some("UTF-8")).unwrap().contains('½'));
+        assert!(read(&file(GBK, "皮鞋"), Some("GBK")).is_err());
         let mixed = [file(UTF_8, "Größe"), file(WINDOWS_1252, "Müller")].concat();
         assert!(read(&mixed, Some("windows-1252")).is_err());
     }

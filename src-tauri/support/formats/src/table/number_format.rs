@@ -29,7 +29,7 @@ fn currency(text: &str) -> Option<Currency> {
 }
 
 impl Display {
-    fn words(&self) -> String {
+    fn literal_text(&self) -> String {
         format!("{}{}", self.prefix, self.suffix).trim().to_owned()
     }
 
@@ -39,7 +39,7 @@ impl Display {
         let words = if leading.is_some() {
             self.suffix.trim().to_owned()
         } else {
-            self.words()
+            self.literal_text()
         };
         let lower = words.to_lowercase();
         let spelled = units::split_count(&lower).filter(|_| lower.starts_with(char::is_alphabetic));
@@ -62,7 +62,7 @@ impl Display {
 
     fn cell(&self, number: f64) -> Cell {
         let figure = number * 10_f64.powi(self.power);
-        let words = self.words();
+        let words = self.literal_text();
         if let Some(currency) = currency(&words) {
             let symbol = Some(Symbol::Currency(currency));
             return Cell {
@@ -226,7 +226,7 @@ pub(super) fn by_code(number: f64, code: &str) -> Cell {
         && negative.has_figure
         && !negative.is_for_text
     {
-        let letters = |section: &Section| section.display.words().replace(|c: char| !c.is_alphabetic(), "");
+        let letters = |section: &Section| section.display.literal_text().replace(|c: char| !c.is_alphabetic(), "");
         let words = [positive, negative].map(letters);
         if words[0] != words[1]
             && words
@@ -249,7 +249,7 @@ pub(super) fn around_text(text: &str, code: &str) -> Option<String> {
         return None;
     }
     let display = sections(code).into_iter().find(|section| section.is_for_text)?.display;
-    has_meaning(&display.words()).then(|| format!("{}{text}{}", display.prefix, display.suffix))
+    has_meaning(&display.literal_text()).then(|| format!("{}{text}{}", display.prefix, display.suffix))
 }
 
 /// Whether a figure, with either decimal mark, is this number rounded.

@@ -100,6 +100,7 @@ fn the_encoding_of_a_tiny_file_is_asked_once() {
     for (name, encoding, expected) in [
         ("p-big5.csv", "Big5", "A-1|純棉被套|pcs/A-2|純棉枕頭套|pcs"),
         ("p-gbk-like-utf8.csv", "GBK", "W-1|水瓶|pcs/W-2|毛帽|pcs"),
+        ("p-gbk-short-names.csv", "GBK", "A-1|皮鞋|pair/A-2|毛毯|pcs"),
         ("p-cp1252-groesse.csv", "windows-1252", "A-1|Bettbezug Größe M|"),
     ] {
         let folder = TestFolder::new();
