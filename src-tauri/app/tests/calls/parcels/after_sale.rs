@@ -379,6 +379,26 @@ fn restoring_an_older_backup_repeats_the_erasures_that_we_have_signed() {
 }
 
 #[test]
+fn erasures_follow_a_backup_that_was_written_to_a_chosen_folder() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1", &[("LAMP", 1)]);
+    let [earlier, later] = [(); 2].map(|()| TestFolder::new());
+    let backup = earlier.0.join("monday");
+    firm.call(json!({ "call": "backup", "to": backup }));
+    firm.call(json!({ "call": "parcels-erase", "orders": [order] }));
+
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let restore = json!({ "call": "restore", "folder": backup, "passphrase": "correct horse" });
+    call_ok(&app, restore);
+    let restored = call_ok(&app, json!({ "call": "parcel", "order": order }));
+    assert_eq!(restored["order"]["consumer"], Value::Null);
+
+    firm.call(json!({ "call": "backup", "to": later.0.join("tuesday") }));
+    assert_eq!(workspace::backup::erasures::ids(&later.0).unwrap().len(), 1);
+}
+
+#[test]
 fn retention_erases_old_orders_that_need_no_shipping() {
     let firm = ShopFixture::new();
     let enter = |(number, age, is_shipped): (&str, u64, bool)| {

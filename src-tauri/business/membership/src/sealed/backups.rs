@@ -25,7 +25,7 @@ pub(super) fn note_requests(workspace: &Workspace) -> Result<()> {
         }
     }
     if !missing.is_empty() {
-        erasures::copy_to_daily(workspace);
+        erasures::copy_to_backups(workspace);
     }
     Ok(())
 }

@@ -186,7 +186,7 @@ fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
         None => own_place(workspace)?,
     };
     let Some(folder) = place else { return Ok(()) };
-    erasures::copy_to_daily(workspace);
+    erasures::copy_to_backups(workspace);
     // A backup that failed on closing is made up for.
     let must_be_current = must_be_current || status.failed.is_some() || is_due(&workspace.local_store)?;
     match write_if_due(workspace, &folder, now, must_be_current) {

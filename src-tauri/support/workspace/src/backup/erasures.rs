@@ -7,11 +7,17 @@ use crate::open_ledger::Workspace;
 use base::error::{Result, UserError};
 use base::logging::warn_on_error;
 use node::LocalStore;
+use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Their subfolder in a folder of backups.
 pub const FOLDER: &str = "sealroad-erasures";
+const NAMESPACE: &str = "settings";
+/// Key of the folders that were chosen for a backup, newest first.
+const CHOSEN_KEY: &str = "backup-folders";
+/// A script may choose a new folder every day.
+const MAX_CHOSEN: usize = 100;
 
 fn file(backups: &Path, id: &str) -> PathBuf {
     backups.join(FOLDER).join(format!("{id}.json"))
@@ -53,12 +59,34 @@ fn copy_missing(from: &Path, to: &Path) -> Result<()> {
     outcome
 }
 
-/// Copies those of the data folder to the daily backups, if their drive is connected.
-pub fn copy_to_daily(workspace: &Workspace) {
-    let folder = daily::load(&workspace.local_store).folder.map(PathBuf::from);
-    if let Some(folder) = folder.filter(|folder| folder.is_dir()) {
-        let copied = copy_missing(&workspace.path.join(BACKUP_FOLDER), &folder);
-        warn_on_error("copy erasures to the daily backups", copied);
+fn chosen_folders(store: &LocalStore) -> Result<Vec<PathBuf>> {
+    let stored = store.get(NAMESPACE, CHOSEN_KEY)?.map(base::json::from_value);
+    Ok(stored.transpose().map_err(UserError::bad_reply)?.unwrap_or_default())
+}
+
+/// Notes a folder that somebody has chosen for a backup, so that later requests get there too.
+pub(super) fn note_chosen(store: &LocalStore, folder: &Path) -> Result<()> {
+    let mut folders = chosen_folders(store)?;
+    if folders.first().is_some_and(|newest| newest == folder) {
+        return Ok(());
+    }
+    folders.retain(|known| known != folder);
+    folders.insert(0, folder.to_owned());
+    folders.truncate(MAX_CHOSEN);
+    Ok(store.put(NAMESPACE, CHOSEN_KEY, &json!(folders))?)
+}
+
+/// Copies those of the data folder beside the daily backups and those made by hand, where their drives are connected.
+pub fn copy_to_backups(workspace: &Workspace) {
+    let own = workspace.path.join(BACKUP_FOLDER);
+    if !own.join(FOLDER).exists() {
+        return;
+    }
+    let mut folders = Vec::from_iter(daily::load(&workspace.local_store).folder.map(PathBuf::from));
+    let chosen = chosen_folders(&workspace.local_store).map(|chosen| folders.extend(chosen));
+    warn_on_error("read the folders of backups", chosen);
+    for folder in folders.iter().filter(|folder| folder.is_dir()) {
+        warn_on_error("copy erasures to the backups", copy_missing(&own, folder));
     }
 }
 

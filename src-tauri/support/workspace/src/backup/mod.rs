@@ -47,11 +47,21 @@ fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
         .filter(char::is_ascii_alphanumeric)
         .collect();
     let kind = if workspace.is_sample() { "sample" } else { "ledger" };
-    write_to(workspace, &folder.join(format!("{kind}-{stamp}{EXTENSION}")))
+    write_as(workspace, &folder.join(format!("{kind}-{stamp}{EXTENSION}")))
 }
 
-/// Writes a backup as the new folder `path`. The data folder's drive may be full.
+/// Writes a backup as the new folder `path`, with the requests to erase beside it.
 pub fn write_to(workspace: &Workspace, path: &Path) -> Result<WrittenBackup> {
+    if let Some(folder) = path.parent().filter(|folder| folder.to_str().is_some()) {
+        warn_on_error("note the folder", erasures::note_chosen(&workspace.local_store, folder));
+    }
+    let written = write_as(workspace, path)?;
+    erasures::copy_to_backups(workspace);
+    Ok(written)
+}
+
+/// The data folder's drive may be full.
+fn write_as(workspace: &Workspace, path: &Path) -> Result<WrittenBackup> {
     protection::require_encrypted(workspace)?;
     warn_on_error("follow passphrase and kit", protection::follow_secrets(workspace));
     protection::require_current_key(workspace)?;
