@@ -11,6 +11,8 @@ use std::ops::Range;
 const ENOUGH_EVIDENCE: usize = 32;
 /// The bytes of the common Chinese characters in GBK that are valid UTF-8 too: `皮鞋` is also `ƤЬ`.
 const UTF_8_AND_GBK: Range<u8> = 0xa1..0xe0;
+/// The first byte of `£`, `¥`, `°` and the like in UTF-8. Many a price list has no other character outside ASCII.
+const LATIN_SIGNS: u8 = 0xc2;
 /// The encodings in which a question shows its example, besides the detected one.
 const USUAL_ENCODINGS: [&Encoding; 4] = [GBK, BIG5, WINDOWS_1252, WINDOWS_1250];
 /// Bytes of that example.
@@ -114,10 +116,10 @@ fn non_ascii_words(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
 /// both UTF-8 and another encoding.
 fn has_too_few_characters(bytes: &[u8], detected: &'static Encoding) -> bool {
     if detected == UTF_8 {
+        let special = || non_ascii_words(bytes).flatten();
         return !bytes.is_ascii()
-            && non_ascii_words(bytes)
-                .flatten()
-                .all(|byte| UTF_8_AND_GBK.contains(byte));
+            && special().all(|byte| UTF_8_AND_GBK.contains(byte))
+            && special().any(|byte| *byte > LATIN_SIGNS);
     }
     let mut seen = BTreeSet::new();
     let mut evidence = 0;
@@ -192,7 +194,7 @@ mod tests {
         );
         assert!(read(&file(WINDOWS_1252, "Größe"), Some("GBK")).is_err());
         assert!(read(&file(GBK, "被套"), Some("windows-1252")).is_err());
-        assert!(read(&file(UTF_8, "½"), Some("UTF-8")).unwrap().contains('½'));
+        assert!(read(&file(UTF_8, "è"), Some("UTF-8")).unwrap().contains('è'));
         assert!(read(&file(GBK, "皮鞋"), Some("GBK")).is_err());
         let mixed = [file(UTF_8, "Größe"), file(WINDOWS_1252, "Müller")].concat();
         assert!(read(&mixed, Some("windows-1252")).is_err());
@@ -205,6 +207,7 @@ mod tests {
             "Łódź",
             "ОАО РЖД",
             "m²",
+            "£12",
             "被套",
             "Ø×5",
             "±5µm",
