@@ -24,7 +24,11 @@ pub fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextTable> {
     if crate::text::is_binary(bytes) && !table::is_workbook(bytes) {
         return Err(ErrorCode::RiskNoTable.at("file"));
     }
-    let table = table::read(bytes, &ReadOptions::default())?;
+    let visible_columns = ReadOptions {
+        skips_hidden_columns: true,
+        ..ReadOptions::default()
+    };
+    let table = table::read(bytes, &visible_columns)?;
     if !table.source.similar_sheets.is_empty() {
         let names = table.source.sheet.into_iter().chain(table.source.similar_sheets);
         return Err(ErrorCode::ImportSeveralSheets

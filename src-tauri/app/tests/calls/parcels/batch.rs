@@ -3,6 +3,7 @@
 use super::fixtures::{ShopFixture, consumer};
 use crate::testing::sign;
 use crate::testing::trade::place;
+use crate::testing::workbooks::xlsx;
 use base::convert::{decode_base64, encode_base64};
 use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};
@@ -226,6 +227,17 @@ fn none_of_several_numbers_is_chosen() {
         json!([reply["warnings"][0]["number"], reply["warnings"][1]]),
         json!(["#1", null])
     );
+}
+
+#[test]
+fn hidden_tracking_numbers_are_not_taken() {
+    let firm = ShopFixture::new();
+    let orders = ["#1", "#2"].map(|number| firm.order(number, &[("LAMP", 1)]));
+    let sheet = "Order number|!!Waybill|Tracking number\n#1|YT260001|YT260002\n!#2|YT260003|YT260004";
+    let content = encode_base64(&xlsx(&[("Labels", sheet)]));
+    let reply = firm.call(json!({ "call": "parcels-numbers", "content": content }));
+    assert_eq!(left_out(&reply), ["#2"]);
+    assert_eq!(firm.read(&orders[0]).numbers.tracking.unwrap(), "YT260002");
 }
 
 pub(super) fn further(firm: &ShopFixture, parts: &Value, is_replacement: bool) -> Vec<Subject> {

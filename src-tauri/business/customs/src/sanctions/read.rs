@@ -9,7 +9,7 @@ use super::types::SanctionsFormat;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use formats::spelling::spelling_key;
-use formats::table::raw::read_all_sheets;
+use formats::table::raw::read_all_cells;
 use formats::table::{Cell, MAX_FILE_BYTES};
 use formats::xml_tree::{self, Node, Profile};
 use std::cmp::Reverse;
@@ -83,7 +83,7 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
             let end = bytes.trim_ascii_end().strip_suffix(b"\x1a");
             let bytes = end.unwrap_or(bytes);
             let cleaned = without_controls(bytes);
-            read_table(&read_all_sheets(cleaned.as_ref().map_or(bytes, String::as_bytes))?)?
+            read_table(&read_all_cells(cleaned.as_ref().map_or(bytes, String::as_bytes))?)?
         }
     };
     let mut names = 0;

@@ -4,7 +4,8 @@ use super::types::ParcelNumberEntry;
 use base::error::{ErrorCode, Result};
 use formats::fields::SheetKind;
 use formats::spelling::spelling_key;
-use formats::table::{Cell, join_names, raw};
+use formats::table::raw::{self, SheetRow};
+use formats::table::{Cell, join_names};
 use formats::values::{CodeWarning, parse_code};
 
 /// Headers of the order's number. All lists hold spelling keys (lower case, no spaces or punctuation), the most telling
@@ -62,13 +63,13 @@ impl Columns {
     }
 
     /// The columns and the first row of data. Two columns of numbers need no header.
-    fn locate(rows: &[Vec<Cell>]) -> Option<(Self, usize)> {
+    fn locate(rows: &[SheetRow]) -> Option<(Self, usize)> {
         for (at, row) in rows.iter().take(MAX_TITLE_ROWS).enumerate() {
-            if let Some(columns) = Self::of_header(row) {
+            if let Some(columns) = Self::of_header(&row.cells) {
                 return Some((columns, at + 1));
             }
         }
-        let row = rows.first()?;
+        let row = &rows.first()?.cells;
         let is_pair = row.len() == 2 && row.iter().all(|cell| cell.text.contains(|c: char| c.is_ascii_digit()));
         if !is_pair {
             return None;
@@ -96,7 +97,7 @@ pub(super) fn read_entries(
     bytes: &[u8],
     is_carrier_given: bool,
 ) -> Result<Vec<(ParcelNumberEntry, Option<&'static str>)>> {
-    let sheets = raw::read_sheets(bytes, usize::MAX)?;
+    let sheets = raw::read_marking_hidden(bytes)?;
     let mut entries = Vec::new();
     for rows in &sheets {
         let Some((columns, first)) = Columns::locate(rows) else {
@@ -105,7 +106,7 @@ pub(super) fn read_entries(
         let fallback = columns.freight_carrier.filter(|_| !is_carrier_given);
         let carrier = columns.carrier.or(fallback);
         for row in rows.iter().skip(first) {
-            let cell = |column: &usize| row.get(*column).filter(|cell| !code(cell).is_empty());
+            let cell = |column: &usize| row.cells.get(*column).filter(|cell| !code(cell).is_empty());
             let mut numbers: Vec<&Cell> = columns.numbers.iter().filter_map(cell).collect();
             numbers.retain(|cell| !formats::text_table::says_nothing(&cell.text));
             numbers.dedup_by_key(|cell| code(cell));
@@ -120,6 +121,7 @@ pub(super) fn read_entries(
             });
             let defect = match (numbers.is_empty(), order) {
                 (true, None) => continue,
+                _ if row.is_hidden => Some("parcel-batch.hidden-row"),
                 (true, Some(_)) => Some("parcel-batch.no-number"),
                 (false, _) if has_more => Some("parcel-batch.order-twice"),
                 (false, _) => is_rounded.then_some("parcel-batch.rounded"),
@@ -138,7 +140,7 @@ pub(super) fn read_entries(
             .iter()
             .flatten()
             .take(1)
-            .flatten()
+            .flat_map(|row| &row.cells)
             .map(|cell| cell.text.chars().take(40).collect());
         return Err(ErrorCode::ParcelNumberColumns
             .at("content")

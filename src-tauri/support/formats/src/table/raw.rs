@@ -75,15 +75,41 @@ fn read_raw(
     })
 }
 
-/// The rows that are not empty of each visible sheet, hidden rows among them; reading may stop after `rows` rows.
+/// The visible columns of each visible sheet; reading may stop after `rows` rows. Hidden rows are read, since a filter
+/// must not make a reading or a rate disappear.
 pub fn read_sheets(bytes: &[u8], rows: usize) -> Result<Vec<Vec<Vec<Cell>>>> {
-    let sheets = read_raw(bytes, rows, None, IfUnsure::Detect)?;
+    let mut sheets = read_raw(bytes, rows, None, IfUnsure::Detect)?;
+    // A sheet that was cut short keeps its length, by which the caller refuses it.
+    let whole = sheets.iter_mut().filter(|(_, sheet)| sheet.rows.len() < rows);
+    whole.for_each(|(_, sheet)| sheet.clear_hidden_columns());
     Ok(sheets.into_iter().map(|(_, sheet)| rows_of(sheet)).collect())
 }
 
-/// Like [`read_sheets`], with all rows.
-pub fn read_all_sheets(bytes: &[u8]) -> Result<Vec<Vec<Vec<Cell>>>> {
-    read_sheets(bytes, usize::MAX)
+/// Every cell of each visible sheet, for a list in which no name may be missed or garbled.
+pub fn read_all_cells(bytes: &[u8]) -> Result<Vec<Vec<Vec<Cell>>>> {
+    let sheets = read_raw(bytes, usize::MAX, None, IfUnsure::Ask { last_answer: None })?;
+    Ok(sheets.into_iter().map(|(_, sheet)| rows_of(sheet)).collect())
+}
+
+/// A row of a sheet that may be hidden or filtered out.
+pub struct SheetRow {
+    pub cells: Vec<Cell>,
+    pub is_hidden: bool,
+}
+
+/// Like [`read_sheets`], for a caller that says which rows it leaves out.
+pub fn read_marking_hidden(bytes: &[u8]) -> Result<Vec<Vec<SheetRow>>> {
+    let marked = |(_, mut sheet): (String, RawSheet)| {
+        sheet.clear_hidden_columns();
+        sheet.trim_margin();
+        let rows = sheet.rows.iter().map(|(number, row)| SheetRow {
+            cells: row.cells(),
+            is_hidden: sheet.hidden.contains(number),
+        });
+        rows.collect()
+    };
+    let sheets = read_raw(bytes, usize::MAX, None, IfUnsure::Detect)?;
+    Ok(sheets.into_iter().map(marked).collect())
 }
 
 /// The visible sheets that are not empty, without their hidden rows and columns. A sheet of more than `rows` rows is

@@ -356,6 +356,35 @@ fn a_hidden_column_is_read_only_if_the_user_says_so() {
 }
 
 #[test]
+fn a_freight_s_currency_is_not_dropped_in_silence() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let jobs = "Shipment No.|Consignor|Consignee|From|To|Mode|Freight\nS-1|Maker|Shop|Ningbo|Hamburg|Sea|1200~0\" €\"";
+    let notes = preview_notes(&look(&app, "shipments", &xlsx(&[("Jobs", jobs)])));
+    assert!(notes.contains(&"currency-dropped=2".to_owned()), "{notes:?}");
+}
+
+#[test]
+fn duty_rates_come_from_the_visible_columns_of_all_rows() {
+    let file = xlsx(&[("Rates", "Code|!!Rate|Duty\n940520|9 %|2 %\n!630231|8 %|12 %")]);
+    let rates = customs::filings::duty_rates::read(&file).unwrap();
+    let read = Vec::from_iter(rates.iter().map(|rate| (rate.code.as_str(), rate.rate.unwrap().0)));
+    assert_eq!(read, [("630231", 1_200), ("940520", 200)]);
+}
+
+#[test]
+fn a_sanctions_list_is_not_read_in_a_guessed_encoding() {
+    // `毛伟`, which is valid UTF-8 too, and `被套` in GBK.
+    for list in [&b"Name\n\xc3\xab\xce\xb0\n"[..], b"Name\n\xb1\xbb\xcc\xd7\n"] {
+        let refused = customs::sanctions::read::read(list).err();
+        assert_eq!(
+            refused.map(|error| error.code).as_deref(),
+            Some("import.encoding-unsure")
+        );
+    }
+}
+
+#[test]
 fn order_lines_from_a_workbook_are_those_that_it_shows() {
     let folder = TestFolder::new();
     let app = trader(&folder);

@@ -6,6 +6,7 @@ use super::survey::{Survey, VariantGroup, VariantGroups};
 use crate::files::orders::terms;
 use crate::files::products::catalog::Catalog;
 use crate::files::products::product;
+use crate::files::report::notes;
 use crate::files::report::remark::Remark;
 use crate::files::rows::group::RowGroup;
 use crate::files::rows::parsed::{InvalidRow, JobProgress, ParsedSheet, ValidRow};
@@ -272,6 +273,10 @@ impl RowParser<'_> {
                 CellType::Mass => self.parse_kilograms(field.name).map(Decimal::to_text),
                 CellType::Date => self.parse_date(field.name, None).map(|time| time.to_string()),
             };
+            let shown = self.cell(field.name).and_then(|cell| cell.symbol?.currency());
+            if shown.is_some() && value.is_some() && field.cell_type == CellType::Number {
+                self.add_note(field.name, &self.line.to_string(), notes::CURRENCY_DROPPED);
+            }
             fields.extend(value.map(|value| (field.name.to_owned(), json!(value))));
         }
         fields

@@ -19,6 +19,8 @@ pub(in crate::files) const PLACE_UNKNOWN: &str = "import.place-unknown";
 pub(in crate::files) const CENTIMETRES: &str = "import.centimetres";
 /// The note on rows that have a volume in place of dimensions.
 pub(in crate::files) const VOLUME: &str = "import.size-is-volume";
+/// The note on rows with a figure that is stored without the currency that its cell shows.
+pub(in crate::files) const CURRENCY_DROPPED: &str = "import.currency-dropped";
 /// The note on status rows whose remark was dropped. Only a hold keeps its remark, since the shipment's other parties
 /// read its statuses.
 pub(in crate::files) const REMARKS_DROPPED: &str = "import.status-remarks";
@@ -108,10 +110,12 @@ pub(in crate::files) fn from_cell_remarks(
     let places: BTreeSet<String> = with_code(PLACE_UNKNOWN).map(|remark| remark.value.clone()).collect();
     let places =
         (!places.is_empty()).then(|| import_note(PLACE_UNKNOWN, &table::join_names(places.into_iter()), language));
-    let listed = [CENTIMETRES, VOLUME, REMARKS_DROPPED].into_iter().filter_map(|code| {
-        let rows = table::join_names(with_code(code).map(|remark| remark.value.clone()));
-        (!rows.is_empty()).then(|| import_note(code, &rows, language))
-    });
+    let listed = [CENTIMETRES, VOLUME, CURRENCY_DROPPED, REMARKS_DROPPED]
+        .into_iter()
+        .filter_map(|code| {
+            let rows = table::join_names(with_code(code).map(|remark| remark.value.clone()));
+            (!rows.is_empty()).then(|| import_note(code, &rows, language))
+        });
     let plain = with_code(BEST_BEFORE).next();
     let plain = plain.map(|_| import_note(BEST_BEFORE, "", language));
     years.chain(places).chain(listed).chain(plain).collect()
