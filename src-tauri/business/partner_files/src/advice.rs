@@ -319,6 +319,8 @@ pub(super) fn shared_terms(terms: &OrderTerms) -> OrderTerms {
     OrderTerms {
         reference: None,
         ordered: None,
+        is_undated: None,
+        is_due_unknown: None,
         bank_account: None,
         language: None,
         unit_prices: None,

@@ -17617,6 +17617,14 @@ reference?: string,
  */
 ordered?: string, 
 /**
+ * True if it was imported without a date, so that the day of its record says nothing of when it was ordered.
+ */
+is_undated?: boolean, 
+/**
+ * True if it was imported as finished and without a delivery date. The record demands one, and holds a placeholder.
+ */
+is_due_unknown?: boolean, 
+/**
  * The id of the seller's bank account; without it, its first in the currency.
  */
 bank_account?: string, 
@@ -27570,7 +27578,7 @@ row: Row,
  */
 step: number, 
 /**
- * The maker of goods, or the consignee of a shipment.
+ * The maker of goods if it is known, their seller if the maker is withheld, or the consignee of a shipment.
  */
 firm?: TraceFirm, 
 /**
@@ -28418,7 +28426,7 @@ about: string | null,
  */
 name: LocalText | null, 
 /**
- * Its maker.
+ * The firm that has recorded it, which may have made or bought the goods.
  */
 maker: LocalText | null, 
 /**

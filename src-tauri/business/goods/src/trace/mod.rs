@@ -293,12 +293,13 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
     let founding = corrected::apply(workspace, founding)?
         .pop()
         .map(|decoded| decoded.payload);
-    let maker = making::maker(subject, founding.as_ref());
+    let pending = workspace.pending();
+    let is_maker_unknown = making::is_maker_unknown(&pending, subject)?;
+    let maker = making::maker(subject, founding.as_ref()).filter(|_| !is_maker_unknown);
     node.firm = maker.as_ref().map(|maker| trace_firm(workspace, maker)).transpose()?;
     if let (Some(firm), Some(goods)) = (&mut node.firm, disclosed::view(workspace, subject)?) {
         firm.name = goods.maker;
     }
-    let pending = workspace.pending();
     let day = match &founding {
         Some(Payload::SerialMade(made)) => Some(making::local_day(Some(&made.at), time)),
         _ if subject.is_a(SubjectType::Item) => Some(making::local_day(None, time)),

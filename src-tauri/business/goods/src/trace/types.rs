@@ -46,7 +46,7 @@ pub struct TraceNode {
     pub row: Row,
     /// Distance from the traced subject: negative towards the raw material, positive towards the buyer.
     pub step: i32,
-    /// The maker of goods, or the consignee of a shipment.
+    /// The maker of goods if it is known, their seller if the maker is withheld, or the consignee of a shipment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub firm: Option<TraceFirm>,
     /// The consignor of a shipment.

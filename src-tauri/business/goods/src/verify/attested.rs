@@ -193,7 +193,7 @@ fn goods_lines(goods: &DisclosedGoods, language: Language) -> Vec<String> {
     });
     let materials = facts.materials.iter().map(|one| material_text(one, language));
     let answers = [
-        ("made-by", Some(local(&goods.maker))),
+        ("maker", Some(local(&goods.maker))),
         ("place", town.map(|town| local(&localised_name(&town)))),
         (
             "origin",

@@ -17,7 +17,7 @@ pub struct Verdict {
     pub about: Option<Subject>,
     /// The subject's name.
     pub name: Option<systems::shared::goods::LocalText>,
-    /// Its maker.
+    /// The firm that has recorded it, which may have made or bought the goods.
     pub maker: Option<systems::shared::goods::LocalText>,
     /// For a shipment: its goods, route and parties.
     pub journey: Option<Journey>,

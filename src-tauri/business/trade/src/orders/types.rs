@@ -78,6 +78,12 @@ pub struct OrderTerms {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub ordered: Option<Time>,
+    /// True if it was imported without a date, so that the day of its record says nothing of when it was ordered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_undated: Option<bool>,
+    /// True if it was imported as finished and without a delivery date. The record demands one, and holds a placeholder.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_due_unknown: Option<bool>,
     /// The id of the seller's bank account; without it, its first in the currency.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bank_account: Option<String>,

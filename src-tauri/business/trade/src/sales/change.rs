@@ -226,6 +226,7 @@ pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderIn
         .filter(|periods| Some(*periods) != view.periods);
     let terms = input.terms.get_or_insert_default();
     terms.ordered = terms.ordered.or(sheet.terms.ordered);
+    terms.is_undated = sheet.terms.is_undated;
     // Leaving out the note counts as emptying it, so that `differs` sees its removal.
     if sheet.note.is_some() && has_keyless_side(view) {
         input.note.get_or_insert_default();

@@ -69,17 +69,20 @@ pub(crate) fn of_view(
     } else {
         deadline.err()
     };
+    let entered = terms.is_undated.is_none().then(|| days::signed_at(&placed.stored));
+    // An order that is opened again has a deadline again.
+    let delivery = (view.delivery.as_ref()).filter(|_| terms.is_due_unknown.is_none() || due.is_some());
     Ok(TradeFacts {
         with_rejections: (row.has_status(RowStatus::Received) && lacks_rejected_goods(view)).then_some(true),
         unreadable,
-        date: Some(days::day_of(terms.ordered.unwrap_or(days::signed_at(&placed.stored))).to_string()),
+        date: terms.ordered.or(entered).map(|time| days::day_of(time).to_string()),
         amount: prices.filter(|_| !view.void).map(|prices| Money {
             amount: prices.total(),
             currency: prices.currency,
         }),
         days_late: days_late.filter(|days| *days > 0),
         reference: terms.reference,
-        due: view.delivery.as_ref().map(|delivery| delivery.by.to_string()),
+        due: delivery.map(|delivery| delivery.by.to_string()),
         ..TradeFacts::default()
     })
 }

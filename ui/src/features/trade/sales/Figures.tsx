@@ -6,6 +6,7 @@ import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
 import { daysFromToday, useLocale } from "../../../shared/format/format";
 import { LocalTime } from "../../../shared/time/LocalTime";
 import { usePurchaseBook } from "../payables/Purchase";
+import { termsOf } from "./prefill";
 
 function useDeliveryDate(view: OrderView, isOpen: boolean): KeyFigure {
   const { t } = useLocale();
@@ -49,6 +50,7 @@ export function OrderFigures({ detail, view }: { detail: Detail; view: OrderView
   const isAgreed = view.stage === "agreed";
   const isOpen = detail.row.status === "agreed" && detail.row.due !== null;
   const deliveryDate = useDeliveryDate(view, isOpen);
+  const hasDeliveryDate = isOpen || !termsOf(detail, view).is_due_unknown;
   const goodsLeft = useGoodsLeft(view);
   const outstanding = useOutstanding(view);
   const money = (label: string, amount: number | null | undefined) =>
@@ -60,7 +62,12 @@ export function OrderFigures({ detail, view }: { detail: Detail; view: OrderView
   const deposit = isKnown && money(t("billing.deposit-open"), book ? book.advances[0]?.open : balance?.deposit_open);
   return (
     <KeyFigures
-      figures={[goodsLeft, toInvoice || money(totalLabel, balance?.total), outstanding ?? deposit, deliveryDate]}
+      figures={[
+        goodsLeft,
+        toInvoice || money(totalLabel, balance?.total),
+        outstanding ?? deposit,
+        hasDeliveryDate && deliveryDate,
+      ]}
     />
   );
 }

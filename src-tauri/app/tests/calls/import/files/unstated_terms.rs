@@ -124,6 +124,34 @@ fn an_incoterm_without_a_place_gets_none() {
 }
 
 #[test]
+fn an_order_is_listed_without_the_days_that_its_sheet_leaves_out() {
+    let folder = TestFolder::new();
+    let app = with_lamps(&folder);
+    let sheet = "Order No,Customer,Country,Item No,Qty,Incoterm,Status,Order date,Delivery date\n\
+        A,Weber,DE,L-1,1,EXW,closed,,\nB,Weber,DE,L-1,1,EXW,closed,2025-03-03,2025-04-04\n";
+    assert_accepted(&sign(&app, "orders", sheet, json!({})), 2);
+    let list = json!({ "call": "list", "table": "orders", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 2, "trade": true });
+    let rows = call_ok(&app, list)["trade"].take();
+    let days = |at: usize| ["date", "due"].map(|day| rows[at][day].as_str().map(|day| &day[..10]));
+    assert_eq!(days(1), [Some("2025-03-03"), Some("2025-04-04")], "{rows}");
+    assert_eq!(days(0), [None, None]);
+}
+
+#[test]
+fn a_lot_that_was_only_found_in_stock_has_no_maker_in_its_trace() {
+    let folder = TestFolder::new();
+    let app = with_lamps(&folder);
+    let made = "Lot,SKU,Quantity,Origin,Production date\nB,L-1,5,CN,2025-03-03\n";
+    run(&app, "lots", made, json!({ "answers": { "stock-list:all": "keep" } }));
+    let has_maker = |lot: &str| {
+        let trace = call_ok(&app, json!({ "call": "trace", "subject": own(&app, "lot", lot) }));
+        trace["nodes"][0]["firm"].is_object()
+    };
+    assert_eq!(["A", "B"].map(has_maker), [false, true]);
+}
+
+#[test]
 fn an_open_invoice_without_due_date_or_terms_is_asked_about() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);

@@ -58,6 +58,16 @@ pub fn maker(goods: &Subject, founding: Option<&Payload>) -> Option<PartyRef> {
     named.or_else(|| goods.owner().map(PartyRef::Party))
 }
 
+/// Whether a lot was only found in stock. A record that names no maker means its author, but not if it says neither
+/// when nor where the goods were made.
+pub(crate) fn is_maker_unknown(pending: &PendingView<'_>, lot: &Subject) -> Result<bool> {
+    if !lot.is_a(SubjectType::Lot) || pending.workspace.node.disclosed_goods(lot)?.is_some() {
+        return Ok(false);
+    }
+    let records = LotRecords::read(pending, lot)?;
+    Ok(records.is_some_and(|lot| lot.maker.is_none() && !lot.making.is_dated && lot.making.place.is_none()))
+}
+
 /// The country of a place: that of its UN/LOCODE, or else the stated one.
 pub(crate) fn country_of(place: &Place) -> Option<String> {
     let coded = place.locode.as_deref().and_then(|locode| locode.get(..2));

@@ -275,6 +275,7 @@ impl NewOrder {
             self.past.ask_about_invoices(group.first());
         }
         let incoterm = self.incoterm(context, group);
+        let states_due = group.rows.iter().any(|row| row.given_text("due").is_some());
         let Some((incoterm, due)) = incoterm.zip(self.due_day(context, group, ordered)) else {
             return Ok(None);
         };
@@ -289,7 +290,7 @@ impl NewOrder {
             ("address", address.map(ImportValue::Text)),
             ("ordered", ordered.map(|day| ImportValue::Day(day.to_string()))),
             ("reference", reference.clone().map(ImportValue::Text)),
-            ("due", Some(ImportValue::Day(due.to_string()))),
+            ("due", states_due.then(|| ImportValue::Day(due.to_string()))),
             (
                 "freight",
                 sums.as_ref().and_then(|sums| money(sums.fees_of(FeeKind::Freight))),
@@ -309,6 +310,8 @@ impl NewOrder {
         let terms = OrderTerms {
             reference,
             ordered: ordered.map(days::end_of).transpose()?,
+            is_undated: ordered.is_none().then_some(true),
+            is_due_unknown: (!states_due).then_some(true),
             ..OrderTerms::default()
         };
         let input = self.input(context, group, pricing, delivery, terms);
@@ -470,9 +473,7 @@ impl NewOrder {
         }
         if days.is_empty() && self.past.is_finished() {
             // The record demands a day, which for a finished order is no deadline.
-            let day = self.past.last_day().or(ordered).unwrap_or(context.today);
-            context.state_default("due", &day.to_string());
-            return Some(day);
+            return Some(self.past.last_day().or(ordered).unwrap_or(context.today));
         }
         let is_unreadable = |row: &RowParser<'_>| row.has_errors() && row.given_text("due").is_some();
         if days.is_empty() && !group.rows.iter().any(is_unreadable) {
