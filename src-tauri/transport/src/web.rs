@@ -6,13 +6,16 @@ use std::time::Duration;
 
 use reqwest::{Method, Url};
 use tokio::runtime::Runtime;
+use tokio::time::{Instant, timeout_at};
 
 use super::client::{RequestError, classify_error};
 use super::proxy::Proxy;
 use super::windows_proxy::WindowsProxy;
 
-/// Time limit of a request, including its response.
-const TIMEOUT: Duration = Duration::from_secs(60);
+/// How long the other side may be silent.
+const SILENCE: Duration = Duration::from_secs(60);
+/// The slowest line on which a request gets through, in bytes a second. Without it, a server could hold one for ever.
+const SLOWEST_LINE: u64 = 8_000;
 /// Time limit for connecting.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
 /// How often a waiting request asks whether it is still wanted.
@@ -97,6 +100,7 @@ impl WebResponse {
 pub struct WebClient {
     origin: WebUrl,
     max_bytes: usize,
+    silence: Duration,
     agent: reqwest::Client,
     /// Taken on drop.
     runtime: Option<Runtime>,
@@ -141,6 +145,14 @@ pub(crate) fn run_until_cancelled<T>(
     })
 }
 
+fn time_on_slowest_line(bytes: usize) -> Duration {
+    Duration::from_millis(bytes as u64 * 1000 / SLOWEST_LINE)
+}
+
+async fn before<T>(deadline: Instant, step: impl Future<Output = T>) -> Result<T, RequestError> {
+    timeout_at(deadline, step).await.map_err(|_| RequestError::TooSlow)
+}
+
 impl WebClient {
     /// A client for the origin of `url` that reads bodies of up to `max_bytes`. Without a `proxy` it uses
     /// the system's, if there is one.
@@ -150,13 +162,13 @@ impl WebClient {
     pub fn new(url: WebUrl, max_bytes: usize, proxy: Option<&Proxy>) -> Result<Self, RequestError> {
         let builder = client_builder(&url, proxy)?
             .redirect(reqwest::redirect::Policy::none())
-            .user_agent(concat!("Sealroad/", env!("CARGO_PKG_VERSION")))
-            .timeout(TIMEOUT);
+            .user_agent(concat!("Sealroad/", env!("CARGO_PKG_VERSION")));
         let agent = builder.build().map_err(broken)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         Ok(Self {
             origin: url,
             max_bytes,
+            silence: SILENCE,
             agent,
             runtime: Some(runtime.map_err(broken)?),
         })
@@ -225,6 +237,9 @@ impl WebClient {
         headers: &[(String, String)],
         body: Option<String>,
     ) -> Result<WebResponse, RequestError> {
+        let started = Instant::now();
+        let sent = body.as_ref().map_or(0, String::len);
+        let deadline = |received: usize| started + self.silence + time_on_slowest_line(sent + received);
         let mut request = self.agent.request(method, url);
         if let Some(body) = body {
             request = request.body(body);
@@ -233,7 +248,7 @@ impl WebClient {
             request = request.header(name.as_str(), value.as_str());
         }
         let failed = |error: reqwest::Error| classify_error(&error.without_url());
-        let mut response = request.send().await.map_err(failed)?;
+        let mut response = before(deadline(0), request.send()).await?.map_err(failed)?;
         if response
             .content_length()
             .is_some_and(|length| length > self.max_bytes as u64)
@@ -241,7 +256,8 @@ impl WebClient {
             return Err(RequestError::TooLarge);
         }
         let mut body = Vec::new();
-        while let Some(part) = response.chunk().await.map_err(failed)? {
+        let next_by = |received: usize| deadline(received).min(Instant::now() + self.silence);
+        while let Some(part) = before(next_by(body.len()), response.chunk()).await?.map_err(failed)? {
             if body.len() + part.len() > self.max_bytes {
                 return Err(RequestError::TooLarge);
             }
@@ -266,7 +282,36 @@ impl Drop for WebClient {
 
 #[cfg(test)]
 mod tests {
-    use super::WebUrl;
+    use super::*;
+    use std::io::{Read as _, Write as _};
+
+    /// Answers one request with a body of so many parts, each followed by a pause, and claims that there are ten.
+    fn fetch_in_parts(parts: usize, silence: Duration) -> Result<WebResponse, RequestError> {
+        const PART: [u8; 8_000] = [b'x'; 8_000];
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = WebUrl::parse(&format!("http://{}/", listener.local_addr().unwrap())).unwrap();
+        std::thread::spawn(move || {
+            let (mut stream, _) = listener.accept().unwrap();
+            assert!(stream.read(&mut [0; 4_096]).unwrap() > 0);
+            write!(stream, "HTTP/1.1 200 OK\r\ncontent-length: {}\r\n\r\n", 10 * PART.len()).unwrap();
+            for _ in 0..parts {
+                stream.write_all(&PART).unwrap();
+                std::thread::sleep(silence / 5);
+            }
+            let _closed = stream.read(&mut [0]);
+        });
+        let mut client = WebClient::new(url.clone(), 1 << 20, None).unwrap();
+        client.silence = silence;
+        client.send(&url, &[], None, &|| false)
+    }
+
+    #[test]
+    fn a_request_ends_by_silence_and_not_by_its_length() {
+        let whole = fetch_in_parts(10, Duration::from_secs(3)).unwrap();
+        assert_eq!(whole.body.len(), 80_000);
+        let stalled = fetch_in_parts(1, Duration::from_millis(200));
+        assert!(matches!(stalled, Err(RequestError::TooSlow)), "{stalled:?}");
+    }
 
     #[test]
     fn a_web_url_is_https_or_on_loopback() {
