@@ -68,7 +68,7 @@ pub use inputs::{Input, is_recording_inputs, note_inputs, record_inputs, with_in
 pub use keystore::{KEYSTORE_FILE, KeyLock, KeyState, Keystore, StorageKeyOrigin};
 pub use kit_sealing::KeySeed;
 pub use light::RestoredChain;
-pub use maintenance::backup::{altered_files, check_backup, holds_only_a_backup, restore};
+pub use maintenance::backup::{altered_files, backup_time, check_backup, holds_only_a_backup, restore};
 pub use maintenance::backup_keys::{
     BackupSecret, UnlockedBackup, copies_with_replaced_key, has_replaced_key, is_encrypted_backup, unlock_backup,
 };

@@ -45,7 +45,7 @@ const DRAFT_NAME: &str = "before-update.part";
 /// The list of the files of a snapshot or backup.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Manifest {
-    time: Time,
+    pub time: Time,
     /// SHA-256 by path, with `/` as separator. A document may have been encrypted anew since.
     pub files: BTreeMap<String, Hash>,
 }

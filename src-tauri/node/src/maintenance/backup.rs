@@ -99,6 +99,12 @@ pub fn holds_only_a_backup(folder: &Path) -> Result<bool> {
     Ok(required.iter().all(|name| names.contains(*name)) && names.iter().all(|name| possible.contains(&name.as_str())))
 }
 
+/// When a backup says that it was written; `None` if it has no readable list of its files.
+#[must_use]
+pub fn backup_time(backup: &Path) -> Option<Time> {
+    Manifest::read(&backup.join(CONTENTS_FILE)).map(|manifest| manifest.time)
+}
+
 /// The listed files of a backup that are missing, unreadable or changed; `None` if it has no list.
 #[must_use]
 pub fn altered_files(backup: &Path) -> Option<Vec<String>> {

@@ -313,3 +313,37 @@ fn a_colleagues_computer_replaces_its_key_with_the_firms_kit() {
     colleague.wait_until(&json!({ "call": "session" }), "the new key", is_encrypted);
     test_support::wait_until("the folder has it", || !node::has_data_to_encrypt(&colleague.folder.0));
 }
+
+#[test]
+fn a_changed_digit_of_the_noted_key_locks_nobody_out() {
+    let firm = Firm::new();
+    let backup = firm.back_up("monday");
+    drop(firm.app);
+    for folder in [&firm.folder.0, &backup] {
+        let file = folder.join("storage.json");
+        let mut note: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+        let key = note["key"].as_str().unwrap();
+        note["key"] = json!(format!("{}{}", if key.starts_with('0') { '1' } else { '0' }, &key[1..]));
+        std::fs::write(file, note.to_string()).unwrap();
+    }
+    let app = firm.folder.start();
+    call_ok(&app, json!({ "call": "unlock", "passphrase": FIRST }));
+    assert_eq!(ask(&app, "fsck")["faults"], json!([]));
+    let other = TestFolder::new();
+    call_ok(
+        &other.start(),
+        json!({ "call": "restore", "folder": backup, "passphrase": FIRST }),
+    );
+}
+
+#[test]
+fn copies_of_backups_are_ordered_by_when_they_were_made() {
+    let firm = Firm::new();
+    let made = ["first", "second"].map(|name| firm.back_up(name));
+    // Copying gives a folder the present time.
+    std::fs::write(made[0].join("copied"), "").unwrap();
+    std::fs::remove_file(made[0].join("copied")).unwrap();
+    let found = workspace::backup::search::backups_in(&firm.drive.0);
+    let paths = Vec::from_iter(found.iter().map(|backup| Path::new(&backup.path)));
+    assert_eq!(paths, [&made[1], &made[0]]);
+}

@@ -23,17 +23,19 @@ fn is_backup(path: &Path) -> bool {
         || (path.extension() != Some("part".as_ref()) && MARKS.iter().any(|mark| path.join(mark).exists()))
 }
 
-/// The name counts first, because copying changes a folder's time.
+/// By its name or its own word. Copying changes a folder's time, so that counts only for a backup that says nothing.
 fn written(path: &Path) -> Option<NaiveDateTime> {
     let name = path.file_stem()?.to_string_lossy().replace('-', "");
     let ending = |length: usize| name.get(name.len().saturating_sub(length)..).unwrap_or_default();
     if let Ok(time) = NaiveDateTime::parse_from_str(ending(19), "%Y%m%dT%H%M%S%3fZ") {
         return Some(time);
     }
-    let modified = DateTime::<Utc>::from(path.metadata().ok()?.modified().ok()?).naive_utc();
+    let stated = node::backup_time(path).and_then(|time| DateTime::from_timestamp_millis(time.millis()));
+    let modified = || Some(DateTime::<Utc>::from(path.metadata().ok()?.modified().ok()?));
+    let time = stated.or_else(modified)?.naive_utc();
     Some(match NaiveDate::parse_from_str(ending(8), "%Y%m%d") {
-        Ok(day) if day != modified.date() => day.and_time(NaiveTime::MIN),
-        _ => modified,
+        Ok(day) if day != time.date() => day.and_time(NaiveTime::MIN),
+        _ => time,
     })
 }
 
