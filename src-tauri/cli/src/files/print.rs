@@ -94,7 +94,7 @@ pub(crate) fn run(context: &CliContext, args: &PrintArgs) -> Result<u8> {
     }
     // Prices, addresses and the letterhead are sealed.
     let client = Client::open_unlocked(context)?;
-    args.transport.store_prefix(&client)?;
+    args.transport.store_sscc_settings(&client)?;
     let file = client.call(call)?;
     let content = decode_base64(file["content"].as_str().unwrap_or_default(), "content")?;
     warn(context, &file);

@@ -35,8 +35,11 @@ pub(crate) struct TransportArgs {
     /// Store this GS1 Company Prefix for SSCCs first.
     #[arg(long, value_name = "DIGITS")]
     gs1_prefix: Option<String>,
+    /// Go on with this serial reference of an SSCC, as after a restore.
+    #[arg(long, value_name = "NUMBER")]
+    next_sscc: Option<u64>,
     /// Print labels without issuing SSCCs.
-    #[arg(long, conflicts_with = "gs1_prefix")]
+    #[arg(long, conflicts_with_all = ["gs1_prefix", "next_sscc"])]
     without_sscc: bool,
 }
 
@@ -62,13 +65,19 @@ impl TransportArgs {
         })
     }
 
-    /// Stores the prefix, if one is given.
-    pub(crate) fn store_prefix(&self, client: &Client) -> Result<()> {
-        if let Some(prefix) = &self.gs1_prefix {
-            let mut settings = client.call(json!({ "call": "sscc-settings" }))?;
-            settings["prefix"] = json!(prefix);
-            client.call(json!({ "call": "sscc-save", "settings": settings }))?;
+    /// Stores the prefix and the next serial reference, as far as they are given.
+    pub(crate) fn store_sscc_settings(&self, client: &Client) -> Result<()> {
+        if self.gs1_prefix.is_none() && self.next_sscc.is_none() {
+            return Ok(());
         }
+        let mut settings = client.call(json!({ "call": "sscc-settings" }))?;
+        if let Some(prefix) = &self.gs1_prefix {
+            settings["prefix"] = json!(prefix);
+        }
+        if let Some(next) = self.next_sscc {
+            settings["next"] = json!(next);
+        }
+        client.call(json!({ "call": "sscc-save", "settings": settings }))?;
         Ok(())
     }
 }

@@ -343,6 +343,19 @@ fn labels_are_read_back_and_no_sscc_is_issued_twice() {
 }
 
 #[test]
+fn no_sscc_is_issued_after_a_restore_until_a_person_has_raised_the_counter() {
+    let former = firm_with(CUSTOMERS.as_bytes());
+    former.call(save_prefix(0, 1));
+    let firm = Machine::restored(&former.call(json!({ "call": "backup" })));
+    firm.go_on();
+    firm.call(save_prefix(0, 1));
+    assert_eq!(refusal(&firm, request("labels", &["S-1"])), "labels.after-restore");
+    firm.call(save_prefix(0, 500));
+    let labels = pages(&make(&firm, request("labels", &["S-1"]))).concat();
+    assert!(labels.contains(&format!("(00) 0{PREFIX}000000500")), "{labels}");
+}
+
+#[test]
 fn a_receipt_by_our_labels_is_on_the_proof_of_delivery() {
     let firm = firm_with(CUSTOMERS.as_bytes());
     let blank = pages(&make(&firm, request("proof-of-delivery", &["S-2"]))).concat();

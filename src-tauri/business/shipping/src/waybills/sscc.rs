@@ -6,13 +6,15 @@
 use super::types::SsccSettings;
 use base::error::{ErrorCode, Result};
 use goods::labels::sscc::{IssuedSsccs, SsccRun};
-use ledger::Subject;
+use ledger::{Subject, Time};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use systems::shared::annotation::Annotation;
 use systems::{Payload, SubjectType};
+use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::reads::discard_if_damaged;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::signing::review::sign_changes;
@@ -33,6 +35,9 @@ pub(super) struct Counter {
     next: u64,
     /// The signing key of the one computer that issues from it.
     key: Option<String>,
+    /// The restores, by their times, after which a person has raised `next` above the labels that they may have lost.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    restores: Vec<Time>,
 }
 
 impl Details for Counter {
@@ -80,6 +85,18 @@ impl Series {
         }
     }
 
+    /// A restore forgets the labels that were printed since its backup, and they are on cartons.
+    fn require_raised_since_restores(&self, workspace: &Workspace) -> Result<()> {
+        let mut periods = restores::lost_periods(workspace)?.into_iter();
+        match periods.rfind(|period| !self.counter.restores.contains(&period.until)) {
+            Some(period) => Err(ErrorCode::LabelsAfterRestore
+                .at("next")
+                .with("day", days::day_of(period.after))
+                .with("value", self.counter.next)),
+            None => Ok(()),
+        }
+    }
+
     /// Signs the counter, and then these records.
     fn sign(mut self, workspace: &Workspace, next: u64, others: Vec<Change>) -> Result<()> {
         let end = 10_u64.pow(self.serial_digits() as u32);
@@ -123,9 +140,13 @@ pub(crate) fn save(workspace: &Workspace, mut new: SsccSettings, takes_over: boo
         if !PREFIX_DIGITS.contains(&new.prefix.len()) || !new.prefix.bytes().all(|byte| byte.is_ascii_digit()) {
             return Err(ErrorCode::LabelsPrefix.at("prefix").with("value", &new.prefix));
         }
-        let series = Series::read(workspace, &new)?;
+        let mut series = Series::read(workspace, &new)?;
         if !takes_over {
             series.require_ours()?;
+        }
+        if new.next > series.counter.next {
+            let periods = restores::lost_periods(workspace)?;
+            series.counter.restores = periods.iter().map(|period| period.until).collect();
         }
         let next = series.counter.next.max(new.next);
         series.sign(workspace, next, Vec::new())?;
@@ -145,6 +166,7 @@ pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32
     }
     let series = Series::read(workspace, &settings)?;
     series.require_ours()?;
+    series.require_raised_since_restores(workspace)?;
     let mut next = series.counter.next;
     let mut changes = Vec::new();
     for (shipment, mut issued, count) in needs {

@@ -8,6 +8,7 @@ use crate::series::types::SeriesKind;
 use crate::series::{self, UsedNumbers};
 use base::error::{ErrorCode, Result};
 use systems::SubjectType;
+use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 
@@ -15,12 +16,20 @@ use workspace::query::days;
 pub(super) const MAX_NUMBER: usize = 60;
 const MAX_CREDIT_NUMBER: usize = 70;
 
-/// The first free one of `NUMBER-R2`, `NUMBER-R3` and so on.
-pub(super) fn revision_of(number: &str, is_taken: impl Fn(&str) -> Result<bool>) -> Result<String> {
-    let (stem, mut revision) = split_revision(number).unwrap_or((number, 1));
+/// The first free one of `NUMBER-R2`, `NUMBER-R3` and so on. A restore may have lost a revision that was sent, so a
+/// document from before it gets its letters too: `NUMBER-RKQZ-R2`.
+pub(super) fn revision_of(
+    workspace: &Workspace,
+    replaced: &Replaced,
+    is_taken: impl Fn(&str) -> Result<bool>,
+) -> Result<String> {
+    let (stem, mut revision) = split_revision(&replaced.number).unwrap_or((&replaced.number, 1));
+    let issued = workspace.node.record(&replaced.record)?.map(|stored| stored.time);
+    let letters = issued.map(|time| restores::letters_since(workspace, time));
+    let letters = letters.transpose()?.flatten().map(|letters| format!("-{letters}"));
     loop {
         revision += 1;
-        let suffix = format!("-R{revision}");
+        let suffix = format!("{}-R{revision}", letters.as_deref().unwrap_or_default());
         let next: String = stem
             .chars()
             .take(MAX_NUMBER - suffix.len())
@@ -58,7 +67,7 @@ pub(super) fn number_credit_note(
     let is_used = |number: &str| -> Result<bool> { Ok(!used.holders(SeriesKind::CreditNote, number)?.is_empty()) };
     draft.number = match (input.number.as_deref(), replaced) {
         (Some(number), _) => check_text(number, 1, MAX_CREDIT_NUMBER, "number")?,
-        (None, Some(replaced)) => revision_of(&replaced.number, is_used)?,
+        (None, Some(replaced)) => revision_of(workspace, replaced, is_used)?,
         (None, None) => series::next_among(&used, days::parse_day(&draft.billed.day, "day")?, &sheet.number)?,
     };
     if is_used(&draft.number)? {

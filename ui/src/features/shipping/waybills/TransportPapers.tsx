@@ -22,7 +22,7 @@ import "../../trade/papers/papers.css";
 
 const OF_SEVERAL: TransportPaper[] = ["manifest", "cmr", "cim-smgs", "labels", "proof-of-delivery"];
 /** Errors that the label settings put right. */
-const SETTINGS_ERRORS = ["labels.no-prefix", "labels.other-computer", "labels.used-up"];
+const SETTINGS_ERRORS = ["labels.no-prefix", "labels.other-computer", "labels.after-restore", "labels.used-up"];
 
 /** Signs a chosen file as a note on the shipment at once. */
 function useWaybillScan(subject: string) {

@@ -487,3 +487,26 @@ fn the_lines_of_a_note_are_joined() {
     let note = &review["records"][0]["private"]["fields"]["partner_note"];
     assert_eq!(note, "Thank you. See you in May.");
 }
+
+#[test]
+fn a_revision_after_a_restore_has_no_number_that_a_lost_one_may_have() {
+    let (former, customer) = firm_with_customer();
+    let order = taxed_order(&former, &customer);
+    sign(&former, bill(json!({ "about": order, "number": "INV-7" })));
+    printed(&former, "INV-7");
+    let backup = former.call(json!({ "call": "backup" }));
+    let revise = |firm: &Machine| {
+        let review = firm.call(replace(firm, "INV-7", json!({ "letter_of_credit": "LC-1" })));
+        let mut records = review["records"].as_array().unwrap().iter();
+        let invoice = records.find(|record| record["payload"]["kind"] == "marketplace.invoiced.1");
+        invoice.unwrap()["payload"]["body"]["number"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
+    assert_eq!(revise(&former), "INV-7-R2");
+    let firm = Machine::restored(&backup);
+    firm.go_on();
+    let letters = workspace::backup::restores::all_letters(&firm.app().workspace().unwrap()).unwrap();
+    assert_eq!(revise(&firm), format!("INV-7-{}-R2", letters[0]));
+}

@@ -70,9 +70,9 @@ impl Request<'_> {
         match (&self.input.number, self.replaced) {
             (Some(number), _) => check_text(number, 1, numbers::MAX_NUMBER, "number"),
             (None, Some(replaced)) if replaced.is_opening() => Ok(replaced.number.clone()),
-            (None, Some(replaced)) => {
-                numbers::revision_of(&replaced.number, |number| numbers::is_taken(self.workspace, number))
-            }
+            (None, Some(replaced)) => numbers::revision_of(self.workspace, replaced, |number| {
+                numbers::is_taken(self.workspace, number)
+            }),
             (None, None) => series::next_number(self.workspace, SeriesKind::Invoice, day),
         }
     }
