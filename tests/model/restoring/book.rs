@@ -174,20 +174,25 @@ impl Book {
         }
     }
 
-    /// Whether the file of a sale would replace or take back anything that the customer has.
+    /// Whether the file of a sale would replace anything that the customer has.
     pub fn contradicts_sent(&self, sale: &Sale) -> bool {
         self.sent.iter().any(|sent| {
             let has_same_number = |one: &Invoice| sale.invoices.iter().any(|own| own.number == one.number);
             if sent.entry == sale.entry {
-                !sent.invoices.iter().all(|one| sale.invoices.contains(one))
+                let mut lost = sent.invoices.iter().filter(|one| !sale.invoices.contains(one));
+                lost.any(has_same_number)
             } else {
                 sent.number == sale.number || sent.invoices.iter().any(has_same_number)
             }
         })
     }
 
+    /// The customer keeps the invoices that a restore has taken from the sale.
     pub fn note_sent(&mut self, sale: &Sale) {
-        self.sent.retain(|sent| sent.entry != sale.entry);
-        self.sent.push(sale.clone());
+        let Some(sent) = self.sent.iter_mut().find(|sent| sent.entry == sale.entry) else {
+            return self.sent.push(sale.clone());
+        };
+        sent.invoices.retain(|one| !sale.invoices.contains(one));
+        sent.invoices.extend(sale.invoices.iter().cloned());
     }
 }

@@ -188,6 +188,12 @@ pub struct Order {
     /// All invoices of a sale that are not void. `None` if the file says nothing about invoices.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invoices: Option<Vec<StatedInvoice>>,
+    /// The numbers of its void invoices. Releases up to 0.5.0 withdraw an invoice by leaving it out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub void_invoices: Option<BTreeSet<String>>,
+    /// From the buyer: the recipient's invoices that it holds, and that the recipient no longer knows.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub forgotten_invoices: Vec<StatedInvoice>,
     /// The document id of each invoice by its number, like [`Ids::document`].
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub invoice_ids: BTreeMap<String, String>,

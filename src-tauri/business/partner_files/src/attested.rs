@@ -250,6 +250,8 @@ impl Reader<'_> {
             closed: false,
             delivery: order.delivery,
             invoices: None,
+            void_invoices: None,
+            forgotten_invoices: Vec::new(),
             invoice_ids: Default::default(),
             bookings: Vec::new(),
         })

@@ -261,6 +261,8 @@ impl<'a> Outgoing<'a> {
             pricing,
             delivery: delivery.ok_or(ErrorCode::PartnerFileNoOrder)?,
             invoices: None,
+            void_invoices: None,
+            forgotten_invoices: Vec::new(),
             invoice_ids: BTreeMap::new(),
             bookings: Vec::new(),
         };
@@ -279,8 +281,14 @@ impl<'a> Outgoing<'a> {
 
     /// Adds the invoices of a sale. A member reads them on the ledger, so only files have them.
     pub fn add_invoices(&mut self) -> Result<()> {
-        if let Some(order) = self.advice.order.as_mut().filter(|order| order.sender_sells) {
-            super::invoices::add_to_order(self.workspace, order)?;
+        let link = self.advice.order.as_ref().map(|order| self.link_of(&order.ids.id));
+        let link = link.transpose()?.flatten();
+        match &mut self.advice.order {
+            Some(order) if order.sender_sells => super::invoices::add_to_order(self.workspace, order)?,
+            Some(order) => order
+                .forgotten_invoices
+                .extend(link.iter().flat_map(super::invoices::forgotten)),
+            None => {}
         }
         Ok(())
     }

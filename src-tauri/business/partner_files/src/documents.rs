@@ -4,6 +4,7 @@
 //! remember of the sender's earlier files about a document.
 
 use super::advice::{Advice, Ids};
+use super::file::PartnerFile;
 use super::intake::Intake;
 use super::invoices::newest_statement;
 use super::links::{Link, Links};
@@ -103,6 +104,15 @@ pub(super) fn reused_number(intake: &Intake<'_>) -> Result<Option<UserError>> {
     ))
 }
 
+/// Whether the sender of a file has lost, in a restore, the file that a link remembers.
+pub(super) fn has_forgotten(file: &PartnerFile, link: &Link) -> bool {
+    let Some(last) = link.as_of else { return false };
+    file.advice.head.lost.iter().any(|period| match &link.restores {
+        Some(known) => period.after < last && !known.contains(&period.until),
+        None => period.contains(last),
+    })
+}
+
 /// The number of a document whose previous file dates from a period that the sender has lost in a restore. Call this
 /// before planning the import, which overwrites the time of the previous file.
 pub(super) fn forgotten_by_sender(intake: &Intake<'_>) -> Result<Option<String>> {
@@ -111,8 +121,10 @@ pub(super) fn forgotten_by_sender(intake: &Intake<'_>) -> Result<Option<String>>
         return Ok(None);
     }
     for ids in main_documents(advice) {
-        let last_file = known_link(intake, ids)?.and_then(|link| link.as_of);
-        if last_file.is_some_and(|time| advice.head.lost.iter().any(|period| period.contains(time))) {
+        // The sender may have entered the document again, under another number.
+        let Some(ours) = intake.find(ids)? else { continue };
+        let link = intake.stored_link(&ours)?;
+        if has_forgotten(intake.file, link.about(&ids.id).unwrap_or(&link)) {
             return Ok(Some(number_of(&ids.id)));
         }
     }

@@ -194,6 +194,22 @@ impl<'a> Intake<'a> {
         }
     }
 
+    /// Like [`Self::require_newer`]. A file that follows a restore is newer than all that the restore has lost, whatever
+    /// the clocks said.
+    pub fn require_newer_than(&self, link: &Link, ours: &Subject) -> Result<()> {
+        let standing = link.as_of.filter(|_| !documents::has_forgotten(self.file, link));
+        self.require_newer(standing, &names::number_of(ours))
+    }
+
+    /// Notes in a link that it is of this file.
+    pub fn stamp(&self, link: &mut Link) {
+        link.as_of = Some(self.file.as_of);
+        // Plain evidence says nothing of restores.
+        if !self.file.is_plain {
+            link.restores = Some(self.file.advice.head.lost.iter().map(|period| period.until).collect());
+        }
+    }
+
     /// The subject under which we store our counterpart of `theirs`.
     pub fn key(&self, theirs: &Subject) -> Result<Subject> {
         foreign_key(self.plan.after(), &format!("{} {theirs}", self.partner))
@@ -236,7 +252,7 @@ impl<'a> Intake<'a> {
     /// The link of our subject to the sender's copy. Fails if a newer file has written it.
     pub fn link(&self, ours: &Subject) -> Result<Link> {
         let link = self.stored_link(ours)?;
-        self.require_newer(link.as_of, &names::number_of(ours))?;
+        self.require_newer_than(&link, ours)?;
         Ok(link)
     }
 
@@ -249,7 +265,7 @@ impl<'a> Intake<'a> {
         let known = link.document.take().filter(|_| link.theirs.as_ref() == Some(theirs));
         link.document = documents::stated_id(&self.file.advice, theirs).cloned().or(known);
         link.theirs = Some(theirs.clone());
-        link.as_of = Some(self.file.as_of);
+        self.stamp(&mut link);
         self.store_link(ours, link, thread)
     }
 

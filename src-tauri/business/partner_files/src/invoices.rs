@@ -3,13 +3,17 @@
 //! the deposit, such as a payment.
 
 use super::advice::Order;
+use super::documents;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
 use super::types::{EntryKind, PartnerFileEntry, PartnerFileOutcome as Outcome};
+use base::convert::any_language;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::money::Money;
+use systems::{Payload, SubjectType};
 use trade::billing::query::book::OrderBook;
 use trade::billing::types::MAX_BILLED;
 use trade::payables::bookings::{self, Booking, BookingKind};
@@ -18,13 +22,24 @@ use trade::payables::{is_currency, statement_key};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
 use workspace::records::details;
 use workspace::signing::types::SigningEffect;
 
 /// With more, a sum of their amounts could overflow.
 const MAX_BOOKINGS: usize = 10_000;
 
-/// Adds the order's invoices, except void ones. If this computer cannot read an amount of any of them, none is stated.
+/// The numbers of all invoices that an order has had, void ones included.
+fn invoiced_numbers(pending: &PendingView<'_>, order: &Subject) -> Result<BTreeSet<String>> {
+    let number = |record: DecodedRecord| match record.payload {
+        Payload::Invoiced(invoice) => Some(invoice.number),
+        _ => None,
+    };
+    Ok(pending.signed_history(order)?.into_iter().filter_map(number).collect())
+}
+
+/// Adds the order's invoices, and the numbers of void ones. If this computer cannot read an amount of any of them, none is stated.
 pub(super) fn add_to_order(workspace: &Workspace, order: &mut Order) -> Result<()> {
     let pending = workspace.pending();
     let Some(book) = OrderBook::find(&pending, &order.ids.id)? else {
@@ -34,7 +49,10 @@ pub(super) fn add_to_order(workspace: &Workspace, order: &mut Order) -> Result<(
     order.invoices = standing
         .map(|sheet| bookings::heading(sheet).filter(|_| sheet.is_incomplete.is_none()))
         .collect();
-    if order.invoices.is_some() {
+    if let Some(standing) = &order.invoices {
+        let mut numbers = invoiced_numbers(&pending, &order.ids.id)?;
+        numbers.retain(|number| standing.iter().all(|invoice| invoice.number != *number));
+        order.void_invoices = Some(numbers);
         order.bookings = bookings::of_sale(&pending, &book)?;
     }
     Ok(())
@@ -59,7 +77,7 @@ fn bookings_after(link: &Link, invoices: &[StatedInvoice], stated: &[Booking]) -
     all.retain(|known| match known.kind {
         BookingKind::Withdrawn => !has(invoices, &known.invoice),
         BookingKind::Replaces => !stated.contains(known),
-        _ => false,
+        _ => link.forgotten_invoices.contains(&known.invoice),
     });
     all.extend(
         dropped
@@ -126,14 +144,71 @@ fn withdrawn_credits(known: &[StatedInvoice], stated: &[StatedInvoice]) -> Vec<S
     withdrawn.collect()
 }
 
+/// The invoices of our purchase that the supplier no longer knows.
+pub(super) fn forgotten(link: &Link) -> impl Iterator<Item = StatedInvoice> {
+    let all = link.invoices.iter();
+    all.filter(|invoice| link.forgotten_invoices.contains(&invoice.number))
+        .cloned()
+}
+
+/// Notes which invoices only the buyer knows, and tells a person of each once.
+fn note_forgotten(intake: &mut Intake<'_>, link: &mut Link, invoices: &[StatedInvoice], code: ErrorCode) {
+    for invoice in invoices
+        .iter()
+        .filter(|one| !link.forgotten_invoices.contains(&one.number))
+    {
+        let total = Money {
+            amount: invoice.total,
+            currency: invoice.currency.clone(),
+        };
+        let warning = code.with("number", &invoice.number).with("day", &invoice.day);
+        (intake.report.warnings).push(warning.with("amount", any_language(&print::values::money(&total))));
+    }
+    link.forgotten_invoices = invoices.iter().map(|invoice| invoice.number.clone()).collect();
+}
+
+/// The invoices of earlier files that this one neither states nor withdraws. Silence deletes nothing, since the supplier
+/// may have lost them in a restore.
+fn passed_over(intake: &Intake<'_>, order: &Order, link: &Link) -> Vec<StatedInvoice> {
+    let is_passed_over = |known: &&StatedInvoice| {
+        let is_stated = order.invoices.iter().flatten().any(|one| one.number == known.number);
+        let is_replaced =
+            (order.bookings.iter()).any(|one| one.kind == BookingKind::Replaces && one.number == known.number);
+        let is_withdrawn = match &order.void_invoices {
+            Some(void) => void.contains(&known.number),
+            None => !link.forgotten_invoices.contains(&known.number) && !documents::has_forgotten(intake.file, link),
+        };
+        !is_stated && !is_replaced && !is_withdrawn
+    };
+    link.invoices.iter().filter(is_passed_over).cloned().collect()
+}
+
+/// Names the invoices that our customer holds and our books lack.
+fn report_lost(intake: &mut Intake<'_>, order: &Order, link: &mut Link) -> Result<()> {
+    let workspace = intake.plan.after();
+    let mut lost = Vec::new();
+    for invoice in order.forgotten_invoices.iter().filter(|one| is_valid(one)) {
+        let ours = own_subject(workspace, SubjectType::Invoice, &invoice.number)?;
+        if workspace.pending().state(&ours)?.is_none() {
+            lost.push(invoice.clone());
+        }
+    }
+    note_forgotten(intake, link, &lost, ErrorCode::PartnerFileInvoiceLost);
+    Ok(())
+}
+
 /// Replaces the invoices of our purchase, and reports those that differ.
 pub(super) fn import_invoices(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link: &mut Link) -> Result<()> {
-    let Some(invoices) = order.invoices.as_ref().filter(|_| order.sender_sells) else {
-        return Ok(());
-    };
-    if let Some(invalid) = invoices.iter().find(|one| !is_valid(one)) {
+    if !order.sender_sells {
+        return report_lost(intake, order, link);
+    }
+    let Some(stated) = &order.invoices else { return Ok(()) };
+    if let Some(invalid) = stated.iter().find(|one| !is_valid(one)) {
         return Err(ErrorCode::PartnerFileUnreadable.with("what", &invalid.number));
     }
+    let kept = passed_over(intake, order, link);
+    note_forgotten(intake, link, &kept, ErrorCode::PartnerFileInvoiceForgotten);
+    let invoices = &[kept, stated.clone()].concat();
     let mut report = |invoice: &StatedInvoice, outcome| {
         intake.report.entries.push(PartnerFileEntry {
             number: invoice.number.clone(),

@@ -63,6 +63,9 @@ pub(super) struct Link {
     pub document: Option<String>,
     /// The time of the partner's latest file.
     pub as_of: Option<Time>,
+    /// The restores that this file knew, each by its time. Releases up to 0.5.0 did not store them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub restores: Option<Vec<Time>>,
     /// Our subject was created from the partner's file.
     pub is_source: bool,
     /// The partner has closed its order.
@@ -114,6 +117,9 @@ pub(super) struct Link {
     pub omitted_serials: Option<u32>,
     /// The hash of the partner's goods receipt.
     pub receipt: Option<Hash>,
+    /// The partner has lost that receipt in a restore, and stated none since.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_receipt_forgotten: bool,
     /// Our orders and shipments for which that receipt states quantities.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub counted: BTreeSet<(Subject, Subject)>,
@@ -125,6 +131,9 @@ pub(super) struct Link {
     pub recalled: Option<Hazard>,
     /// The partner's invoices for our purchase.
     pub invoices: Vec<StatedInvoice>,
+    /// The numbers of the invoices that the buyer holds and the seller no longer knows.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub forgotten_invoices: BTreeSet<String>,
     /// The document id of every invoice that the partner has ever stated, by invoice number.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub invoice_ids: BTreeMap<String, String>,

@@ -447,6 +447,12 @@ pub(super) fn import_receipt(
     if shipment.cancelled || intake.file.is_plain {
         return Ok(false);
     }
+    // What the sender has lost in a restore, it has not withdrawn.
+    link.is_receipt_forgotten |= link.receipt.is_some() && super::documents::has_forgotten(intake.file, link);
+    link.is_receipt_forgotten &= shipment.receipt.is_none();
+    if link.is_receipt_forgotten {
+        return Ok(false);
+    }
     let stated = shipment
         .receipt
         .as_ref()

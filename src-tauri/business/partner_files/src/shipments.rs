@@ -12,7 +12,7 @@ use super::links::{Link, Links, Standing, Target, is_among};
 use super::plans::{self, Adopted};
 use super::returns::{self, Returned};
 use super::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome as Outcome};
-use super::{late_lots, late_orders, late_shipments, lots, numbers, order_threads, receipts, third_firms};
+use super::{documents, late_lots, late_orders, late_shipments, lots, numbers, order_threads, receipts, third_firms};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -109,6 +109,10 @@ fn create(
     third_parties: [Option<Subject>; 2],
     returned: &Returned,
 ) -> Result<Subject> {
+    // A customer's letter only answers a shipment of ours, so we have lost that one.
+    if let Some(ours) = shipment.ids.yours.as_ref().filter(|_| shipment.plan.is_empty()) {
+        return Err(ErrorCode::PartnerFileShipmentLost.with("number", names::number_of(ours)));
+    }
     let (mut sides, mut orders) = sides_and_orders(intake, shipment, third_parties)?;
     if let Some(customer) = returned.customer(intake.plan.after())? {
         let [consignor, _] = &mut sides;
@@ -274,6 +278,9 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         .filter(|event| !is_among(&shipment.events, event) && !is_among(&shipment.repeated_events, event))
         // Another partner may have taken it back first.
         .filter(|event| held.iter().any(|one| one.kind == event.kind));
+    // What the sender has lost in a restore, it has not withdrawn.
+    let has_forgotten = documents::has_forgotten(intake.file, link);
+    let dropped = dropped.filter(|_| !has_forgotten);
     // The statuses of a container that was split off have gone with it.
     let plan = next_version(intake.plan.after(), ours)?.map(|next| next.details);
     let has_container = |number: &String| {
@@ -336,13 +343,13 @@ fn is_forwarder(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
 fn import_further_lots(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut link: Link) -> Result<()> {
     let received = late_lots::received(intake.plan.after(), ours, &link)?;
     let mut further = link.about(theirs).cloned().unwrap_or_default();
-    intake.require_newer(further.as_of, &names::number_of(ours))?;
+    intake.require_newer_than(&further, ours)?;
     if further.theirs.is_none() {
         let key = intake.key(theirs)?;
         intake.store(&key, &Target(ours.clone()))?;
     }
     further.theirs = Some(theirs.clone());
-    further.as_of = Some(intake.file.as_of);
+    intake.stamp(&mut further);
     intake
         .report
         .entries
@@ -373,7 +380,7 @@ pub(super) fn import_shipment(
         if is_standing && link.further.iter().any(|one| one.theirs.as_ref() == Some(theirs)) {
             return import_further_lots(intake, &ours, theirs, link);
         }
-        intake.require_newer(link.as_of, &names::number_of(&ours))?;
+        intake.require_newer_than(&link, &ours)?;
         if is_standing {
             let returned = returns::divide(intake, shipment, Some((&ours, &link)), choices)?;
             return apply_file(intake, shipment, third_parties, Some((ours, link)), returned);
