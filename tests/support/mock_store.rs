@@ -23,6 +23,8 @@ pub enum Host {
     Caches,
     /// It is busy for the second write, and serves each replaced file once more.
     Sluggish,
+    /// It answers no request for a file.
+    BusyForReads,
     /// Its clock is years from ours.
     OtherTime,
     /// It refuses signed requests with this code.
@@ -52,6 +54,7 @@ impl Bucket {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         match path.strip_prefix("/pages/") {
             _ if self.is_down => reply(503, "", ""),
+            _ if self.host == Host::BusyForReads && method == "GET" => reply(503, "", ""),
             None => reply(404, "", &error_document("NoSuchBucket")),
             Some(key) if query.contains("X-Amz-Signature=") => self.answer_signed(method, key, body),
             Some(key) => self.answer_public(key),

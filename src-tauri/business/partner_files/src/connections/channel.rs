@@ -4,8 +4,10 @@
 
 use super::envelope::KeyPair;
 use super::link::InvitationLink;
-use super::mailbag::Upload;
+use super::mailbag::{PieceRequest, Upload};
 use super::status;
+use super::transfers::Transfer;
+use super::writers::Writers;
 use crate::advice::ChannelKeys;
 use crate::file::comparison_code;
 use base::convert::parse_subject;
@@ -43,6 +45,8 @@ pub(super) struct Channel {
     pub problem: Option<(UserError, Time)>,
     pub incoming: Incoming,
     pub outgoing: Outgoing,
+    #[serde(default)]
+    pub writers: Writers,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -89,6 +93,14 @@ pub(super) struct Incoming {
     pub uploads: Vec<Upload>,
     /// The last restore after which our receipts were compared with the ledger.
     pub restored: Option<Time>,
+    /// As in the mailbag.
+    #[serde(default)]
+    pub offers: BTreeMap<String, Option<u32>>,
+    #[serde(default)]
+    pub requests: BTreeMap<String, PieceRequest>,
+    /// The partner's attachments that have not wholly arrived, by letter id.
+    #[serde(default)]
+    pub transfers: BTreeMap<String, Transfer>,
 }
 
 /// What we have to put into our own mailbag.
@@ -111,6 +123,9 @@ pub(super) struct Outgoing {
     pub waiting: u32,
     pub waiting_since: Option<Time>,
     pub recall_since: Option<Time>,
+    /// Our attachments that have not arrived, by letter id.
+    #[serde(default)]
+    pub transfers: BTreeMap<String, Transfer>,
 }
 
 #[derive(Default)]
@@ -153,6 +168,7 @@ impl Channel {
             problem: None,
             incoming: Incoming::default(),
             outgoing: Outgoing::default(),
+            writers: Writers::default(),
         })
     }
 

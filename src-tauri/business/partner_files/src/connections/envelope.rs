@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 const SIGNATURE_CONTEXT: &[u8] = b"sealroad-letters.1";
+const PIECE_CONTEXT: &[u8] = b"sealroad-pieces.1";
 
 /// One side's keys of one channel.
 pub(super) struct KeyPair {
@@ -33,15 +34,19 @@ impl KeyPair {
 }
 
 /// The signature covers the reader's key, so that the reader cannot pass the content on as if written to another firm.
-fn signed_bytes(reader: &[u8; 32], content: &[u8]) -> Vec<u8> {
-    [SIGNATURE_CONTEXT, reader, content].concat()
+fn signed_bytes(context: &[u8], reader: &[u8; 32], content: &[u8]) -> Vec<u8> {
+    [context, reader, content].concat()
+}
+
+fn seal_bytes(context: &[u8], content: &[u8], author: &KeyPair, reader: &Hash) -> Result<String> {
+    let signature = author.signing.sign(&signed_bytes(context, reader.as_bytes(), content));
+    let sealed = node::seal(&[&signature, content].concat(), &[reader.0])?;
+    String::from_utf8(sealed.map_err(UserError::bad_reply)?).map_err(UserError::bad_reply)
 }
 
 pub(super) fn seal(value: &impl Serialize, author: &KeyPair, reader: &Hash) -> Result<String> {
     let content = serde_json::to_vec(value).map_err(UserError::bad_reply)?;
-    let signature = author.signing.sign(&signed_bytes(reader.as_bytes(), &content));
-    let sealed = node::seal(&[&signature, content.as_slice()].concat(), &[reader.0])?;
-    String::from_utf8(sealed.map_err(UserError::bad_reply)?).map_err(UserError::bad_reply)
+    seal_bytes(SIGNATURE_CONTEXT, &content, author, reader)
 }
 
 /// The content, if it is sealed to `reader` and signed by the key that `author` gives for it.
@@ -53,7 +58,24 @@ pub(super) fn open<T: DeserializeOwned>(
     let opened = sealing::open(sealed, reader).ok()?;
     let (signature, content) = opened.split_first_chunk()?;
     let value = serde_json::from_slice(content).ok()?;
-    verify_zip215(&author(&value)?, &signed_bytes(&reader.public(), content), signature).then_some(value)
+    let signed = signed_bytes(SIGNATURE_CONTEXT, &reader.public(), content);
+    verify_zip215(&author(&value)?, &signed, signature).then_some(value)
+}
+
+fn piece_context(name: &Hash) -> Vec<u8> {
+    [PIECE_CONTEXT, name.as_bytes()].concat()
+}
+
+pub(super) fn seal_piece(name: &Hash, piece: &[u8], author: &KeyPair, reader: &Hash) -> Result<String> {
+    seal_bytes(&piece_context(name), piece, author, reader)
+}
+
+/// A piece of an attachment, if `author` has sealed it to `reader` under this name.
+pub(super) fn open_piece(name: &Hash, sealed: &[u8], reader: &RecipientSecret, author: &PublicKey) -> Option<Vec<u8>> {
+    let opened = sealing::open(sealed, reader).ok()?;
+    let (signature, piece) = opened.split_first_chunk()?;
+    let signed = signed_bytes(&piece_context(name), &reader.public(), piece);
+    verify_zip215(author, &signed, signature).then(|| piece.to_vec())
 }
 
 #[cfg(test)]

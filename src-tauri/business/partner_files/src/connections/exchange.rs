@@ -4,10 +4,12 @@
 //! firm uploads to addresses that the inviter's mailbag lists.
 
 use super::channel::{self, Channel, Stage};
-use super::mailbag::{Mailbag, Upload};
+use super::inbox::Retry;
+use super::mailbag::{Letter, Mailbag, Upload};
 use super::post::{Fetched, PUT_BINARY, Post};
 use super::storage::{self, Own, Writer};
-use super::{HOUR_MILLIS, documents, envelope, inbox, invitations, outbox};
+use super::transfers::{self, Carrier, Transfer};
+use super::{HOUR_MILLIS, documents, envelope, inbox, invitations, outbox, writers};
 use crate::sending::CONFIRMATION_TIMEOUT;
 use base::error::{ErrorCode, Result};
 use goods::passport::storage::access::Action;
@@ -65,6 +67,7 @@ fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
         let bag = envelope::open::<Mailbag>(&bytes, &channel.keys()?.reading, |_| author);
         // Even an outdated mailbag raises our serial. Otherwise two restored firms could reject each other's for good.
         channel.outgoing.serial = channel.outgoing.serial.max(bag.as_ref().map_or(0, |bag| bag.serial));
+        let bag = bag.filter(|bag| writers::admit(channel, bag, workspace.clock.now()));
         let bag = bag.filter(|bag| bag.is_within_limits() && bag.serial >= channel.incoming.serial);
         // Our mailbag says whether the partner's is missing, so it is posted again when that changes.
         let was_missing = channel.incoming.missing_since.is_some();
@@ -83,6 +86,11 @@ fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     Ok(())
 }
 
+/// Whether letters flow between this computer and the partner.
+const fn is_writing(channel: &Channel) -> bool {
+    matches!(channel.stage, Stage::Connected) && !channel.writers.is_replaced()
+}
+
 /// Acts on a valid mailbag. The first one after we have accepted a link is the inviter's confirmation.
 fn take_in(workspace: &Workspace, channel: &mut Channel, bag: Mailbag) -> Result<()> {
     if matches!(channel.stage, Stage::Accepted { .. }) {
@@ -90,12 +98,24 @@ fn take_in(workspace: &Workspace, channel: &mut Channel, bag: Mailbag) -> Result
         // The read model must know our open orders with this partner before its first letter is tried.
         channel.save(workspace)?;
     }
+    if let Some(writer) = &bag.writer {
+        // Files of notes that were held back for the partner's release may go now.
+        if !channel.writers.is_partner_current() {
+            channel.outgoing.due.extend(channel.outgoing.failed.keys().cloned());
+        }
+        writers::follow(channel, writer);
+    }
     if bag.is_last {
         outbox::discard_unsent(workspace, &channel.partner)?;
         channel.enter(workspace, Stage::Ended);
-    } else if matches!(channel.stage, Stage::Connected) {
+    } else if is_writing(channel) {
+        let announcement = |letter: &Letter| Transfer::of(letter).map(|transfer| (letter.id(), transfer));
+        let announced = Vec::from_iter(bag.letters.iter().filter_map(announcement));
         inbox::store(workspace, channel, bag.letters)?;
         outbox::note_receipts(workspace, channel, &bag.receipts)?;
+        channel.incoming.offers = bag.offers;
+        channel.incoming.requests = bag.requests;
+        transfers::follow(workspace, channel, announced)?;
     }
     if bag.is_yours_missing {
         channel.outgoing.posted = None;
@@ -119,6 +139,9 @@ fn next_mailbag(workspace: &Workspace, channel: &mut Channel) -> Mailbag {
         is_yours_missing: channel.incoming.missing_since.is_some(),
         uploads: Vec::new(),
         is_last: false,
+        writer: channel.writers.for_mailbag(),
+        offers: BTreeMap::new(),
+        requests: BTreeMap::new(),
     }
 }
 
@@ -150,9 +173,11 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
         return Ok(());
     }
     let bag = Mailbag {
-        letters: outbox::unsent(workspace, channel)?,
+        letters: outbox::unsent(workspace, &channel.partner)?,
         receipts: inbox::receipts(workspace, &channel.partner)?,
         uploads,
+        offers: transfers::offers(channel),
+        requests: transfers::requests(own, channel, workspace.clock.now())?,
         ..next_mailbag(workspace, channel)
     };
     channel.save(workspace)?;
@@ -163,9 +188,18 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     {
         return Err(own.not_public());
     }
-    // The mailbag after a failure leaves out notes, so it is posted again at the next poll.
-    let is_complete = channel.problem.is_none() || channel.outgoing.waiting == 0;
-    channel.outgoing.posted = is_complete.then_some(edition);
+    channel.outgoing.posted = Some(edition);
+    Ok(())
+}
+
+/// Tells the partner that this computer is still in use, although another has taken its place.
+fn tell_of_replacement(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<()> {
+    let now = post.workspace.clock.now();
+    if channel.writers.must_tell(now) {
+        let bag = next_mailbag(post.workspace, channel);
+        upload(post, own, channel, &bag)?;
+        channel.writers.note_told(now);
+    }
     Ok(())
 }
 
@@ -179,63 +213,88 @@ pub(super) fn post_last(post: &Post<'_>, channel: &mut Channel) -> Result<()> {
         ..next_mailbag(post.workspace, channel)
     };
     upload(post, own.as_ref(), channel, &last)?;
+    Carrier::new(post, own.as_ref()).abandon(channel)?;
     own.map_or(Ok(()), |own| {
         post.delete(&own.address(Action::Delete, Writer::Invited, &channel.name()?)?)
     })
 }
 
+/// Removes the files of a connection that the partner has ended.
+fn clear_storage(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<()> {
+    Carrier::new(post, own).abandon(channel)?;
+    own.map_or(Ok(()), |own| own.delete_both(post, &channel.name()?))
+}
+
 impl Round<'_> {
-    /// Writes the letters that are due. The storage is not needed for that.
-    pub fn write_letters(&self, channel: &mut Channel) -> Result<()> {
+    /// Writes the letters that are due. The storage is not needed for that. Returns whether time has run out.
+    pub fn write_letters(&self, channel: &mut Channel) -> Result<bool> {
         let workspace = self.post.workspace;
-        if !matches!(channel.stage, Stage::Connected) {
-            return Ok(());
+        if !is_writing(channel) {
+            return Ok(false);
         }
         documents::find_due(workspace, channel, self.recalls, self.is_thorough)?;
         // A letter is evidence, so it tells only of confirmed records.
         let started = Instant::now();
         while !channel.outgoing.due.is_empty() && !workspace.node.outbox()?.is_empty() {
             if !self.is_asked || started.elapsed() > CONFIRMATION_TIMEOUT {
-                return Ok(());
+                return Ok(false);
             }
             std::thread::sleep(POLL_INTERVAL);
         }
         outbox::write_due(workspace, channel, self.post.is_stopped)
     }
 
+    /// Posts our mailbag, and then moves pieces of attachments, which must hold up no letter.
+    fn send(&self, own: Option<&Own>, channel: &mut Channel) -> Result<()> {
+        let post = &self.post;
+        // The partner cannot tell silence from a storage that has gone back to the mailbag that it read last.
+        if self.is_asked && (is_one_missing(channel) || channel.outgoing.waiting > 0) {
+            channel.outgoing.posted = None;
+        }
+        deliver(post, own, channel)?;
+        if channel.incoming.transfers.is_empty() && channel.outgoing.transfers.is_empty() {
+            return Ok(());
+        }
+        let carried = Carrier::new(post, own).carry(channel);
+        let taken = inbox::take_waiting(post.workspace, channel, Retry::None, post.is_stopped);
+        deliver(post, own, channel).and(carried).and(taken)
+    }
+
     fn exchange(&self, channel: &mut Channel) -> Result<()> {
         let post = &self.post;
         let workspace = post.workspace;
+        if writers::is_on_trial(workspace, channel)? {
+            return Ok(());
+        }
         invitations::post_acceptance(post, channel)?;
         inbox::drop_lost_receipts(workspace, channel)?;
+        writers::begin_round(workspace, channel)?;
         let own = Own::of(workspace, channel);
         let collected = own
             .as_ref()
             .map_err(Clone::clone)
             .and_then(|own| collect(post, own.as_ref(), channel));
         // A failure of one step must not keep a recall from going, or from showing as held up.
-        let taken = inbox::take_waiting(workspace, channel, post.is_stopped);
+        let retry = if self.is_thorough { Retry::All } else { Retry::None };
+        let taken = inbox::take_waiting(workspace, channel, retry, post.is_stopped);
         let written = self.write_letters(channel);
-        collected?;
         let own = own?;
-        match (&channel.stage, &own) {
-            (Stage::Connected, _) => {
-                // The partner cannot tell silence from a storage that has gone back to the mailbag that it read last.
-                if self.is_asked && (is_one_missing(channel) || channel.outgoing.waiting > 0) {
-                    channel.outgoing.posted = None;
-                }
-                deliver(post, own.as_ref(), channel)?;
-            }
-            (Stage::Ended, Some(own)) => own.delete_both(post, &channel.name()?)?,
-            _ => {}
-        }
+        let posted = match channel.stage {
+            Stage::Connected if channel.writers.is_replaced() => tell_of_replacement(post, own.as_ref(), channel),
+            // A mailbag that is posted while many letters are being written would be uploaded again and again.
+            Stage::Connected if written == Ok(true) && channel.outgoing.recall_since.is_none() => Ok(()),
+            Stage::Connected => self.send(own.as_ref(), channel),
+            Stage::Ended => clear_storage(post, own.as_ref(), channel),
+            _ => Ok(()),
+        };
+        collected.and(posted)?;
         let long_ago = workspace.clock.now().plus_millis(-DAY_MILLIS);
         let is_unreadable = channel.incoming.missing_since.is_some_and(|since| since < long_ago);
         // A running inviter posts at least daily, so a day without its mailbag is a problem to report.
         if is_unreadable && own.is_none() && matches!(channel.stage, Stage::Connected) {
             return Err(ErrorCode::ConnectionsNothingThere.into());
         }
-        taken.and(written)
+        taken.and(written.map(drop))
     }
 
     /// Tries to tell the partner that we have disconnected. Returns whether the channel can be removed.
@@ -280,10 +339,18 @@ impl Round<'_> {
 
 /// Whether letters remain to be written, and nothing stands against it.
 fn has_more_to_write(channel: &Channel) -> bool {
-    matches!(channel.stage, Stage::Connected) && channel.problem.is_none() && !channel.outgoing.due.is_empty()
+    is_writing(channel) && channel.problem.is_none() && !channel.outgoing.due.is_empty()
+}
+
+/// Likewise for pieces of attachments.
+fn has_more_to_carry(channel: &Channel) -> bool {
+    is_writing(channel) && channel.problem.is_none() && transfers::can_go_on(channel)
 }
 
 fn pause(workspace: &Workspace, channel: &Channel) -> Duration {
+    if has_more_to_carry(channel) {
+        return Duration::ZERO;
+    }
     let quiet = Duration::from_millis(workspace.clock.now().millis().abs_diff(channel.active.millis()));
     let shortest = match channel.stage {
         Stage::Connected if !has_more_to_write(channel) => ACTIVE_PAUSE,
@@ -292,7 +359,7 @@ fn pause(workspace: &Workspace, channel: &Channel) -> Duration {
     (quiet / QUIET_TIME_DIVISOR).clamp(shortest, IDLE_PAUSE)
 }
 
-/// Runs one round for a person. Returns whether it has left letters to write, and written some.
+/// Runs one round for a person. Returns whether a further one would get on.
 fn sync_one(workspace: &Workspace, partner: &Subject, recalls: &[AddressedRecall], is_first: bool) -> Result<bool> {
     let turn = channel::turn_of(workspace, partner);
     let mut next_poll = turn.lock();
@@ -306,7 +373,10 @@ fn sync_one(workspace: &Workspace, partner: &Subject, recalls: &[AddressedRecall
         is_asked: true,
     };
     *next_poll = Some(round.run(&mut channel)?);
-    Ok(has_more_to_write(&channel) && workspace.node.outbox()?.is_empty())
+    if writers::is_on_trial(workspace, &channel)? {
+        return Ok(false);
+    }
+    Ok(has_more_to_carry(&channel) || (has_more_to_write(&channel) && workspace.node.outbox()?.is_empty()))
 }
 
 /// One round with a partner. What is left to write then goes in the background.
@@ -314,7 +384,7 @@ pub(super) fn sync_briefly(workspace: &Workspace, partner: &Subject) -> Result<(
     sync_one(workspace, partner, &by_file::addressed(workspace)?, false).map(drop)
 }
 
-/// Rounds with one partner or all, until every letter is written.
+/// Rounds with one partner or all, until every letter is written and every piece is moved that can be.
 pub(super) fn sync_now(workspace: &Workspace, partner: Option<&Subject>) -> Result<()> {
     require_root(workspace)?;
     let partners = match partner {

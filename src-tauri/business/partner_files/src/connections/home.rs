@@ -83,8 +83,10 @@ fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerCon
 /// Adds a task for each letter that could not be written.
 fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
     for (topic, error) in &channel.outgoing.failed {
-        let document = notes::named_by(topic).map_or(topic.as_str(), |(_, document)| document);
-        let document = document.parse::<Subject>().ok().filter(|_| !mailbag::is_recall(topic));
+        let document = notes::document_of(topic)
+            .parse::<Subject>()
+            .ok()
+            .filter(|_| !mailbag::is_recall(topic));
         let code = document.as_ref().map_or("connection-recall", |_| "letter-unsent");
         let values = [("error", json!(error).to_string())];
         home.now.push(entry(
@@ -136,8 +138,8 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     }
     for (question, since) in inbox::questions(workspace)? {
         let code = match (question.kind, &question.ours) {
-            // An early note is entered by itself after its document, and a difference ends with the business.
-            (QuestionKind::EarlyNote, _) => continue,
+            // What has come early is entered by itself, and a difference ends with the business.
+            (QuestionKind::EarlyNote | QuestionKind::AheadOfClock, _) => continue,
             (_, Some(ours)) if question.is_ignored && !is_open(workspace, ours)? => continue,
             _ if question.is_ignored => "partner-mail-ignored",
             (QuestionKind::Recall, _) => "partner-mail-recall",

@@ -5,7 +5,7 @@
 use super::channel::{self, Channel};
 use super::mailbag::{self, Letter};
 use super::types::DeliveryState;
-use super::{documents, entries_of, key_of, notes};
+use super::{documents, entries_of, key_of, notes, transfers};
 use crate::file::PartnerFile;
 use crate::links::Target;
 use crate::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
@@ -31,6 +31,8 @@ const WAITING_NAMESPACE: &str = "letters-waiting";
 const QUESTIONS_NAMESPACE: &str = "letters-questions";
 /// The answer that a partner's order is none of ours.
 const NEW_ORDER: &str = "new";
+/// Two clocks that are right differ by less.
+const CLOCK_TOLERANCE_MILLIS: i64 = 5 * 60 * 1000;
 
 #[derive(Serialize, Deserialize)]
 struct Receipt {
@@ -68,6 +70,39 @@ pub(super) struct Question {
     pub same_as: Option<String>,
     /// A person has ignored the letter. It is kept, since the two firms' books differ until that is settled.
     pub is_ignored: bool,
+    /// Of [`QuestionKind::AheadOfClock`]: when our clock will have caught up with the letter.
+    #[serde(default)]
+    retry_at: Option<Time>,
+}
+
+impl Question {
+    /// A customer's new order waits for a person, whatever else is entered.
+    fn is_new_sale(&self) -> bool {
+        let is_new_sale = |entry: &serde_json::Value| {
+            entry["kind"] == json!(EntryKind::Sale) && entry["outcome"] == json!(PartnerFileOutcome::New)
+        };
+        let mut entries = self.report["entries"].as_array().into_iter().flatten();
+        self.same_as.is_none() && entries.any(is_new_sale)
+    }
+
+    fn is_to_be_tried(&self, retry: Retry, now: Time) -> bool {
+        match (self.retry_at, retry) {
+            (Some(at), _) => at <= now,
+            (None, Retry::None) => false,
+            (None, Retry::Dependent) => !self.is_new_sale(),
+            (None, Retry::All) => true,
+        }
+    }
+}
+
+/// Which of the letters that wait for a person are tried again.
+#[derive(Clone, Copy)]
+pub(super) enum Retry {
+    None,
+    /// Those that may have waited for another letter.
+    Dependent,
+    /// Also those that may have waited for a change to our own books.
+    All,
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -78,6 +113,8 @@ pub(super) enum QuestionKind {
     Withdrawn,
     /// A note on a document that we have not entered yet. It is entered automatically after the document.
     EarlyNote,
+    /// Statuses that are in our future, since the partner's clock is ahead. The rest of the letter is entered.
+    AheadOfClock,
 }
 
 /// What a person has decided about a letter.
@@ -163,9 +200,37 @@ pub(super) fn store(workspace: &Workspace, channel: &mut Channel, letters: Vec<L
         new.iter().map(|(key, letter)| (key.clone(), json!(letter))),
     )?;
     store.delete_all(QUESTIONS_NAMESPACE, new.iter().map(|(key, _)| key.clone()))?;
-    let receipt = |letter| json!(Receipt::open(letter, DeliveryState::Waiting));
+    let receipt = |letter: &Letter| match letter.attachment {
+        Some(_) => json!(Receipt::open(letter, DeliveryState::UnderWay)),
+        None => json!(Receipt::open(letter, DeliveryState::Waiting)),
+    };
     let receipts = new.iter().map(|(key, letter)| (key.clone(), receipt(letter)));
     Ok(store.put_all(RECEIPTS_NAMESPACE, receipts)?)
+}
+
+/// Whether a topic's letter has come, and its attachment has not.
+pub(super) fn is_under_way(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<bool> {
+    let receipt = (workspace.local_store).get_as::<Receipt>(RECEIPTS_NAMESPACE, &key_of(partner, topic))?;
+    Ok(receipt.is_some_and(|receipt| receipt.state == DeliveryState::UnderWay))
+}
+
+/// Notes that all pieces of a letter's attachment are here.
+pub(super) fn note_arrival(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
+    expect_receipt(workspace, channel)?;
+    let key = key_of(&channel.partner, topic);
+    if let Some(letter) = workspace.local_store.get_as::<Letter>(WAITING_NAMESPACE, &key)? {
+        let receipt = Receipt::open(&letter, DeliveryState::Waiting);
+        workspace.local_store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
+    }
+    Ok(())
+}
+
+/// Drops a letter whose attachment will not come.
+pub(super) fn forget(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<()> {
+    for namespace in [WAITING_NAMESPACE, RECEIPTS_NAMESPACE] {
+        workspace.local_store.delete(namespace, &key_of(partner, topic))?;
+    }
+    Ok(())
 }
 
 fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: DeliveryState) -> Result<()> {
@@ -179,6 +244,9 @@ fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: Deli
     store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
     store.delete(QUESTIONS_NAMESPACE, &key)?;
     store.delete(WAITING_NAMESPACE, &key)?;
+    if let Some(attachment) = &letter.attachment {
+        transfers::discard_pieces(workspace, partner, &letter.id(), attachment.pieces())?;
+    }
     workspace.listeners.emit_session_changed();
     Ok(())
 }
@@ -187,7 +255,7 @@ fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: Deli
 pub(super) fn discard_waiting(workspace: &Workspace, partner: &Subject) -> Result<()> {
     let store = &workspace.local_store;
     let prefix = key_of(partner, "");
-    for namespace in [QUESTIONS_NAMESPACE, WAITING_NAMESPACE] {
+    for namespace in [QUESTIONS_NAMESPACE, WAITING_NAMESPACE, transfers::PIECES_NAMESPACE] {
         let keys = store.newest_keys(namespace, u32::MAX)?.into_iter();
         store.delete_all(namespace, keys.filter(|key| key.starts_with(&prefix)))?;
     }
@@ -255,7 +323,14 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
         question.report = json!(report);
         return Ok(false);
     }
-    import_file(workspace, &title(&file, &question.topic), &file, &choices, false).map(|_| true)
+    let imported = import_file(workspace, &title(&file, &question.topic), &file, &choices, false)?;
+    let has_held_statuses = (imported.warnings.iter()).any(|warning| warning.code == ErrorCode::PartnerFileStatuses);
+    if has_held_statuses && file.as_of > workspace.clock.now().plus_millis(CLOCK_TOLERANCE_MILLIS) {
+        question.kind = QuestionKind::AheadOfClock;
+        question.retry_at = Some(file.as_of);
+        return Ok(false);
+    }
+    Ok(true)
 }
 
 /// Returns the question if the letter cannot be entered without a person.
@@ -265,7 +340,7 @@ fn try_letter(
     letter: &Letter,
     asked: Option<&Question>,
 ) -> Result<Option<Question>> {
-    let document = notes::named_by(&letter.topic).map_or(letter.topic.as_str(), |(_, document)| document);
+    let document = notes::document_of(&letter.topic);
     let target = details::read::<Target>(workspace, &foreign_key(workspace, &key_of(partner, document))?)?;
     let same_as = asked.and_then(|asked| asked.same_as.clone());
     let named = same_as
@@ -281,16 +356,18 @@ fn try_letter(
         orders: Vec::new(),
         same_as,
         is_ignored: asked.is_some_and(|asked| asked.is_ignored),
+        retry_at: None,
     };
-    let entered = match (&letter.file, &letter.note, question.ours.clone()) {
+    let is_note = letter.note.is_some() || letter.attachment.is_some();
+    let entered = match (&letter.file, is_note, question.ours.clone()) {
         (Some(file), ..) => enter_if_clear(workspace, file, &mut question),
-        (None, Some(note), Some(ours)) => notes::enter(workspace, partner, &ours, note).map(|()| true),
-        (None, Some(_), None) => {
+        (None, true, Some(ours)) => notes::enter(workspace, partner, &ours, letter).map(|()| true),
+        (None, true, None) => {
             question.kind = QuestionKind::EarlyNote;
             Ok(false)
         }
         // An empty letter withdraws its document, which concerns a person only if we have a copy.
-        (None, None, ours) => {
+        (None, false, ours) => {
             question.kind = QuestionKind::Withdrawn;
             Ok(ours.is_none())
         }
@@ -306,14 +383,8 @@ fn try_letter(
     }
 }
 
-/// Tries the letters that are new or, with `tries_all`, those that wait for a person too. Returns whether it has entered
-/// any.
-fn try_letters(
-    workspace: &Workspace,
-    partner: &Subject,
-    tries_all: bool,
-    is_stopped: &dyn Fn() -> bool,
-) -> Result<bool> {
+/// Tries the letters that are new, and those that `retry` names. Returns whether it has entered any.
+fn try_letters(workspace: &Workspace, partner: &Subject, retry: Retry, is_stopped: &dyn Fn() -> bool) -> Result<bool> {
     let store = &workspace.local_store;
     let prefix = key_of(partner, "");
     let mut keys = store.newest_keys(WAITING_NAMESPACE, u32::MAX)?;
@@ -323,7 +394,8 @@ fn try_letters(
     let mut outcome = Ok(());
     for key in keys.iter().take_while(|_| !is_stopped()) {
         let asked = store.get_as::<Question>(QUESTIONS_NAMESPACE, key)?;
-        if asked.is_some() && !tries_all {
+        let is_passed_over = |asked: &Question| !asked.is_to_be_tried(retry, workspace.clock.now());
+        if asked.as_ref().is_some_and(is_passed_over) || is_under_way(workspace, partner, &key[prefix.len()..])? {
             continue;
         }
         let Some(letter) = store.get_as::<Letter>(WAITING_NAMESPACE, key)? else {
@@ -347,13 +419,18 @@ fn try_letters(
 
 /// Tries the questions again until none is cleared: an order may be what its shipment has waited for.
 fn clear_questions(workspace: &Workspace, partner: &Subject, is_stopped: &dyn Fn() -> bool) -> Result<()> {
-    while try_letters(workspace, partner, true, is_stopped)? {}
+    while try_letters(workspace, partner, Retry::Dependent, is_stopped)? {}
     Ok(())
 }
 
-/// Enters the letters that were not tried yet.
-pub(super) fn take_waiting(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
-    let entered = try_letters(workspace, &channel.partner, false, is_stopped);
+/// Enters the letters that need no person.
+pub(super) fn take_waiting(
+    workspace: &Workspace,
+    channel: &mut Channel,
+    retry: Retry,
+    is_stopped: &dyn Fn() -> bool,
+) -> Result<()> {
+    let entered = try_letters(workspace, &channel.partner, retry, is_stopped);
     // Even a failed pass may have entered some letters.
     if entered != Ok(false) {
         expect_receipt(workspace, channel)?;

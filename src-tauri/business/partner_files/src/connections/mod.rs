@@ -18,7 +18,9 @@ mod post;
 mod review;
 mod status;
 mod storage;
+mod transfers;
 pub mod types;
+mod writers;
 
 pub(crate) use documents::derive;
 

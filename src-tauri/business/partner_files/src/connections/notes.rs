@@ -1,15 +1,20 @@
 //! Carries the shared notes of an order or shipment, with their files, to the connected partner that is a side of it.
 
-use super::mailbag::{NOTE_PREFIX, NoteFile, SharedNote};
-use base::convert::{any_language, encode_base64, parse_subject};
-use base::error::Result;
+use super::mailbag::{Attachment, Letter, NOTE_PREFIX, SharedNote};
+use super::{key_of, transfers};
+use crate::links::Target;
+use base::convert::{any_language, encode_base64, parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::foreign_keys::foreign_key;
 use ledger::{Hash, Subject};
 use systems::State;
 use systems::shared::goods::PartyRef;
+use workspace::attachments::types::DocumentLine;
 use workspace::attachments::{self, attach};
 use workspace::notes::{self, MAX_TEXT_CHARS};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::records::details;
 
 /// Our shared notes on a document that are not taken back.
 pub(super) fn shared_on(workspace: &Workspace, document: &Subject) -> Result<Vec<Hash>> {
@@ -35,49 +40,132 @@ pub(super) fn topics(workspace: &Workspace, document: &Subject, partner: &Subjec
     Ok(Vec::new())
 }
 
-/// The note and the document that a topic names, if it is a note's.
-pub(super) fn named_by(topic: &str) -> Option<(Hash, &str)> {
-    let (note, document) = topic.strip_prefix(NOTE_PREFIX)?.split_once(':')?;
-    Some((note.parse().ok()?, document))
+/// What a topic names: a note, or one of its files.
+pub(super) struct NoteTopic<'a> {
+    note: Hash,
+    /// The private field of the note that refers to the file.
+    field: Option<&'a str>,
+    pub document: &'a str,
 }
 
-/// The note that a topic names, or `None` if it is no longer shared with this partner.
-pub(super) fn read(workspace: &Workspace, topic: &str, partner: &Subject) -> Result<Option<SharedNote>> {
-    let Some((note, document)) = named_by(topic) else {
-        return Ok(None);
-    };
-    if !topics(workspace, &parse_subject(document)?, partner)?
-        .iter()
-        .any(|one| one == topic)
-    {
+impl NoteTopic<'_> {
+    pub const fn is_file(&self) -> bool {
+        self.field.is_some()
+    }
+
+    fn is_shared_with(&self, workspace: &Workspace, partner: &Subject) -> Result<bool> {
+        let shared = topics(workspace, &parse_subject(self.document)?, partner)?;
+        Ok(shared.contains(&format!("{NOTE_PREFIX}{}:{}", self.note, self.document)))
+    }
+
+    /// The topics of the note's files.
+    pub fn files(&self, workspace: &Workspace) -> Result<Vec<String>> {
+        let files = attachments::for_record(workspace, &self.note)?;
+        let topic = |file: &DocumentLine| format!("{NOTE_PREFIX}{}/{}:{}", self.note, file.place, self.document);
+        Ok(files.iter().map(topic).collect())
+    }
+
+    fn file(&self, workspace: &Workspace) -> Result<(DocumentLine, Vec<u8>)> {
+        let mut files = attachments::for_record(workspace, &self.note)?.into_iter();
+        let file = files.find(|file| Some(file.place.as_str()) == self.field);
+        let file = file.ok_or(ErrorCode::DocumentsGone)?;
+        let content = attach::content_of(workspace, &attach::forwarding_id(&file))?;
+        Ok((file, content))
+    }
+}
+
+pub(super) fn named_by(topic: &str) -> Option<NoteTopic<'_>> {
+    let (id, document) = topic.strip_prefix(NOTE_PREFIX)?.split_once(':')?;
+    let (note, field) = id
+        .split_once('/')
+        .map_or((id, None), |(note, field)| (note, Some(field)));
+    Some(NoteTopic {
+        note: note.parse().ok()?,
+        field,
+        document,
+    })
+}
+
+/// The document that a topic is about: its own, or that of its note.
+pub(super) fn document_of(topic: &str) -> &str {
+    named_by(topic).map_or(topic, |named| named.document)
+}
+
+/// The letter of a note or of one of its files, or `None` if the note is no longer shared with this partner.
+pub(super) fn letter(workspace: &Workspace, topic: &str, partner: &Subject) -> Result<Option<Letter>> {
+    let Some(named) = named_by(topic) else { return Ok(None) };
+    if !named.is_shared_with(workspace, partner)? {
         return Ok(None);
     }
-    let files = attachments::contents(workspace, &note)?
-        .into_iter()
-        .map(|(file, content)| NoteFile {
+    let mut letter = Letter::empty(topic.to_owned());
+    if named.is_file() {
+        let (file, content) = named.file(workspace)?;
+        letter.attachment = Some(Attachment {
             name: file.name,
             media_type: file.media_type,
-            content: encode_base64(&content),
+            size: saturating_u32(content.len() as u64),
         });
-    Ok(Some(SharedNote {
-        text: notes::read_text(workspace, &note)?.unwrap_or_default(),
-        files: files.collect(),
-    }))
+    } else {
+        letter.note = Some(SharedNote {
+            text: notes::read_text(workspace, &named.note)?.unwrap_or_default(),
+            files: Vec::new(),
+        });
+    }
+    Ok(Some(letter))
+}
+
+/// The content of the file that a topic names, or `None` if its note is no longer shared with this partner.
+pub(super) fn content(workspace: &Workspace, topic: &str, partner: &Subject) -> Result<Option<Vec<u8>>> {
+    match named_by(topic) {
+        Some(named) if named.is_shared_with(workspace, partner)? => Ok(Some(named.file(workspace)?.1)),
+        _ => Ok(None),
+    }
+}
+
+/// The note that a letter brings. An attachment becomes a note without a text, since its own may be long entered.
+fn brought_by(workspace: &Workspace, partner: &Subject, letter: &Letter) -> Result<(String, Vec<String>)> {
+    let mut attached = Vec::new();
+    if let Some(file) = &letter.attachment {
+        let content = encode_base64(&transfers::assemble(workspace, partner, &letter.id(), file)?);
+        attached.push(attach::attach(workspace, &file.name, &file.media_type, &content)?.id);
+    }
+    for file in letter
+        .note
+        .iter()
+        .flat_map(|note| &note.files)
+        .take(attach::MAX_ATTACHMENTS)
+    {
+        attached.push(attach::attach(workspace, &file.name, &file.media_type, &file.content)?.id);
+    }
+    let text = letter.note.as_ref().map(|note| note.text.clone());
+    Ok((text.unwrap_or_default(), attached))
 }
 
 /// Keeps a partner's note on our copy, under its name. It is internal here, so that it travels no further.
-pub(super) fn enter(workspace: &Workspace, partner: &Subject, ours: &Subject, note: &SharedNote) -> Result<()> {
-    let author = names::display_name(workspace, &PartyRef::Partner(partner.clone()))?;
-    let text = format!("{}:\n{}", any_language(&author), note.text);
-    let text: String = text.chars().take(MAX_TEXT_CHARS).collect();
-    let mut attached = Vec::new();
-    for file in note.files.iter().take(attach::MAX_ATTACHMENTS) {
-        attached.push(attach::attach(workspace, &file.name, &file.media_type, &file.content)?.id);
+pub(super) fn enter(workspace: &Workspace, partner: &Subject, ours: &Subject, letter: &Letter) -> Result<()> {
+    // The mark is signed with the note, so that a kill before its receipt does not enter it twice.
+    let mark = foreign_key(workspace, &key_of(partner, &letter.topic))?;
+    if details::read::<Target>(workspace, &mark)?.is_some() {
+        return Ok(());
     }
-    notes::sign_with_files(
-        workspace,
-        vec![notes::note_change(workspace, ours, &text, false)?],
-        attached,
-    )
-    .map(drop)
+    let (text, attached) = brought_by(workspace, partner, letter)?;
+    if text.is_empty() && attached.is_empty() {
+        return Ok(());
+    }
+    let author = names::display_name(workspace, &PartyRef::Partner(partner.clone()))?;
+    let heading = format!("{}:", any_language(&author));
+    let whole = format!(
+        "{heading}
+{text}"
+    );
+    let texts = if whole.chars().count() <= MAX_TEXT_CHARS {
+        vec![whole]
+    } else {
+        vec![heading, text]
+    };
+    let mut changes = vec![details::change(workspace, &mark, &Target(ours.clone()))?];
+    for text in texts {
+        changes.push(notes::note_change(workspace, ours, &text, false)?);
+    }
+    notes::sign_with_files(workspace, changes, attached).map(drop)
 }

@@ -4,6 +4,8 @@
 use super::channel::{self, Channel, Stage};
 use super::documents::{self, News};
 use super::mailbag::{self, FULL_BYTES, Letter, MAX_LETTER_BYTES, MAX_LETTERS};
+use super::notes::NoteTopic;
+use super::transfers::Transfer;
 use super::types::DeliveryState;
 use super::{entries_of, key_of, notes, status};
 use crate::describe::Outgoing;
@@ -26,7 +28,7 @@ use workspace::signing::review::sign_changes;
 pub(super) const SENT_NAMESPACE: &str = "letters-sent";
 /// Local store namespace of the letters that the partner has not yet acknowledged.
 const UNSENT_NAMESPACE: &str = "letters-unsent";
-/// After this long, what is written goes out, and other partners get their turn.
+/// After this long, other partners get their turn.
 const WRITING_TIME: Duration = Duration::from_secs(5);
 
 #[derive(Serialize, Deserialize)]
@@ -42,17 +44,27 @@ pub(super) fn sent(workspace: &Workspace, partner: &Subject, topic: &str) -> Res
     Ok(workspace.local_store.get_as(SENT_NAMESPACE, &key_of(partner, topic))?)
 }
 
-/// The version and letter of a note that the partner lacks.
-fn note_letter(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<Option<(Hash, Letter)>> {
-    if sent(workspace, partner, topic)?.is_some_and(|last| last.version.is_some()) {
+/// The version and letter of a note, or of a file of one, that the partner lacks.
+fn note_letter(
+    workspace: &Workspace,
+    channel: &mut Channel,
+    topic: &str,
+    named: &NoteTopic<'_>,
+) -> Result<Option<(Hash, Letter)>> {
+    if sent(workspace, &channel.partner, topic)?.is_some_and(|last| last.version.is_some()) {
         return Ok(None);
     }
-    let letter = |note| Letter {
-        topic: topic.to_owned(),
-        file: None,
-        note: Some(note),
+    let Some(letter) = notes::letter(workspace, topic, &channel.partner)? else {
+        return Ok(None);
     };
-    Ok(notes::read(workspace, topic, partner)?.map(|note| (Hash::of(topic.as_bytes()), letter(note))))
+    if !named.is_file() {
+        channel.outgoing.due.extend(named.files(workspace)?);
+        channel.save(workspace)?;
+    } else if !channel.writers.is_partner_current() {
+        // Its program would acknowledge the letter and never fetch the file.
+        return Err(ErrorCode::ConnectionsPartnerOutdated.into());
+    }
+    Ok(Some((Hash::of(topic.as_bytes()), letter)))
 }
 
 /// The version and letter of a document or recall, unless the last one says the same.
@@ -82,16 +94,15 @@ fn file_letter(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Res
         .map(|outgoing| sending::sign(workspace, *outgoing))
         .transpose()?;
     let letter = Letter {
-        topic,
         file: file.as_deref().map(encode_base64),
-        note: None,
+        ..Letter::empty(topic)
     };
     Ok(Some((version, letter)))
 }
 
 fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
     let written = match notes::named_by(topic) {
-        Some(_) => note_letter(workspace, &channel.partner, topic)?,
+        Some(named) => note_letter(workspace, channel, topic, &named)?,
         None => file_letter(workspace, channel, topic)?,
     };
     let Some((version, letter)) = written else {
@@ -109,7 +120,9 @@ fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()
         written: now,
     };
     channel.active = now;
-    if channel.outgoing.posted.take().is_some() {
+    let transfer = Transfer::of(&letter).map(|transfer| (letter.id(), transfer));
+    if channel.outgoing.posted.take().is_some() || transfer.is_some() {
+        channel.outgoing.transfers.extend(transfer);
         channel.save(workspace)?;
     }
     let key = key_of(&channel.partner, &letter.topic);
@@ -118,15 +131,17 @@ fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()
 }
 
 /// Writes the letters of the channel's `due` topics for up to [`WRITING_TIME`]. A topic that fails holds up no other.
-pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
+/// Returns whether that time was too short.
+pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<bool> {
     let started = Instant::now();
     let last_active = channel.active;
     let mut due = Vec::from_iter(channel.outgoing.due.iter().cloned());
     due.order_by_key(|topic| mailbag::priority(topic));
     let has_due = !due.is_empty();
-    let mut outcome = Ok(());
+    let mut outcome = Ok(false);
     for topic in due {
         if started.elapsed() > WRITING_TIME || is_stopped() {
+            outcome = Ok(true);
             break;
         }
         match write(workspace, channel, &topic) {
@@ -205,14 +220,9 @@ fn under_way(workspace: &Workspace, partner: &Subject) -> Result<Vec<(String, Se
     Ok(all)
 }
 
-/// The unacknowledged letters that fit into one mailbag. Notes may have large files, which can fail on a slow line, so
-/// they wait while a recall is under way or the last round has failed.
-pub(super) fn unsent(workspace: &Workspace, channel: &Channel) -> Result<Vec<Letter>> {
-    let partner = &channel.partner;
+/// The unacknowledged letters that fit into one mailbag.
+pub(super) fn unsent(workspace: &Workspace, partner: &Subject) -> Result<Vec<Letter>> {
     let mut waiting = under_way(workspace, partner)?;
-    if channel.problem.is_some() || channel.outgoing.recall_since.is_some() {
-        waiting.retain(|(topic, _)| notes::named_by(topic).is_none());
-    }
     waiting.order_by_key(|(topic, _)| mailbag::priority(topic));
     let mut letters = Vec::new();
     let mut size = 0;
@@ -229,6 +239,17 @@ pub(super) fn unsent(workspace: &Workspace, channel: &Channel) -> Result<Vec<Let
         }
     }
     Ok(letters)
+}
+
+/// Takes a letter out of our mailbag, and has its topic looked at again.
+pub(super) fn write_again(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
+    let key = key_of(&channel.partner, topic);
+    channel.outgoing.due.insert(topic.to_owned());
+    channel.save(workspace)?;
+    workspace.local_store.delete(UNSENT_NAMESPACE, &key)?;
+    workspace.local_store.delete(SENT_NAMESPACE, &key)?;
+    count_waiting(channel, &entries_of(workspace, SENT_NAMESPACE, &channel.partner)?);
+    Ok(())
 }
 
 /// Deletes the letters without a receipt. A later connection writes them anew.

@@ -8,12 +8,17 @@ use goods::passport::storage::errors::{busy, s3_code, unanswered};
 use node::transport::{Proxy, RequestError, WebClient, WebResponse, WebUrl};
 use parking_lot::Mutex;
 use std::sync::Arc;
+use std::time::Duration;
 use workspace::local::proxy;
 use workspace::open_ledger::Workspace;
 
 /// No browser shows a file of this type, so a partner's upload cannot become a page on the inviter's domain.
 const BINARY_TYPE: &str = "application/octet-stream";
 pub(super) const PUT_BINARY: Action = Action::Put(BINARY_TYPE);
+const TOO_MANY_REQUESTS: u16 = 429;
+/// Cloudflare R2 takes one write a second to a file.
+const RATE_LIMIT_PAUSE: Duration = Duration::from_millis(1_100);
+const MAX_REPEATS: usize = 2;
 
 /// One HTTP client for each storage, kept because building a client reads the system's certificates.
 #[derive(Default)]
@@ -91,11 +96,16 @@ impl<'a> Post<'a> {
         request: impl Fn(&WebClient) -> Result<WebResponse, RequestError>,
     ) -> Result<Option<WebResponse>> {
         let client = self.client(address)?;
-        let sent = match request(&client) {
-            // The storage may have closed the connection since the last request.
-            Err(RequestError::Broken { .. }) => request(&client),
-            sent => sent,
-        };
+        let mut sent = request(&client);
+        for _ in 0..MAX_REPEATS {
+            match &sent {
+                // The storage may have closed the connection since the last request.
+                Err(RequestError::Broken { .. }) => {}
+                Ok(response) if response.status == TOO_MANY_REQUESTS => std::thread::sleep(RATE_LIMIT_PAUSE),
+                _ => break,
+            }
+            sent = request(&client);
+        }
         match sent {
             Ok(response) => busy(&address.origin(), response.status).map_or(Ok(Some(response)), Err),
             Err(RequestError::TooLarge) => Ok(None),

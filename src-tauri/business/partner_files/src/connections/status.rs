@@ -46,6 +46,8 @@ fn connection_of(channel: &Channel) -> Result<Option<PartnerConnection>> {
         Stage::Ended => (ConnectionStage::Ended, None),
         Stage::Leaving => return Ok(None),
     };
+    let failure = channel.problem.as_ref().map(|(error, _)| error.clone());
+    let doubling = (channel.writers.problem()).filter(|_| stage == ConnectionStage::Connected);
     Ok(Some(PartnerConnection {
         partner: channel.partner.clone(),
         name: LocalText::default(),
@@ -59,7 +61,7 @@ fn connection_of(channel: &Channel) -> Result<Option<PartnerConnection>> {
         waiting: channel.outgoing.waiting,
         waiting_since: text(channel.outgoing.waiting_since),
         recall_since: text(channel.outgoing.recall_since),
-        problem: channel.problem.as_ref().map(|(error, _)| error.clone()),
+        problem: failure.or(doubling),
         problem_since: text(channel.problem.as_ref().map(|(_, since)| *since)),
     }))
 }

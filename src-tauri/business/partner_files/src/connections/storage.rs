@@ -62,6 +62,11 @@ pub(super) fn current_upload(uploads: &[Upload], now: Time) -> Result<&Upload> {
     Ok(upload.ok_or(ErrorCode::ConnectionsInviterAway)?)
 }
 
+/// When the addresses that are signed today begin to hold, so that a partner whose clock is behind can use them.
+pub(super) fn yesterday(now: Time) -> Time {
+    now.plus_millis(-(now.millis() % DAY_MILLIS) - DAY_MILLIS)
+}
+
 /// Our own storage.
 pub(super) struct Own {
     storage: LetterStorage,
@@ -110,8 +115,7 @@ impl Own {
 
     /// The addresses for the invited firm's mailbag. They are the same all day.
     pub fn uploads(&self, name: &Hash, now: Time) -> Result<Vec<Upload>> {
-        let yesterday = now.plus_millis(-(now.millis() % DAY_MILLIS) - DAY_MILLIS);
-        let starts = (0..UPLOADS_AHEAD).map(|step| yesterday.plus_millis(step * UPLOAD_STEP_MILLIS));
+        let starts = (0..UPLOADS_AHEAD).map(|step| yesterday(now).plus_millis(step * UPLOAD_STEP_MILLIS));
         starts.map(|from| self.grant(PUT_BINARY, name, from)).collect()
     }
 

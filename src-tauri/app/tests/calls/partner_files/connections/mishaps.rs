@@ -41,6 +41,28 @@ fn a_mailbag_that_the_storage_rolls_back_to_the_last_one_read_is_posted_again() 
 }
 
 #[test]
+fn letters_go_after_a_failed_download_and_after_a_rate_limit() {
+    let pair = Pair::connected();
+    let Pair {
+        seller, buyer, store, ..
+    } = &pair;
+    sell(seller, "SO-1", &pair.to_buyer, 1);
+    store.set_host(Host::BusyForReads);
+    assert_eq!(sync(seller)["problem"]["code"], "storage.busy");
+    store.set_host(Host::Website);
+    sync(buyer);
+    assert_eq!(rows(buyer, "orders").len(), 1);
+
+    store.take_writes();
+    store.set_host(Host::Sluggish);
+    for number in ["SO-2", "SO-3"] {
+        sell(seller, number, &pair.to_buyer, 2);
+        assert_eq!(sync(seller)["problem"], Value::Null);
+    }
+    assert!(store.take_writes().contains(&"refused".to_owned()));
+}
+
+#[test]
 fn a_stuck_connection_names_its_cause_and_a_new_secret_mends_it() {
     let pair = Pair::connected();
     let Pair {

@@ -1,11 +1,14 @@
 //! Firms on solo ledgers whose files go by themselves.
 
+mod attachments;
 mod erasure;
 mod growth;
 mod links;
 mod mishaps;
 mod model;
 mod orders;
+mod restores;
+mod slow_line;
 mod three_firms;
 mod what_goes;
 

@@ -157,41 +157,6 @@ fn a_third_firm_is_named_only_after_a_person_has_sent_the_shipment() {
 }
 
 #[test]
-fn only_shared_notes_go_and_a_file_that_is_too_large_holds_up_nothing() {
-    let pair = Pair::connected();
-    let Pair {
-        seller,
-        buyer,
-        to_buyer,
-        ..
-    } = &pair;
-    let sale = sell(seller, "SO-1", to_buyer, 100);
-    let note = |text: &str, size: usize, shared: bool| {
-        let file = base::convert::encode_base64(&vec![7; size]);
-        let attach =
-            json!({ "call": "document-attach", "name": format!("{text}.pdf"), "media_type": "", "file": file });
-        let attached = [seller.call(attach)["id"].take()];
-        seller
-            .call(json!({ "call": "note-add", "subject": sale, "text": text, "attached": attached, "shared": shared }))
-    };
-    note("Margin", 10, false);
-    let video = note("Video", 7 << 20, true);
-    note("Report", 1_000, true);
-    pair.settle();
-    let notes = buyer.call(json!({ "call": "notes", "subject": rows(buyer, "orders")[0]["subject"] }))["notes"].take();
-    let seen = notes
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|one| json!([one["text"], one["shared"], one["documents"][0]["size"]]));
-    assert_eq!(Vec::from_iter(seen), [json!(["Ningbo Lamps:\nReport", false, 1_000])]);
-    assert_eq!(task_codes(seller), json!(["letter-unsent"]));
-    seller.call(json!({ "call": "note-remove", "subject": sale, "note": video["records"][0][0] }));
-    pair.settle();
-    assert_eq!(task_codes(seller), json!([]));
-}
-
-#[test]
 fn a_status_that_was_taken_back_does_not_return_with_the_partners_answer() {
     let pair = Pair::connected();
     let Pair {
