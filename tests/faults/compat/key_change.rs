@@ -70,11 +70,14 @@ fn opens_with_earlier_keys(scratch: &TempFolder, earlier: &str, place: &str) -> 
     })
 }
 
-fn opens_with_kit(scratch: &TempFolder, folder: &str) -> bool {
+fn opens_with_words(scratch: &TempFolder, folder: &str, words: &str) -> bool {
     let data = Some(scratch.join(folder));
     let app = app::App::open(app::Options { data }).unwrap();
-    let words = read_text(scratch, "kit-words.txt");
     app.call(json!({ "call": "unlock-with-kit", "words": words })).is_ok()
+}
+
+fn opens_with_kit(scratch: &TempFolder, folder: &str) -> bool {
+    opens_with_words(scratch, folder, &read_text(scratch, "kit-words.txt"))
 }
 
 /// A folder with a kit, an attached file, a copy from before the update and a backup in `earlier`. Returns its root.
@@ -192,19 +195,24 @@ fn the_update_ends_a_storage_key_that_has_outlived_its_passphrase() {
     assert_eq!(whole_root(&scratch, PASSPHRASE, "kit"), root);
 }
 
-#[test]
-fn a_kit_that_is_replaced_on_the_command_line_opens_nothing_later() {
-    let scratch = release(RELEASES[4], "key-change-kit");
-    confirm_clock(&scratch, "kit");
-    assert_runs(&scratch, "backup --out earlier --data kit");
-    run_json(&scratch, "keys kit make --out sheet.html --json --data kit");
-    let app = super::open_workspace(&scratch, "kit");
-    let sheet = read_text(&scratch, "sheet.html");
+/// Backs the folder `kit` up to `earlier`, and makes and tries a new kit for it. Returns its words.
+fn prepare_next_kit(scratch: &TempFolder) -> String {
+    confirm_clock(scratch, "kit");
+    assert_runs(scratch, "backup --out earlier --data kit");
+    run_json(scratch, "keys kit make --out sheet.html --json --data kit");
+    let app = super::open_workspace(scratch, "kit");
+    let sheet = read_text(scratch, "sheet.html");
     let (_, list) = sheet.split_once("<ol class=\"words\">").unwrap();
     let items = list.split_once("</ol>").unwrap().0.split("<li>").skip(1);
     let words = Vec::from_iter(items.filter_map(|item| item.split('<').next())).join(" ");
     app.call(json!({ "call": "kit-try", "words": words })).unwrap();
-    drop(app);
+    words
+}
+
+#[test]
+fn a_kit_that_is_replaced_on_the_command_line_opens_nothing_later() {
+    let scratch = release(RELEASES[4], "key-change-kit");
+    prepare_next_kit(&scratch);
     assert!(opens_with_kit(&scratch, "kit") && opens_with_earlier_keys(&scratch, "earlier", "kit"));
 
     let told = assert_runs_with(&scratch, PASSPHRASE, "keys kit name --lang en --data kit").stderr;
@@ -212,39 +220,80 @@ fn a_kit_that_is_replaced_on_the_command_line_opens_nothing_later() {
     assert!(!opens_with_kit(&scratch, "kit") && !opens_with_earlier_keys(&scratch, "earlier", "kit"));
 }
 
-/// Every file is replaced by a rename, so a kill before each meets every state that the folder passes through.
-#[test]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
-fn a_kill_at_any_step_of_the_change_leaves_one_passphrase_that_opens_everything() {
+/// The long run tries every case, and the usual one only some.
+fn stride(usual: usize) -> usize {
+    std::env::var_os("SEALROAD_LONG").map_or(usual, |_| 1)
+}
+
+/// Runs a command on copies of a folder, kills it before a rename, and has `check` say whether the change applies.
+/// Every file is replaced by a rename, so the long run meets every state that the folder passes through.
+fn kill_at_renames(scratch: &TempFolder, original: &str, line: &str, check: impl Fn(&str) -> bool) {
     const RENAMES: &str = "?rename,?renameat,?renameat2";
-    let scratch = release(RELEASES[4], "key-change-kills");
-    let root = prepare_firm(&scratch);
-    std::fs::copy(scratch.join("kit-protected-words.txt"), scratch.join("kit-words.txt")).unwrap();
+    const FOLDER: &str = "killed";
+    let stride = stride(6);
     let mut outcomes = Vec::new();
-    for step in 1.. {
-        let folder = format!("killed-{step}");
-        node::fs::copy_folder(&scratch.join("kit-protected"), &scratch.join(&folder), &[]).unwrap();
+    for step in (1..).step_by(stride) {
+        node::fs::copy_folder(&scratch.join(original), &scratch.join(FOLDER), &[]).unwrap();
         let strace =
             format!("strace -f -qq -o /dev/null -e trace={RENAMES} -e inject={RENAMES}:signal=KILL:when={step}");
         let strace = Vec::from_iter(strace.split(' ').map(str::to_owned));
-        let mut change = command(&scratch, &strace, PASSPHRASE, &format!("{CHANGE} --data {folder}"));
+        let mut change = command(scratch, &strace, PASSPHRASE, &format!("{line} --data {FOLDER}"));
         let has_ended = change.output().unwrap().status.success();
-        node::fs::copy_folder(&scratch.join(&folder), &scratch.join("by-kit"), &[]).unwrap();
-        assert!(opens_with_kit(&scratch, "by-kit"), "step {step}");
-        outcomes.push(assert_one_passphrase_opens_all(&scratch, &folder, &root));
-        for done in [&folder, "by-kit"] {
-            node::fs::remove_folder(&scratch.join(done)).unwrap();
-        }
+        outcomes.push(check(FOLDER));
+        node::fs::remove_folder(&scratch.join(FOLDER)).unwrap();
         if has_ended {
             break;
         }
         assert!(step < 200, "the change does not end");
     }
     assert!(
-        outcomes.len() > 10 && outcomes.is_sorted() && !outcomes[0],
+        outcomes.len() > 10 / stride && outcomes.is_sorted() && outcomes.ends_with(&[true]),
         "{outcomes:?}"
     );
     println!("killed at {} steps", outcomes.len() - 1);
+}
+
+/// Whether a kit opens a folder as it is. Unlocking would go on with a change, so a copy is tried.
+fn copy_opens_with_words(scratch: &TempFolder, folder: &str, words: &str) -> bool {
+    node::fs::remove_folder(&scratch.join("by-kit")).unwrap();
+    node::fs::copy_folder(&scratch.join(folder), &scratch.join("by-kit"), &[]).unwrap();
+    opens_with_words(scratch, "by-kit", words)
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
+fn a_kill_at_any_step_of_the_change_leaves_one_passphrase_that_opens_everything() {
+    let scratch = release(RELEASES[4], "key-change-kills");
+    let root = prepare_firm(&scratch);
+    let words = read_text(&scratch, "kit-protected-words.txt");
+    kill_at_renames(&scratch, "kit-protected", CHANGE, |folder| {
+        assert!(copy_opens_with_words(&scratch, folder, &words));
+        assert_one_passphrase_opens_all(&scratch, folder, &root)
+    });
+}
+
+/// Checks a folder in which the replacement of its kit may have been cut short. Returns whether the new kit applies.
+#[track_caller]
+fn assert_one_kit_opens_all(scratch: &TempFolder, folder: &str, next_words: &str) -> bool {
+    let first_words = read_text(scratch, "kit-words.txt");
+    let opening = || [first_words.as_str(), next_words].map(|words| copy_opens_with_words(scratch, folder, words));
+    assert!(opening().contains(&true), "no kit opens it");
+    assert_runs(scratch, &format!("status --data {folder}"));
+    assert!(whole_root(scratch, PASSPHRASE, folder).is_string());
+    let [first, next] = opening();
+    assert!(first || next);
+    assert_eq!(opens_with_earlier_keys(scratch, "earlier", folder), first);
+    !first
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
+fn a_kill_at_any_step_of_naming_a_kit_leaves_a_kit_that_opens_everything() {
+    let scratch = release(RELEASES[4], "key-change-kit-kills");
+    let words = prepare_next_kit(&scratch);
+    kill_at_renames(&scratch, "kit", "keys kit name", |folder| {
+        assert_one_kit_opens_all(&scratch, folder, &words)
+    });
 }
 
 #[test]
@@ -254,7 +303,8 @@ fn a_disk_that_fills_during_the_change_leaves_one_passphrase_that_opens_everythi
     let root = prepare_firm(&scratch);
     std::fs::create_dir(scratch.join("disk")).unwrap();
     let mut unfinished = 0;
-    for free_kib in [0, 64, 128, 192, 256, 320, 384, 512, 768, 1024, 2048] {
+    let sizes = [0, 64, 128, 192, 256, 320, 384, 512, 768, 1024, 2048];
+    for free_kib in sizes.into_iter().step_by(stride(3)) {
         let folder = format!("full-{free_kib}");
         let script = format!(
             "mount -t tmpfs -o size=32m sealroad disk && cp -r kit-protected disk/data \
