@@ -181,6 +181,7 @@ fn books_equal_the_model_for_many_firms() {
 }
 
 #[test]
+#[ignore = "long: a model on several nodes"]
 fn books_equal_the_model_after_a_join() {
     alliance::serve_if_child();
     assert!(run(1, Office::alone, true)["Archived"] > 0);

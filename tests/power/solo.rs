@@ -191,6 +191,7 @@ fn power_loss_loses_no_confirmed_record() {
 
 /// Ledger creation is atomic: an interrupted one can be redone.
 #[test]
+#[ignore = "long: takes many steps"]
 fn interrupted_ledger_creation_can_be_redone() {
     let seed = choose_seed("founding");
     let steps = record_task(&["solo"]);

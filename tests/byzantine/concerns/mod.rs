@@ -17,6 +17,7 @@ use table::{About, Fact};
 use trade::{Trade, sign_all};
 
 #[test]
+#[ignore = "long: takes many steps"]
 fn every_decision_shows_what_stands_against_the_goods() {
     let mut firms = Firms::start();
     set_up(&firms);

@@ -64,6 +64,7 @@ fn campaign(set_up: fn() -> Outcome<Importer>) {
 }
 
 #[test]
+#[ignore = "long: a model on several nodes"]
 fn debts_equal_the_model_in_every_channel() {
     play_firms(1, 1, |choices, counts| {
         play(

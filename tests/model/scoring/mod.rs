@@ -110,6 +110,7 @@ fn play(choices: &[Choice], counts: &mut Counts) -> Outcome {
 }
 
 #[test]
+#[ignore = "long: a model on several nodes"]
 fn scores_equal_the_books() {
     play_firms(1, 1, play);
 }

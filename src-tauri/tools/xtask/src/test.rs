@@ -21,6 +21,8 @@ const LANES: usize = 2;
 const USAGE: &str = "usage: cargo xtask test [--long] [--e2e [--lint] | --all [--lint] | [SUITE] [FILTER] | --system NAME], or --long --part NAME...";
 /// By then an invitation has expired, a year has turned, and a ledger asks whether its clock is right.
 const DAYS_AHEAD: u32 = 400;
+/// The tests of the newest release's fixtures, which alone are repeated outside the long run.
+const NEWEST_FIXTURES: &str = "compat::sixth_release::";
 const MEMORY_DISK: &str = "/dev/shm";
 
 /// Which tests to run.
@@ -195,7 +197,8 @@ impl Selection {
     fn aged_fixtures_step(&self, faults: &TestProgram) -> Option<Step> {
         let cmd = self.with_environment(faults.cmd_ahead(DAYS_AHEAD, self.timeout_minutes()));
         let name = format!("Compatibility in {DAYS_AHEAD} days");
-        let step = Step::new(&name, StepKind::FilteredTests, cmd.arg("compat::"));
+        let filter = if self.long { "compat::" } else { NEWEST_FIXTURES };
+        let step = Step::new(&name, StepKind::FilteredTests, cmd.arg(filter));
         (self.level != Level::Quick && cfg!(target_os = "linux")).then_some(step)
     }
 

@@ -316,6 +316,7 @@ mod crowded {
     }
 
     #[test]
+    #[ignore = "long: takes many steps"]
     fn a_grown_model_equals_a_rebuilt_one_for_each_firm_as_time_passes() {
         let mut trade = TradeFixture::new();
         while follow_tour(&trade.app, 1)[0] != "thread.drawn" {}

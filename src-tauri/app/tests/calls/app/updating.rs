@@ -89,6 +89,7 @@ fn quantities(page: &Value) -> String {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn lots_have_our_stock_after_an_import_and_after_an_update() {
     let trade = TradeFixture::new();
     let app = &trade.app;
@@ -129,6 +130,7 @@ fn lots_have_our_stock_after_an_import_and_after_an_update() {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn deriving_starts_by_itself_after_an_import_and_after_a_start() {
     let mut firm = solo_firm();
     let product = firm.subject("product", "MANY").parse().unwrap();

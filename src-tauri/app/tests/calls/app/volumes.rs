@@ -48,6 +48,7 @@ fn exported(firm: &Machine, subject: &str, format: &str) -> String {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn shipment_of_500_lots_with_a_lot_of_200_inputs_is_read_whole() {
     let factory = Factory::solo(699);
     let firm = &factory.firm;
@@ -129,6 +130,7 @@ fn filing(shipment: &str, lines: &[Value]) -> Value {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn buyer_gets_a_large_order_and_shipment_whole_and_learns_of_a_recall() {
     const SIZE: usize = 130;
     let network = TestNetwork::new(1);

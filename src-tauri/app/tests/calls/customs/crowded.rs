@@ -151,6 +151,7 @@ impl Border {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn newer_rows_hide_nothing() {
     let trade = TradeFixture::new();
     let authority = json!(party_with_role(&trade.app, "authority"));

@@ -175,6 +175,7 @@ fn ask_for_finance(trade: &TradeFixture, product: &str, number: &str, count: usi
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn old_debts_loans_and_requests_are_found() {
     let trade = TradeFixture::new();
     let (product, _) = create_goods(&trade);

@@ -133,6 +133,7 @@ fn resell(trade: &TradeFixture) {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn home_shows_recalls_certificates_and_alarms_of_old_goods() {
     let trade = &TradeFixture::new();
     plant(trade);

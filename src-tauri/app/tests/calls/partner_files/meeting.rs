@@ -213,6 +213,7 @@ fn a_seller_joins_its_buyers_alliance() {
 }
 
 #[test]
+#[ignore = "long: takes many steps"]
 fn both_join_a_third_firms_alliance() {
     let network = TestNetwork::new(1);
     let buyer = firm("Rhein Import", "DE");

@@ -111,6 +111,7 @@ impl Shipper {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn old_shipments_are_found_behind_newer_ones() {
     let firm = Shipper(TradeFixture::new());
     let app = &firm.0.app;

@@ -41,6 +41,7 @@ fn best(reader: &Machine, stars: Option<u8>) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn unvouched_shells_that_review_each_order_stand_apart() {
     let network = TestNetwork::new(1);
     let operator = &network.validators[0];

@@ -75,6 +75,7 @@ fn count(home: &Value, code: &str) -> usize {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn old_claims_disputes_credit_filings_and_drafts_are_on_home() {
     let trade = TradeFixture::new();
     let business = Business::plant(&trade);

@@ -383,6 +383,7 @@ fn work_that_waited_15_days_is_confirmed() {
 }
 
 #[test]
+#[ignore = "long: takes many steps"]
 fn work_that_waited_35_days_is_signed_again_in_one_step() {
     let (signed, lines, moved) = stay_offline(35);
     assert_eq!((column(&lines, "/id").len(), moved), (signed, 0));

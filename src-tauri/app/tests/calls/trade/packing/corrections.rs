@@ -262,6 +262,7 @@ fn two_orders_of_one_product_share_a_shipment() {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn large_packings_and_receipts_are_voided() {
     let factory = Factory::new(64);
     factory.ship_as("S", factory.order("SO-1", &[10; 64]));

@@ -448,6 +448,7 @@ fn documents_of_twelve_lines_match_the_calculation() {
 }
 
 #[test]
+#[ignore = "long: fills a large ledger"]
 fn documents_of_three_hundred_lines_match_the_calculation() {
     assert_documents(300);
 }

@@ -31,7 +31,7 @@ fn a_count_does_not_deliver_the_container_that_is_at_sea() {
 
 #[test]
 fn damage_at_the_buyers_risk_blocks_the_goods_and_leaves_the_order_fulfilled() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         trade.deliver(0);
@@ -63,7 +63,7 @@ fn damage_at_the_buyers_risk_blocks_the_goods_and_leaves_the_order_fulfilled() {
 
 #[test]
 fn a_goods_receipt_of_everything_is_doubted_after_a_short_count() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         trade.deliver(0);

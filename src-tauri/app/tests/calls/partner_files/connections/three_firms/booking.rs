@@ -7,7 +7,7 @@ use workspace::query::disclosures;
 
 #[test]
 fn a_forwarders_job_has_the_packing_data_and_neither_lot_nor_price() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         let review = trade.ship().to_string();
         assert!(review.contains("consequence.dangerous-goods"), "{review}");
@@ -66,7 +66,7 @@ fn a_replaced_member_is_offered_no_more_work_on_the_job() {
 
 #[test]
 fn a_forwarders_reports_and_exports_have_the_cargo_and_no_lot() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         let forwarder = &trade.forwarders[0];
@@ -103,7 +103,7 @@ fn vague_row(job: &str) -> String {
 
 #[test]
 fn a_job_sheet_updates_the_shared_shipment_once_a_doubt_is_answered() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         let forwarder = &trade.forwarders[0];
@@ -139,7 +139,7 @@ fn a_job_sheet_updates_the_shared_shipment_once_a_doubt_is_answered() {
 
 #[test]
 fn a_twin_is_merged_with_its_statuses() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         let forwarder = &trade.forwarders[0];
         trade.import_jobs(0, &[vague_row("J-1")], json!({}));
@@ -159,7 +159,7 @@ fn a_twin_is_merged_with_its_statuses() {
 
 #[test]
 fn a_replaced_forwarder_neither_hears_nor_changes_anything() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         let former = &trade.forwarders[0];

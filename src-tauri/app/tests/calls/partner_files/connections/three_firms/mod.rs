@@ -24,7 +24,11 @@ enum Tie {
     Members,
 }
 
-const TIES: [Tie; 2] = [Tie::Connected, Tie::Members];
+/// An alliance doubles the time of a test, so only the long run repeats each between members.
+fn ties() -> impl Iterator<Item = Tie> {
+    let members = std::env::var_os("SEALROAD_LONG").map(|_| Tie::Members);
+    std::iter::once(Tie::Connected).chain(members)
+}
 
 /// An order of 100 batteries in ten cartons, FOB Ningbo.
 struct Trade {

@@ -224,23 +224,21 @@ fn play(tie: Tie, seed: u64) {
 
 #[test]
 fn three_connected_firms_agree() {
-    // The second has a split at sea.
-    for seed in [1, 9] {
-        play(Tie::Connected, seed);
-    }
+    // This seed has a split at sea.
+    play(Tie::Connected, 9);
 }
 
 #[test]
 fn three_members_agree() {
-    (1..3).for_each(|seed| play(Tie::Members, seed));
+    play(Tie::Members, 1);
 }
 
 #[test]
 #[ignore = "long"]
 fn many_times_three_firms_agree() {
     std::thread::scope(|scope| {
-        for tie in TIES {
-            scope.spawn(move || (3..15).for_each(|seed| play(tie, seed)));
+        for tie in [Tie::Connected, Tie::Members] {
+            scope.spawn(move || (1..15).for_each(|seed| play(tie, seed)));
         }
     });
 }

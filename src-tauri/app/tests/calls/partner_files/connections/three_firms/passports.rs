@@ -76,7 +76,7 @@ impl Trade {
 
 #[test]
 fn a_step_is_shown_while_both_firms_agree() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         let Trade { seller, buyer, .. } = &trade;
         let forwarder = &trade.forwarders[0];

@@ -6,7 +6,7 @@ use recall::cases::buyer_recalls::Report;
 
 #[test]
 fn a_buyers_recall_is_a_task_until_the_supplier_recalls_too() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         trade.deliver(0);
@@ -27,7 +27,7 @@ fn a_buyers_recall_is_a_task_until_the_supplier_recalls_too() {
 
 #[test]
 fn a_supplier_may_decline_and_a_withdrawal_ends_the_task() {
-    for (tie, is_withdrawn) in TIES.into_iter().zip([true, false]) {
+    for (tie, is_withdrawn) in ties().zip([true, false]) {
         let trade = Trade::new(tie);
         trade.ship();
         trade.deliver(0);
@@ -46,7 +46,7 @@ fn a_supplier_may_decline_and_a_withdrawal_ends_the_task() {
 
 #[test]
 fn a_lot_that_its_buyer_has_recalled_is_not_shipped_unawares_until_the_supplier_decides() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         trade.deliver(0);
@@ -74,7 +74,7 @@ fn a_lot_that_its_buyer_has_recalled_is_not_shipped_unawares_until_the_supplier_
 
 #[test]
 fn the_responsible_persons_recall_is_published_without_a_decision() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         let seller = &trade.seller;
         let buyer = open(seller, &trade.order)["view"]["buyer"].take();
@@ -123,7 +123,7 @@ fn another_firms_report_with_the_same_id_withdraws_no_followed_recall() {
 
 #[test]
 fn a_forwarder_is_stopped_before_recalled_cargo_departs() {
-    for tie in TIES {
+    for tie in ties() {
         let trade = Trade::new(tie);
         trade.ship();
         let forwarder = &trade.forwarders[0];
