@@ -220,17 +220,12 @@ fn a_kit_that_is_replaced_on_the_command_line_opens_nothing_later() {
     assert!(!opens_with_kit(&scratch, "kit") && !opens_with_earlier_keys(&scratch, "earlier", "kit"));
 }
 
-/// The long run tries every case, and the usual one only some.
-fn stride(usual: usize) -> usize {
-    std::env::var_os("SEALROAD_LONG").map_or(usual, |_| 1)
-}
-
 /// Runs a command on copies of a folder, kills it before a rename, and has `check` say whether the change applies.
 /// Every file is replaced by a rename, so the long run meets every state that the folder passes through.
 fn kill_at_renames(scratch: &TempFolder, original: &str, line: &str, check: impl Fn(&str) -> bool) {
     const RENAMES: &str = "?rename,?renameat,?renameat2";
     const FOLDER: &str = "killed";
-    let stride = stride(6);
+    let stride = std::env::var_os("SEALROAD_LONG").map_or(6, |_| 1);
     let mut outcomes = Vec::new();
     for step in (1..).step_by(stride) {
         node::fs::copy_folder(&scratch.join(original), &scratch.join(FOLDER), &[]).unwrap();
@@ -303,8 +298,7 @@ fn a_disk_that_fills_during_the_change_leaves_one_passphrase_that_opens_everythi
     let root = prepare_firm(&scratch);
     std::fs::create_dir(scratch.join("disk")).unwrap();
     let mut unfinished = 0;
-    let sizes = [0, 64, 128, 192, 256, 320, 384, 512, 768, 1024, 2048];
-    for free_kib in sizes.into_iter().step_by(stride(3)) {
+    for free_kib in [0, 64, 128, 192, 256, 320, 384, 512, 768, 1024, 2048] {
         let folder = format!("full-{free_kib}");
         let script = format!(
             "mount -t tmpfs -o size=32m sealroad disk && cp -r kit-protected disk/data \
