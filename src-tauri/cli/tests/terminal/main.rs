@@ -204,7 +204,7 @@ fn verify_prints_recall_first() {
     for answer in [
         "Buttons come off",
         "(PC-1098)",
-        "Made by: Jilin",
+        "Maker or seller: Jilin",
         "instead of the maker",
         "Country of origin: China",
         "are withheld",
