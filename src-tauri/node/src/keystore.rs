@@ -7,6 +7,7 @@
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, write_atomic};
 use crate::folder_encryption::key_files_of_copies;
+use crate::key_file_check;
 use crate::kit_sealing::{KeySeed, seal_to_kit};
 use crate::snapshot::Manifest;
 use crate::storage_key::StorageKey;
@@ -89,6 +90,21 @@ struct SealedFile {
     /// The salt of the lock under which the storage key was made.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     storage_lock: Option<String>,
+    #[serde(default, skip_serializing)]
+    check: Option<String>,
+    #[serde(skip)]
+    condition: Condition,
+}
+
+/// What a key file's checksum says.
+#[derive(Clone, Default)]
+enum Condition {
+    #[default]
+    Intact,
+    /// One byte is damaged, and this is the file as it was written.
+    Corrected(Vec<u8>),
+    /// It may still open, as after an editor has changed its line ends.
+    Altered,
 }
 
 /// Which passphrases have opened a storage key.
@@ -229,6 +245,10 @@ impl Keystore {
             (bytes(&file.nonce) != 24, "nonce"),
             // An empty JSON object and the tag are the least that is sealed.
             (bytes(&file.sealed) < 2 + 16, "length"),
+            (
+                matches!(file.condition, Condition::Corrected(_)),
+                "one byte, which a repair corrects, is",
+            ),
         ];
         if let Some((_, member)) = wrong.into_iter().find(|(wrong, _)| *wrong) {
             return Err(NodeError::damaged(
@@ -243,6 +263,15 @@ impl Keystore {
             )?;
         }
         Ok(())
+    }
+
+    /// Writes a key file anew in which one byte is damaged. Returns whether that was so.
+    pub(crate) fn correct_file(folder: &Path) -> Result<bool> {
+        let path = folder.join(KEYSTORE_FILE);
+        match read_sealed_file(&path).map(|file| file.condition) {
+            Ok(Condition::Corrected(bytes)) => write_atomic(&path, &bytes).map(|()| true),
+            _ => Ok(false),
+        }
     }
 
     /// Generates a key under a name and saves it before returning. If the name exists, returns that key instead.
@@ -525,8 +554,12 @@ impl Keystore {
             sealed: hex::encode(sealed),
             storage: self.storage_key().map(|key| key.public),
             storage_lock: self.storage_lock.clone(),
+            check: None,
+            condition: Condition::Intact,
         };
-        Ok(serde_json::to_vec_pretty(&file).unwrap_or_default())
+        Ok(key_file_check::append(
+            &serde_json::to_vec_pretty(&file).unwrap_or_default(),
+        ))
     }
 }
 
@@ -549,14 +582,23 @@ fn former_lock_name(salt: &str) -> String {
 }
 
 fn read_sealed_file(path: &Path) -> Result<SealedFile> {
-    let bytes = match std::fs::read(path) {
+    let mut bytes = match std::fs::read(path) {
         Ok(bytes) => bytes,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
             return Err(NodeError::NoKeys(path.parent().unwrap_or(path).to_path_buf()));
         }
         Err(error) => return Err(NodeError::io("read the key file")(error)),
     };
+    let has_no_check = serde_json::from_slice::<SealedFile>(&bytes).is_ok_and(|file| file.check.is_none());
+    let condition = if has_no_check || key_file_check::is_valid(&bytes) {
+        Condition::Intact
+    } else if key_file_check::correct(&mut bytes) {
+        Condition::Corrected(bytes.clone())
+    } else {
+        Condition::Altered
+    };
     let file: SealedFile = serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(KEYSTORE_FILE, error))?;
+    let file = SealedFile { condition, ..file };
     if file.header.form != FORMAT_TAG {
         return Err(NodeError::damaged(KEYSTORE_FILE, format!("form {}", file.header.form)));
     }
@@ -571,7 +613,10 @@ fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<Seeds> {
         .ok_or_else(damaged)?;
     let sealed = hex::decode(&file.sealed).map_err(|_| damaged())?;
     let aad = serde_json::to_vec(&file.header).unwrap_or_default();
-    // The cipher cannot distinguish a wrong passphrase from a modified file; the first is far more likely.
+    let refusal = |_| match file.condition {
+        Condition::Altered => NodeError::damaged(KEYSTORE_FILE, "its checksum does not match"),
+        _ => NodeError::WrongPassphrase,
+    };
     let plain = XChaCha20Poly1305::new(&Key::from(*sealing))
         .decrypt(
             &XNonce::from(nonce),
@@ -580,7 +625,7 @@ fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<Seeds> {
                 aad: &aad,
             },
         )
-        .map_err(|_| NodeError::WrongPassphrase)?;
+        .map_err(refusal)?;
     let plain = Zeroizing::new(plain);
     let texts: BTreeMap<String, String> = serde_json::from_slice(&plain).map_err(|_| damaged())?;
     texts

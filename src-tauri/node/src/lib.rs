@@ -26,6 +26,7 @@ mod folder_move;
 pub mod folding;
 pub mod fs;
 mod inputs;
+mod key_file_check;
 mod key_note;
 mod keystore;
 mod kit_sealing;
@@ -33,6 +34,7 @@ mod light;
 mod maintenance;
 mod membership;
 pub mod model;
+mod one_byte;
 mod p2p;
 mod planned;
 mod private;
@@ -68,7 +70,8 @@ pub use inputs::{Input, is_recording_inputs, note_inputs, record_inputs, with_in
 pub use keystore::{KEYSTORE_FILE, KeyLock, KeyState, Keystore, StorageKeyOrigin};
 pub use kit_sealing::KeySeed;
 pub use light::RestoredChain;
-pub use maintenance::backup::{altered_files, backup_time, check_backup, holds_only_a_backup, restore};
+pub use maintenance::backup::{altered_files, check_backup, holds_only_a_backup, restore};
+pub use maintenance::backup_contents::{backup_contents, backup_time};
 pub use maintenance::backup_keys::{
     BackupSecret, UnlockedBackup, copies_with_replaced_key, has_replaced_key, is_encrypted_backup, unlock_backup,
 };
@@ -80,8 +83,8 @@ pub use maintenance::recovery::{BackupSources, Recovered, give_up};
 pub use maintenance::repair::future_blocks::{FutureBlocks, take_back_future_blocks};
 pub use maintenance::repair::local_store::{MendedStore, mend_local_store};
 pub use maintenance::repair::{
-    RepairBackups, RepairFailure, RepairReport, RepairedBlock, follow_restored_chain, recreate_missing_ledger, repair,
-    repair_from, reset_after_fork,
+    RepairBackups, RepairFailure, RepairReport, RepairedBlock, correct_damaged_bytes, follow_restored_chain,
+    recreate_missing_ledger, repair, repair_from, reset_after_fork,
 };
 pub use maintenance::rollback::{Rollback, roll_back};
 pub use membership::{BadInvitation, DeviceTicket, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
@@ -110,7 +113,7 @@ pub use runtime::node::{Node, Options, RunningNode};
 pub use runtime::profiles::RecordCursor;
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};
 pub use set_aside::SetAside;
-pub use snapshot::{BACKUP_FOLDER, Snapshot, hash_file};
+pub use snapshot::{BACKUP_FOLDER, BackupContents, Snapshot, hash_file};
 pub use stamp::{Stamp, StampSearch, StampTerms, stamping_time};
 pub use storage_key::StorageKey;
 pub use store::archive::ArchivedRecord;

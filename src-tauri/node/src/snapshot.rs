@@ -18,6 +18,7 @@ use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{Read as _, Write};
 use std::path::{Component, Path, PathBuf};
+use systems::SubjectType;
 
 /// The folder of backups in a data folder.
 pub const BACKUP_FOLDER: &str = "backups";
@@ -42,12 +43,31 @@ const NAME_PREFIX: &str = "before-update-";
 const NAME_SUFFIX: &str = ".sealroad-backup";
 const DRAFT_NAME: &str = "before-update.part";
 
+/// How much a backup's ledger holds.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct BackupContents {
+    /// The time of its newest block.
+    pub last_entry: Option<Time>,
+    /// By the name of their type, void ones included.
+    pub(crate) subjects: BTreeMap<String, u32>,
+}
+
+impl BackupContents {
+    /// The number of products, lots, orders, shipments or invoices.
+    #[must_use]
+    pub fn count(&self, subject_type: SubjectType) -> u32 {
+        self.subjects.get(subject_type.name()).copied().unwrap_or(0)
+    }
+}
+
 /// The list of the files of a snapshot or backup.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Manifest {
     pub time: Time,
     /// SHA-256 by path, with `/` as separator. A document may have been encrypted anew since.
     pub files: BTreeMap<String, Hash>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub holds: Option<BackupContents>,
 }
 
 impl Manifest {
@@ -80,9 +100,12 @@ impl Manifest {
         write_atomic(&file, bytes)
     }
 
-    pub(crate) fn write(file: &Path, files: BTreeMap<String, Hash>) -> Result<()> {
+    pub(crate) fn write(file: &Path, files: BTreeMap<String, Hash>, holds: Option<BackupContents>) -> Result<()> {
         let time = SystemClock.now();
-        write_atomic(file, &serde_json::to_vec(&Self { time, files }).unwrap_or_default())
+        write_atomic(
+            file,
+            &serde_json::to_vec(&Self { time, files, holds }).unwrap_or_default(),
+        )
     }
 }
 
@@ -158,7 +181,7 @@ impl Snapshot {
             let hash = hash_file(&folder.join(&name))?;
             files.insert(name, hash);
         }
-        Manifest::write(&to.join(MANIFEST_FILE), files)
+        Manifest::write(&to.join(MANIFEST_FILE), files, None)
     }
 
     /// Copies the files into a new folder, and fails if one is not what was saved.

@@ -127,7 +127,11 @@ impl StorageKey {
     }
 
     pub(crate) fn pages(&self) -> PageKey {
-        PageKey::new(&derive(PAGES_DOMAIN, &self.seed))
+        PageKey::new(&self.page_secret())
+    }
+
+    pub(crate) fn page_secret(&self) -> Zeroizing<[u8; 32]> {
+        derive(PAGES_DOMAIN, &self.seed)
     }
 
     pub(crate) fn documents(&self) -> Zeroizing<[u8; 32]> {

@@ -2,13 +2,29 @@
 
 use base::error::{ErrorCode, Result};
 use node::{
-    BackupSecret, BackupSources, DataFolder, EncryptedBackup, FsckReport, Invitation, KeyLock, Keystore, LocalStore,
-    Loss, MendedStore, NodeError, RepairBackups,
+    BackupSecret, BackupSources, DataFolder, EncryptedBackup, FsckFault, FsckReport, Invitation, KeyLock, Keystore,
+    LocalStore, Loss, MendedStore, NodeError, RepairBackups, RepairReport,
 };
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
 use workspace::records::profiles;
+
+/// What a repair has mended before it looks at the ledger.
+pub struct MendedFiles {
+    corrected: Vec<FsckFault>,
+    store: Option<MendedStore>,
+}
+
+impl MendedFiles {
+    /// Adds it to the report of the same repair.
+    pub fn add_to(self, report: &mut RepairReport) {
+        report.before.extend(self.corrected);
+        if let Some(store) = self.store {
+            store.add_to(report);
+        }
+    }
+}
 
 /// Where a repair looks for lost data, and what becomes of the rest.
 pub struct LostDataPlan {
@@ -65,14 +81,20 @@ impl LostDataPlan {
         }
     }
 
-    /// Rebuilds the local store if its file is damaged, and opens it. The ledger must be closed.
+    /// Corrects single damaged bytes, rebuilds the local store if it is still damaged, and opens it. The ledger must be
+    /// closed.
     ///
     /// # Errors
     /// If the data folder is locked, or cannot be written.
-    pub fn mend_store(&self, folder: &DataFolder, store: &LocalStore) -> Result<Option<MendedStore>> {
+    pub fn mend_files(&self, folder: &DataFolder, store: &LocalStore) -> Result<MendedFiles> {
         let backups = newest_first(self.for_blocks(folder, store).paths);
-        let mended = store.while_closed(|| node::mend_local_store(folder.path(), &backups))?;
-        if mended.as_ref().is_some_and(MendedStore::has_gaps) {
+        let mended = store.while_closed(|| {
+            Ok(MendedFiles {
+                corrected: node::correct_damaged_bytes(folder.path())?,
+                store: node::mend_local_store(folder.path(), &backups)?,
+            })
+        })?;
+        if mended.store.as_ref().is_some_and(MendedStore::has_gaps) {
             store.ask_peers_again()?;
         }
         Ok(mended)
@@ -167,7 +189,7 @@ fn recover_from(
     Ok(count)
 }
 
-/// The backups in a folder, and the folder itself if it is one.
+/// The backups in a folder and its subfolders, and the folder itself if it is one.
 fn backups_at(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut backups = Vec::new();
     for (name, _) in list_folder(folder)? {
@@ -177,6 +199,11 @@ fn backups_at(folder: &Path) -> Result<Vec<PathBuf>> {
             backups.push(folder.to_path_buf());
         }
     }
+    backups.extend(
+        backup::search::backups_in(folder)
+            .into_iter()
+            .map(|found| PathBuf::from(found.path)),
+    );
     backups.sort();
     backups.dedup();
     backups.reverse();

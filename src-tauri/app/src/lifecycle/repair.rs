@@ -77,7 +77,7 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
 }
 
 fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan) -> Result<RepairResult> {
-    let mended = plan.mend_store(&app.folder, &app.local_store)?;
+    let mended = plan.mend_files(&app.folder, &app.local_store)?;
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
     let backups = plan.for_blocks(&app.folder, &app.local_store);
@@ -88,9 +88,7 @@ fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan
             .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));
     })?;
     let recovered = plan.run(&app.folder, &app.local_store, &mut report.after)?;
-    if let Some(mended) = mended {
-        mended.add_to(&mut report);
-    }
+    mended.add_to(&mut report);
     tracing::info!(
         found = report.before.len(),
         clean = report.after.clean,

@@ -39,7 +39,7 @@ pub(crate) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
     };
     let node_key = read_node_key(&folder, passphrase);
     let store = LocalStore::open(&folder).or_else(|_| LocalStore::locked(&folder))?;
-    let mended = plan.mend_store(&folder, &store)?;
+    let mended = plan.mend_files(&folder, &store)?;
     // The node type from the local store, used only if the ledger does not show it.
     let light = invitation.is_some() && matches!(is_full_node(&folder, &store), Ok(false));
     store.use_storage_key(storage_key)?;
@@ -56,9 +56,7 @@ pub(crate) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
         context.eprint("protection.repair-locked", &[]);
     }
     let recovered = plan.run(&folder, &store, &mut report.after)?;
-    if let Some(mended) = mended {
-        mended.add_to(&mut report);
-    }
+    mended.add_to(&mut report);
     let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
     if json {
         print_json(&report_json(&report, &descriptors, recovered))?;

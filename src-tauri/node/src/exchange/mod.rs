@@ -289,6 +289,21 @@ impl Node {
         self.read(Store::rejected_count)
     }
 
+    /// Lists records of ours that a restore has lost as rejected, so that they can be signed again. Each has its place
+    /// among those with the same claimed time.
+    pub fn list_as_returned(&self, records: Vec<(Record, i64)>) -> Result<()> {
+        self.with_driver(move |driver| {
+            let now = driver.wall_time();
+            let store = &driver.chain.store;
+            let why = encode_violation(&node_violation(RejectedRecord::RETURNED, "", ""));
+            let transaction = store.connection.unchecked_transaction()?;
+            for (record, place) in &records {
+                store.save_rejected_at(record, &why, Some(*place), now)?;
+            }
+            Ok(transaction.commit()?)
+        })
+    }
+
     /// Dismisses a rejected record. Returns false if there is none.
     pub fn dismiss_rejected(&self, id: Hash) -> Result<bool> {
         self.with_driver(move |driver| driver.chain.store.delete_rejected(&id))

@@ -1,5 +1,6 @@
 //! Writes and restores backups of the ledger.
 
+use super::backup_contents;
 use super::encrypted::{self, EncryptedBackup};
 use super::losses::{DocumentUse, EntryReader, Loss};
 use crate::blob_store::BlobStore;
@@ -71,7 +72,8 @@ fn write_draft(folder: &Path, draft: &Path) -> Result<Vec<Loss>> {
     for hash in copy_documents(folder, draft)? {
         files.insert(format!("documents/{:.2}/{hash}", hash.to_string()), hash);
     }
-    Manifest::write(&draft.join(CONTENTS_FILE), files)?;
+    // The check names the damage of a ledger that cannot be counted.
+    Manifest::write(&draft.join(CONTENTS_FILE), files, backup_contents::count(draft).ok())?;
     let losses = check_backup(draft)?;
     fs::sync_folder(draft).map_err(NodeError::io_at("save", draft))?;
     Ok(losses)
@@ -97,12 +99,6 @@ pub fn holds_only_a_backup(folder: &Path) -> Result<bool> {
     ]
     .concat();
     Ok(required.iter().all(|name| names.contains(*name)) && names.iter().all(|name| possible.contains(&name.as_str())))
-}
-
-/// When a backup says that it was written; `None` if it has no readable list of its files.
-#[must_use]
-pub fn backup_time(backup: &Path) -> Option<Time> {
-    Manifest::read(&backup.join(CONTENTS_FILE)).map(|manifest| manifest.time)
 }
 
 /// The listed files of a backup that are missing, unreadable or changed; `None` if it has no list.

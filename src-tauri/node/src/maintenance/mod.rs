@@ -1,6 +1,7 @@
 //! Backup and restore, the consistency check (fsck), repair, and the way back from an update.
 
 pub mod backup;
+pub mod backup_contents;
 pub mod backup_keys;
 pub mod encrypted;
 pub mod file_cipher;

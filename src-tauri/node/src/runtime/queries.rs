@@ -180,6 +180,15 @@ impl Node {
         })
     }
 
+    /// The record that follows one in its block. Only for a node that holds whole blocks.
+    pub fn next_in_block(&self, record: &StoredRecord) -> Result<Option<StoredRecord>> {
+        self.read(|store| {
+            let next = u64::from(record.index) + 1;
+            let block = store.read_block_row(record.height)?.filter(|block| next < block.count);
+            block.map(|block| store.stored_record(block.first + next)).transpose()
+        })
+    }
+
     /// The height and block index of a confirmed record.
     pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>> {
         self.read_with_archive(|store| {

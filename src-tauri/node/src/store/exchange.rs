@@ -32,6 +32,9 @@ pub struct RejectedRecord {
 }
 
 impl RejectedRecord {
+    /// The reason of a record that a restore has lost, and a partner has returned.
+    pub const RETURNED: &'static str = "node.returned";
+
     fn stored_member(&self, name: &str) -> Option<Value> {
         serde_json::from_slice::<Map<String, Value>>(&self.violation)
             .ok()?
@@ -165,6 +168,10 @@ impl Store {
         let place: Option<i64> = self
             .connection
             .query_optional("SELECT place FROM pending WHERE id = ?1", [record.id().as_bytes()])?;
+        self.save_rejected_at(record, why, place, at)
+    }
+
+    pub(crate) fn save_rejected_at(&self, record: &Record, why: &[u8], place: Option<i64>, at: Time) -> Result<()> {
         let placed = place.and_then(|place| with_place(why, place));
         let why = placed.as_deref().unwrap_or(why);
         self.connection.execute_cached(

@@ -343,6 +343,18 @@ impl LocalStore {
         Ok(transaction.commit()?)
     }
 
+    /// Deletes the entries of a namespace that were last written before a time.
+    pub fn delete_older(&self, space: &str, before: Time) -> Result<()> {
+        let sql = "SELECT key FROM desk WHERE space = ?1 AND changed < ?2";
+        let keys: Vec<String> = self
+            .reader_of(space)
+            .query_column(sql, params![space, before.millis()])?;
+        if keys.is_empty() {
+            return Ok(());
+        }
+        self.delete_all(space, keys.into_iter())
+    }
+
     /// Up to `limit` entries of a namespace with keys greater than `after`, in key order.
     pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>> {
         self.page_as(space, after, limit)

@@ -11,6 +11,7 @@ mod details;
 mod export;
 mod faults;
 mod firm_data;
+mod flipped_bytes;
 mod full_sample;
 mod home;
 mod key_change;

@@ -59,6 +59,15 @@ impl Drop for TestFolder {
     }
 }
 
+/// Copies the files of a closed data folder, without its backups.
+pub fn copy_files(from: &TestFolder, to: &TestFolder) {
+    std::fs::create_dir_all(&to.0).unwrap();
+    let entries = std::fs::read_dir(&from.0).unwrap().flatten();
+    for entry in entries.filter(|entry| entry.path().is_file()) {
+        std::fs::copy(entry.path(), to.0.join(entry.file_name())).unwrap();
+    }
+}
+
 /// A call that must succeed.
 pub fn call_ok(app: &App, request: Value) -> Value {
     app.call(request.clone())

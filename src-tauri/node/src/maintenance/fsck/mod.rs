@@ -72,6 +72,19 @@ const REPAIR_ADVICE: &str = "repair it, and it comes from the other validators";
 /// Bytes written to test for a full disk: twice what SQLite needs before it reads.
 const DISK_PROBE_BYTES: usize = 64 * 1024;
 
+impl FsckFault {
+    /// A fault that concerns no single block or record.
+    pub(crate) const fn in_file(file: &'static str, description: String) -> Self {
+        Self {
+            file,
+            height: None,
+            record: None,
+            place: None,
+            description,
+        }
+    }
+}
+
 impl FsckReport {
     /// The report for a ledger that has disappeared without a trace.
     pub(crate) fn ledger_missing() -> Self {

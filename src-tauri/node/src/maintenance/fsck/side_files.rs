@@ -56,6 +56,10 @@ impl Checker {
         if pages != "ok" {
             return Err(NodeError::damaged(VOTES_FILE, pages));
         }
+        // A difference would then be no fault of the votes.
+        if self.faults.iter().any(|fault| fault.file == LEDGER_FILE) {
+            return Ok(());
+        }
         let newest = self.store.newest_block(false)?.map_or(0, |block| block.height);
         let certified = self.store.newest_block(true)?.map_or(0, |block| block.height);
         // A node in BFT mode logs its votes differently, even while it is the only validator.

@@ -38,13 +38,7 @@ impl MendedStore {
 
     /// Adds the damage, and each row that stays lost, to the report of the same repair.
     pub fn add_to(self, report: &mut RepairReport) {
-        let fault = |description| FsckFault {
-            file: LOCAL_STORE_FILE,
-            height: None,
-            record: None,
-            place: None,
-            description,
-        };
+        let fault = |description| FsckFault::in_file(LOCAL_STORE_FILE, description);
         let kept = self.kept;
         let restored = self.from_backups;
         let found = format!("damaged pages: {kept} rows were readable, {restored} came from backups");

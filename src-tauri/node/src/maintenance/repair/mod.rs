@@ -10,6 +10,7 @@
 mod backups;
 pub mod future_blocks;
 pub mod local_store;
+mod pages;
 mod rebuild;
 mod salvage;
 mod sources;
@@ -21,6 +22,7 @@ use crate::chain::Chain;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, remove_database, remove_logs};
 use crate::folder_move::ARCHIVE_FILE;
+use crate::keystore::{KEYSTORE_FILE, Keystore};
 use crate::light::evidence_cache::EvidenceCache;
 use crate::light::{HighWaterMark, LightClient, RestoredChain};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
@@ -126,6 +128,19 @@ pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool> {
     warn!("the ledger is missing; refetching it from peers");
     Driver::recreate(folder.path(), &invitation.genesis, true)?;
     Ok(true)
+}
+
+/// Corrects single damaged bytes in the key file and, if the storage key is unlocked, in the pages of the databases. These
+/// must all be closed. Returns what it has found.
+///
+/// # Errors
+/// If a file cannot be read or written.
+pub fn correct_damaged_bytes(folder: &Path) -> Result<Vec<FsckFault>> {
+    let mut found = pages::correct_folder(folder)?;
+    if Keystore::correct_file(folder)? {
+        found.push(FsckFault::in_file(KEYSTORE_FILE, "one byte: corrected".to_owned()));
+    }
+    Ok(found)
 }
 
 /// Repairs the ledger of a folder that is not open. `progress` is called with each block's height and the total. A
