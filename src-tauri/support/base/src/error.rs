@@ -206,6 +206,8 @@ error_codes! {
     ConnectionsConfirmInstead = "connections.confirm-instead",
     ConnectionsConnected = "connections.connected",
     ConnectionsInviterAway = "connections.inviter-away",
+    ConnectionsFormerInUse = "connections.former-in-use",
+    ConnectionsLetterOlder = "connections.letter-older",
     ConnectionsLinkGone = "connections.link-gone",
     ConnectionsLost = "connections.lost",
     ConnectionsNoProduct = "connections.no-product",
@@ -695,6 +697,7 @@ error_codes! {
     PartnerFileOwnReceipt = "partner-file.own-receipt",
     PartnerFileSameLedger = "partner-file.same-ledger",
     PartnerFileSenderRestored = "partner-file.sender-restored",
+    PartnerFileSheetsTooLarge = "partner-file.sheets-too-large",
     PartnerFileShipmentLost = "partner-file.shipment-lost",
     PartnerMailGone = "partner-mail.gone",
     PartnerMailNeedsFile = "partner-mail.needs-file",
@@ -783,6 +786,7 @@ error_codes! {
     ReportIncomplete = "report-incomplete",
     RejectedCopy = "rejected.copy",
     RejectedDepends = "rejected.depends",
+    RejectedEnteredAgain = "rejected.entered-again",
     RejectedGone = "rejected.gone",
     RejectedIncomplete = "rejected.incomplete",
     RejectedNamesake = "rejected.namesake",
@@ -1082,6 +1086,9 @@ impl PartialEq<ErrorCode> for String {
     }
 }
 
+/// Of one value in an error.
+const MAX_QUOTED_CHARS: usize = 2_000;
+
 /// An error that any front end can localise: `code` selects the message (see `i18n`) and `values` fill its
 /// placeholders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -1114,9 +1121,20 @@ impl UserError {
         }
     }
 
-    /// Adds a placeholder value.
+    /// Adds a placeholder value. A long one is cut, since it may quote a cell of megabytes.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl ToString) -> Self {
+        let mut text = value.to_string();
+        if let Some((end, _)) = text.char_indices().nth(MAX_QUOTED_CHARS) {
+            text.replace_range(end.., "…");
+        }
+        self.values.insert(name.to_owned(), text);
+        self
+    }
+
+    /// Adds data that a front end parses, as JSON of any length.
+    #[must_use]
+    pub fn with_data(mut self, name: &str, value: &serde_json::Value) -> Self {
         self.values.insert(name.to_owned(), value.to_string());
         self
     }

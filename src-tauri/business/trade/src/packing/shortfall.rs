@@ -123,7 +123,7 @@ fn question(goods: &[ShortGoods]) -> UserError {
     };
     error
         .with("value", join_names(goods.iter().map(lacking)))
-        .with("shortfall", json!({ "goods": goods }))
+        .with_data("shortfall", &json!({ "goods": goods }))
 }
 
 /// Applies the answer to the stock, and fails with the question unless stand-in lots may cover all that is still short.

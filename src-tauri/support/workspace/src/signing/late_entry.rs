@@ -53,7 +53,7 @@ pub fn answering<T>(
     let mut workspace = workspace.clone();
     workspace.carried.count_question = Some(Arc::new(CountQuestion { answer, counts }));
     use_case(&workspace).map_err(|error| match unanswered(&workspace) {
-        Some(counts) => error.with("later_counts", serde_json::json!(counts)),
+        Some(counts) => error.with_data("later_counts", &serde_json::json!(counts)),
         None => error,
     })
 }

@@ -148,7 +148,7 @@ pub(crate) fn ask(steps: &mut Plan, subject: &Subject, answer: Option<&GoodsIssu
         // The error carries the question, which the form asks before it repeats the call.
         None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered
             .at("goods")
-            .with("question", json!(open))),
+            .with_data("question", &json!(open))),
         _ => Ok(Vec::new()),
     }
 }
