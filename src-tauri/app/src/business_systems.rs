@@ -126,6 +126,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         &partner_files::sending::Advices,
         &partner_files::connections::Connections,
     ],
+    numbers: &[&trade::series::Numbering, &shipping::waybills::sscc::Ssccs],
     questions: Questions {
         carton_number: supply_chain::lot_identity::carton_number,
         may_repeat_receipt: trade::purchases::ahead::is_undecided,

@@ -3,7 +3,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../api/errors";
-import type { LastNumbers, SeriesKind } from "../api/generated";
+import type { LastNumbers } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Banner, ButtonRow, Hint, Paragraph, SecondaryButton, SubmitForm } from "../components/Blocks";
 import { ErrorBanner } from "../shared/errors/CallStatus";
@@ -13,7 +13,7 @@ import { useSession } from "../shared/session/session";
 
 function LastNumbersForm({ question }: { question: LastNumbers }) {
   const { t, f } = useLocale();
-  const [typed, setTyped] = useState<Partial<Record<SeriesKind, string>>>({});
+  const [typed, setTyped] = useState<Record<string, string>>({});
   const confirm = useRefreshingMutation<"last-numbers-confirm">();
   const { error } = confirm;
   const numbers = question.series.map(({ series }) => ({ series, number: (typed[series] ?? "").normalize("NFKC") }));

@@ -56,10 +56,12 @@ it("covers the window when the core finds it idle", async () => {
 it("restores the newest backup of a drive", async () => {
   const user = userEvent.setup();
   const restore = vi.fn(() => Promise.reject({ code: "backup-choose", field: "folder", values: {} }));
-  const found = ["/usb/new", "/usb/old"].map((path) => ({ path, encrypted: true, written: null }));
+  const holds = { last_entry: null, products: 1, lots: 2, orders: 3, shipments: 4, invoices: 5 };
+  const found = ["/usb/new", "/usb/old"].map((path) => ({ path, encrypted: true, written: null, holds }));
   renderApp(FIRST_RUN_SESSION, "#/", { restore, "backups-in": () => found });
   await user.click(await screen.findByText("Restore my ledger from a backup"));
   await user.type(screen.getByTestId("field-folder"), "/usb{Enter}");
   await user.type(await screen.findByTestId("field-passphrase"), "secret{Enter}");
+  expect(screen.getByText(/Orders: 3, invoices: 5, shipments: 4/)).toBeVisible();
   expect(restore).toHaveBeenLastCalledWith(expect.objectContaining({ folder: "/usb/new", passphrase: "secret" }));
 });

@@ -227,13 +227,14 @@ calls!(
         }
     }
 
-    /// The backups in a folder and its subfolders, newest first.
+    /// The backups in a folder and its subfolders, newest first, or the backup that the folder is.
     fn backups_in(
         _app: &App,
         /// An absolute path.
         folder: String,
     ) -> Result<Vec<FoundBackup>> {
-        Ok(backup::search::backups_in(folder.trim().as_ref()))
+        let folder = Path::new(folder.trim());
+        Ok(backup::search::backup_at(folder).map_or_else(|| backup::search::backups_in(folder), |itself| vec![itself]))
     }
 
     /// Close the session's `restore_notice`.

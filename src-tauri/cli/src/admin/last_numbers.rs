@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 /// Arguments of `sealroad last-numbers`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct LastNumbersArgs {
-    /// The last number that was sent out of a series, such as invoice=INV-2027-0012; repeatable.
+    /// The last number that was sent out of a series, such as invoice=INV-2027-0012; repeatable. SSCCs wait for sscc=,
+    /// with or without a number.
     #[arg(long, value_name = "SERIES=NUMBER", requires = "confirm", value_parser = parse_sent)]
     sent: Vec<Value>,
     /// Confirm that no later numbers were sent out than these, or than the backup has.

@@ -229,12 +229,37 @@ pub(crate) struct RestoreArgs {
     kit: bool,
 }
 
+/// Says when a backup was made and what it holds, before a passphrase is asked for.
+fn print_holdings(context: &CliContext, folder: &Path) {
+    let Some(backup) = workspace::backup::search::backup_at(folder) else {
+        return;
+    };
+    if let Some(time) = &backup.written {
+        context.eprint("restored.written", &[("time", time)]);
+    }
+    if let Some(holds) = backup.holds {
+        let counts = [
+            holds.orders,
+            holds.invoices,
+            holds.shipments,
+            holds.lots,
+            holds.products,
+        ];
+        let counts = counts.map(|count| count.to_string());
+        let names = ["orders", "invoices", "shipments", "lots", "products"].into_iter();
+        let mut values = Vec::from_iter(names.zip(counts.iter().map(String::as_str)));
+        values.push(("time", holds.last_entry.as_deref().unwrap_or("—")));
+        context.eprint("restored.holds", &values);
+    }
+}
+
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
 /// later was signed.
 pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     let file = args.folder.as_path();
     let only_whole = args.only_whole;
     workspace::backup::search::require_single(file)?;
+    print_holdings(context, file);
     let is_encrypted = node::is_encrypted_backup(file);
     // Where it can be, a backup is refused before the data folder is made.
     if only_whole && !is_encrypted {

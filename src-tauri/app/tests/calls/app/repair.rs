@@ -129,6 +129,19 @@ fn old_damage_is_mended_from_a_backup_and_newer_work_stays() {
 }
 
 #[test]
+fn a_backup_says_what_it_holds_before_it_is_opened() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    define(&app, "P-1");
+    let backup = call_ok(&app, json!({ "call": "backup" }))["path"].take();
+    let elsewhere = TestFolder::new();
+    let found = call_ok(&elsewhere.open(), json!({ "call": "backups-in", "folder": backup }));
+    let holds = &found[0]["holds"];
+    assert_eq!([&holds["products"], &holds["invoices"]], [1, 0]);
+    assert!(holds["last_entry"].as_str() <= found[0]["written"].as_str() && holds["last_entry"].is_string());
+}
+
+#[test]
 fn a_backup_of_another_branch_gives_no_block() {
     let folder = TestFolder::new();
     let former = Machine::new(app_with_firm(&folder), folder);

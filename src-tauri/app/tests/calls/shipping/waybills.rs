@@ -350,7 +350,14 @@ fn no_sscc_is_issued_after_a_restore_until_a_person_has_raised_the_counter() {
     firm.go_on();
     firm.call(save_prefix(0, 1));
     assert_eq!(refusal(&firm, request("labels", &["S-1"])), "labels.after-restore");
-    firm.call(save_prefix(0, 500));
+    let asked = firm.call(json!({ "call": "last-numbers" }))["series"].take();
+    assert_eq!(asked.as_array().unwrap().last().unwrap()["series"], "sscc");
+    let confirm =
+        |number: &str| json!({ "call": "last-numbers-confirm", "numbers": [{ "series": "sscc", "number": number }] });
+    assert_eq!(refusal(&firm, confirm("499")), "series.other-form");
+    let last = format!("0{PREFIX}000000499");
+    let check = systems::shared::codes::mod10_check_digit(&last).unwrap();
+    firm.call(confirm(&format!("(00) {last}{check}")));
     let labels = pages(&make(&firm, request("labels", &["S-1"]))).concat();
     assert!(labels.contains(&format!("(00) 0{PREFIX}000000500")), "{labels}");
 }

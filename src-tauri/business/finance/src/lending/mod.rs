@@ -82,7 +82,7 @@ pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Rev
     let schedule = query::schedule::build(input.amount, input.terms)?;
     let number = match input.number {
         Some(number) => number,
-        None => numbering::next_number(workspace, SubjectType::Loan, "LN")?,
+        None => numbering::next_outside_number(workspace, SubjectType::Loan, "LN")?,
     };
     let mut fields = note_field(input.note.as_deref());
     fields.insert(AMOUNT_FIELD.to_owned(), json!(schedule.amount));

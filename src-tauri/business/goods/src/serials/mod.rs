@@ -181,11 +181,16 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
             .iter()
             .any(|letter| numbering::has_letter(&used.range.prefix, letter))
     });
-    let mut newest = match ranges.iter().max_by_key(|used| (used.is_of_this_lot, used.time)) {
+    let last = ranges.iter().max_by_key(|used| (used.is_of_this_lot, used.time));
+    let mut newest = match last {
         Some(used) => used.range.clone(),
         None => range_from(FIRST_SERIAL).ok_or(ErrorCode::SerialsFirst)?,
     };
-    newest.prefix = numbering::own_stem(workspace, &newest.prefix)?;
+    // A firm that has never numbered the product's items has no labels that a restore could have lost count of.
+    newest.prefix = match last {
+        Some(used) => numbering::unasked_stem(workspace, &newest.prefix, used.time)?,
+        None => numbering::own_stem(workspace, &newest.prefix)?,
+    };
     let alike = ranges.iter().filter(|used| used.range.prefix == newest.prefix);
     let ends = alike.map(|used| used.range.first + u64::from(used.count));
     let first = ends.max().unwrap_or(1);

@@ -11,8 +11,11 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use systems::shared::annotation::Annotation;
+use systems::shared::codes::mod10_check_digit;
 use systems::{Payload, SubjectType};
+use workspace::backup::last_numbers::NumberedSeries;
 use workspace::backup::restores;
+use workspace::backup::types::SeriesProgress;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::reads::discard_if_damaged;
@@ -24,6 +27,9 @@ const STORE_NAMESPACE: &str = "sscc";
 /// Digits of an SSCC before its check digit.
 const SSCC_DIGITS: usize = 17;
 const PREFIX_DIGITS: std::ops::RangeInclusive<usize> = 4..=12;
+
+/// Their name among the series that a person is asked about after a restore.
+const SERIES_NAME: &str = "sscc";
 
 /// Held from reading a counter until its new value is signed.
 #[derive(Default)]
@@ -76,6 +82,46 @@ impl Series {
 
     fn serial_digits(&self) -> usize {
         SSCC_DIGITS - self.stem.len()
+    }
+
+    /// The SSCC with this serial reference, without its check digit.
+    fn digits(&self, serial: u64) -> String {
+        format!("{}{serial:0width$}", self.stem, width = self.serial_digits())
+    }
+
+    fn sscc(&self, serial: u64) -> String {
+        let mut digits = self.digits(serial);
+        digits.extend(mod10_check_digit(&digits));
+        digits
+    }
+
+    /// The serial reference of one of its SSCCs, as a label prints it.
+    fn serial_of(&self, printed: &str) -> Result<u64> {
+        let digits: String = printed.split_whitespace().collect();
+        let digits = digits.strip_prefix("(00)").unwrap_or(&digits);
+        let serial = digits
+            .get(self.stem.len()..SSCC_DIGITS)
+            .and_then(|serial| serial.parse().ok());
+        serial.filter(|serial| self.sscc(*serial) == digits).ok_or_else(|| {
+            let error = ErrorCode::SeriesOtherForm.at(SERIES_NAME).with("value", printed);
+            error.with("expected", self.sscc(self.counter.next))
+        })
+    }
+
+    /// The series from which this computer issues, if any.
+    fn in_use(workspace: &Workspace) -> Result<Option<Self>> {
+        let settings = settings(workspace)?;
+        if settings.prefix.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(Self::read(workspace, &settings)?).filter(|series| series.require_ours().is_ok()))
+    }
+
+    /// Notes that a person has answered for all restores so far.
+    fn note_restores(&mut self, workspace: &Workspace) -> Result<()> {
+        let periods = restores::lost_periods(workspace)?;
+        self.counter.restores = periods.iter().map(|period| period.until).collect();
+        Ok(())
     }
 
     fn require_ours(&self) -> Result<()> {
@@ -145,8 +191,7 @@ pub(crate) fn save(workspace: &Workspace, mut new: SsccSettings, takes_over: boo
             series.require_ours()?;
         }
         if new.next > series.counter.next {
-            let periods = restores::lost_periods(workspace)?;
-            series.counter.restores = periods.iter().map(|period| period.until).collect();
+            series.note_restores(workspace)?;
         }
         let next = series.counter.next.max(new.next);
         series.sign(workspace, next, Vec::new())?;
@@ -170,7 +215,7 @@ pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32
     let mut next = series.counter.next;
     let mut changes = Vec::new();
     for (shipment, mut issued, count) in needs {
-        let first = format!("{}{next:0width$}", series.stem, width = series.serial_digits());
+        let first = series.digits(next);
         let runs = if on_pallets {
             &mut issued.pallets
         } else {
@@ -181,6 +226,41 @@ pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32
         next += u64::from(count);
     }
     series.sign(workspace, next, changes)
+}
+
+/// The SSCCs in the register of numbers that leave the firm.
+pub struct Ssccs;
+
+impl NumberedSeries for Ssccs {
+    fn has_series(&self, name: &str) -> bool {
+        name == SERIES_NAME
+    }
+
+    fn progress(&self, workspace: &Workspace) -> Result<Vec<SeriesProgress>> {
+        let progress = |series: Series| SeriesProgress {
+            series: SERIES_NAME.to_owned(),
+            last: (series.counter.next > 1).then(|| series.sscc(series.counter.next - 1)),
+            next: series.sscc(series.counter.next),
+        };
+        Ok(Vec::from_iter(Series::in_use(workspace)?.map(progress)))
+    }
+
+    fn check_last(&self, workspace: &Workspace, _: &str, number: &str) -> Result<()> {
+        let series = Series::in_use(workspace)?.ok_or(ErrorCode::LabelsNoPrefix)?;
+        series.serial_of(number).map(drop)
+    }
+
+    fn go_on_after(&self, workspace: &Workspace, _: &str, number: Option<&str>) -> Result<()> {
+        let issuing = workspace.extension::<Issuing>();
+        let _guard = issuing.0.lock();
+        let Some(mut series) = Series::in_use(workspace)? else {
+            return Ok(());
+        };
+        let last = number.map_or(Ok(0), |number| series.serial_of(number))?;
+        let next = series.counter.next.max(last + 1);
+        series.note_restores(workspace)?;
+        series.sign(workspace, next, Vec::new())
+    }
 }
 
 /// Deletes damaged settings, and a damaged note of what was printed. The counter on the ledger stays.

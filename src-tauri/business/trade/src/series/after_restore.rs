@@ -5,11 +5,13 @@
 
 use super::infer::{Example, is_countable};
 use super::pattern::Part;
-use super::types::{LastNumber, LastNumbers, SeriesKind, SeriesProgress};
+use super::types::SeriesKind;
 use super::{Numbering, Series, UsedNumbers, numbered};
 use base::error::{ErrorCode, Result};
 use serde_json::json;
+use workspace::backup::last_numbers::NumberedSeries;
 use workspace::backup::restores;
+use workspace::backup::types::SeriesProgress;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::ReviewHooks;
@@ -47,11 +49,8 @@ pub(super) fn sent_numbers(workspace: &Workspace, kind: SeriesKind) -> Result<Ve
     stored(workspace, kind)?.into_iter().rev().map(example).collect()
 }
 
-/// What the backup knows of each series; `None` unless the question is open.
-pub(super) fn question(workspace: &Workspace) -> Result<Option<LastNumbers>> {
-    let Some(restore) = workspace.local_store.open_restore()? else {
-        return Ok(None);
-    };
+/// How far each series has come in the backup.
+fn progress(workspace: &Workspace) -> Result<Vec<SeriesProgress>> {
     let today = days::today(workspace);
     let mut all = Vec::new();
     for kind in KINDS {
@@ -68,15 +67,12 @@ pub(super) fn question(workspace: &Workspace) -> Result<Option<LastNumbers>> {
             .on(today, "")
             .number(counter - 1);
         all.push(SeriesProgress {
-            series: kind,
+            series: kind.name().to_owned(),
             last: used.is_taken(&previous)?.then_some(previous),
             next,
         });
     }
-    Ok(Some(LastNumbers {
-        since: restore.backup.to_string(),
-        series: all,
-    }))
+    Ok(all)
 }
 
 /// Requires that a reported number fits its series. A series that the backup has never used may have any form.
@@ -94,23 +90,31 @@ fn check(workspace: &Workspace, kind: SeriesKind, number: &str) -> Result<()> {
     Err(error.with("value", number).with("expected", next))
 }
 
-/// Lets each series go on after these numbers, and ends the question.
-pub(super) fn confirm(workspace: &Workspace, numbers: &[LastNumber]) -> Result<()> {
-    let typed = numbers.iter().map(|last| (last.series, last.number.trim()));
-    let typed = Vec::from_iter(typed.filter(|(_, number)| !number.is_empty()));
-    for (kind, number) in &typed {
-        check(workspace, *kind, number)?;
+fn kind_named(name: &str) -> Option<SeriesKind> {
+    KINDS.into_iter().find(|kind| kind.name() == name)
+}
+
+impl NumberedSeries for Numbering {
+    fn has_series(&self, name: &str) -> bool {
+        kind_named(name).is_some()
     }
-    for (kind, number) in typed {
+
+    fn progress(&self, workspace: &Workspace) -> Result<Vec<SeriesProgress>> {
+        progress(workspace)
+    }
+
+    fn check_last(&self, workspace: &Workspace, series: &str, number: &str) -> Result<()> {
+        kind_named(series).map_or(Ok(()), |kind| check(workspace, kind, number))
+    }
+
+    fn go_on_after(&self, workspace: &Workspace, series: &str, number: Option<&str>) -> Result<()> {
+        let Some((kind, number)) = kind_named(series).zip(number) else {
+            return Ok(());
+        };
         let mut sent = stored(workspace, kind)?;
         sent.push((number.to_owned(), days::today(workspace).to_string()));
-        workspace.local_store.put(NAMESPACE, kind.name(), &json!(sent))?;
+        Ok(workspace.local_store.put(NAMESPACE, kind.name(), &json!(sent))?)
     }
-    // Remember the letters that marked numbers after the restore, or they would be learnt as part of the pattern.
-    restores::register(workspace)?;
-    workspace.local_store.close_restore()?;
-    workspace.listeners.emit_session_changed();
-    Ok(())
 }
 
 impl ReviewHooks for Numbering {

@@ -1,9 +1,8 @@
 //! The calls of `series`.
 
-use super::types::{LastNumber, LastNumbers, NumberSeries, SeriesKind, SeriesSetting};
-use super::{after_restore, settings};
+use super::settings;
+use super::types::{NumberSeries, SeriesKind, SeriesSetting};
 use base::error::Result;
-use base::replies::Done;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
@@ -37,19 +36,5 @@ calls!(
     ) -> Result<NumberSeries> {
         settings::save(workspace, series, day.as_deref(), setting.as_ref())?;
         settings::describe(workspace, series, day.as_deref(), None)
-    }
-
-    /// After a restore: how far each series has come by the backup. Null once the last numbers are confirmed.
-    fn last_numbers(workspace: &Workspace) -> Result<Option<LastNumbers>> {
-        after_restore::question(workspace)
-    }
-
-    /// After a restore: say which numbers were last sent out, so that each series goes on after them.
-    fn last_numbers_confirm(
-        workspace: &Workspace,
-        /// A series that is left out has given none since the backup.
-        numbers: Vec<LastNumber>,
-    ) -> Result<Done> {
-        after_restore::confirm(workspace, &numbers).map(|()| Done {})
     }
 );

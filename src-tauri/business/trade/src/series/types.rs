@@ -67,33 +67,3 @@ pub struct NumberSeries {
     /// The counter in that number.
     pub counter: u32,
 }
-
-/// What a restored backup knows of this computer's series.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct LastNumbers {
-    /// The time of the backup's newest entry.
-    pub since: String,
-    /// Those with one running counter.
-    pub series: Vec<SeriesProgress>,
-}
-
-/// How far a series has come in the current period.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct SeriesProgress {
-    /// Which documents.
-    pub series: SeriesKind,
-    /// Its last number; null if the period has none.
-    pub last: Option<String>,
-    /// The number that would follow.
-    pub next: String,
-}
-
-/// The last number of a series that was sent out.
-#[derive(Clone, Debug, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct LastNumber {
-    /// Which documents.
-    pub series: SeriesKind,
-    /// As it is on the document.
-    pub number: String,
-}

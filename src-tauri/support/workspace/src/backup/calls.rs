@@ -1,10 +1,11 @@
 //! The calls of `backup`.
 
-use super::types::DailyBackup;
-use super::{daily, former_keys, key_change};
+use super::types::{DailyBackup, LastNumber, LastNumbers};
+use super::{daily, former_keys, key_change, last_numbers};
 use crate::calls;
 use crate::open_ledger::Workspace;
 use base::error::Result;
+use base::replies::Done;
 
 calls!(
     /// The folder and the last outcome of the daily backups.
@@ -43,5 +44,19 @@ calls!(
         synchronised: Option<bool>,
     ) -> Result<DailyBackup> {
         daily::choose(workspace, folder.as_deref(), synchronised)
+    }
+
+    /// After a restore: how far each series has come by the backup. Null once the last numbers are confirmed.
+    fn last_numbers(workspace: &Workspace) -> Result<Option<LastNumbers>> {
+        last_numbers::question(workspace)
+    }
+
+    /// After a restore: say which numbers were last sent out, so that each series goes on after them.
+    fn last_numbers_confirm(
+        workspace: &Workspace,
+        /// A series that is left out has given none since the backup. SSCCs go on only once `sscc` is answered.
+        numbers: Vec<LastNumber>,
+    ) -> Result<Done> {
+        last_numbers::confirm(workspace, &numbers).map(|()| Done {})
     }
 );

@@ -7,6 +7,7 @@ pub mod erasures;
 pub mod escrow;
 pub mod former_keys;
 pub mod key_change;
+pub mod last_numbers;
 pub mod losses;
 mod origin;
 pub mod restore;

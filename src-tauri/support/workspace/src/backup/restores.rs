@@ -3,7 +3,7 @@
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use base::sort::IndirectSort;
-use ledger::{Hash, Time};
+use ledger::Time;
 use node::OpenRestore;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -12,7 +12,12 @@ use serde_json::json;
 pub(crate) const NAMESPACE: &str = "restores";
 /// Without vowels, so that they spell no word.
 const LETTERS: &[u8] = b"BCDFGHJKLMNPQRSTVWXZ";
-const RANDOM_LETTERS: usize = 3;
+/// The letters after the `R` count tenths of a second, and begin again after 3.7 days. So two restores within that time
+/// never get the same, and two others once in 3.2 million.
+const COUNTING_LETTERS: u32 = 5;
+const TICK_MILLIS: u64 = 100;
+/// Releases up to 0.5.0 drew three, and their numbers stay in the books.
+const DRAWN_LETTERS: u32 = 3;
 
 /// The time of which a restore has lost the blocks. Other programs read this form in partner files.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -29,18 +34,21 @@ impl LostPeriod {
     }
 }
 
-/// Like `RKQZ`. One backup may be restored twice, so the letters follow from the moment and not from a count.
+/// Like `RKQZBD`. One backup may be restored twice, so the letters follow from the moment and not from the backup.
 fn letters_of(restore: &OpenRestore) -> String {
-    let hash = Hash::of(&restore.at.millis().to_be_bytes());
-    let letter = |byte: &u8| char::from(LETTERS[usize::from(*byte) % LETTERS.len()]);
-    let random = hash.as_bytes().iter().take(RANDOM_LETTERS).map(letter);
-    std::iter::once('R').chain(random).collect()
+    let ticks = restore.at.millis().unsigned_abs() / TICK_MILLIS;
+    let base = LETTERS.len() as u64;
+    let letter = |place: u32| char::from(LETTERS[(ticks / base.pow(place) % base) as usize]);
+    std::iter::once('R').chain((0..COUNTING_LETTERS).map(letter)).collect()
 }
 
 /// Whether a part of a number has the form of a restore's letters.
 pub fn has_form_of_letters(text: &str) -> bool {
-    let random = text.strip_prefix('R').unwrap_or_default();
-    random.len() == RANDOM_LETTERS && random.bytes().all(|byte| LETTERS.contains(&byte))
+    let rest = text.strip_prefix('R').unwrap_or_default();
+    let has_length = [COUNTING_LETTERS, DRAWN_LETTERS]
+        .iter()
+        .any(|count| rest.len() == *count as usize);
+    has_length && rest.bytes().all(|byte| LETTERS.contains(&byte))
 }
 
 /// The letters of this computer's restore, until its last numbers are confirmed.
@@ -63,7 +71,9 @@ pub fn register(workspace: &Workspace) -> Result<()> {
         after: restore.backup,
         until: restore.at,
     });
-    Ok(store.put(NAMESPACE, &letters, &json!(lost))?)
+    // Release 0.5.0 may have listed this restore under other letters.
+    let is_listed = lost_periods(workspace)?.iter().any(|period| period.until == restore.at);
+    Ok(store.put(NAMESPACE, &letters, &json!(lost.filter(|_| !is_listed)))?)
 }
 
 /// The letters of all restores of the firm's computers.
@@ -89,4 +99,22 @@ pub fn lost_periods(workspace: &Workspace) -> Result<Vec<LostPeriod>> {
     let mut periods = Vec::from_iter(restores.into_iter().filter_map(|(_, period, _)| period));
     periods.order_by_key(|period| period.until);
     Ok(periods)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn restores_that_follow_each_other_get_different_letters() {
+        let backup = Time::MIN;
+        let restore = |tenths: i64| OpenRestore {
+            backup,
+            at: backup.plus_millis(tenths * 100),
+        };
+        let letters = BTreeSet::from_iter((0..10_000).map(|tenths| letters_of(&restore(tenths))));
+        assert_eq!(letters.len(), 10_000);
+        assert!(letters.iter().all(|one| has_form_of_letters(one)));
+    }
 }

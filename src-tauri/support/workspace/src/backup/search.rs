@@ -2,11 +2,12 @@
 
 use super::EXTENSION;
 use super::origin::Origin;
-use super::types::FoundBackup;
+use super::types::{BackupHoldings, FoundBackup};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime, SecondsFormat, Utc};
 use std::path::{Path, PathBuf};
+use systems::SubjectType;
 
 /// A backup has the first, an encrypted one of release 0.4.0 the second.
 const MARKS: [&str; 2] = ["contents.json", "encrypted.json"];
@@ -39,6 +40,35 @@ fn written(path: &Path) -> Option<NaiveDateTime> {
     })
 }
 
+fn holdings(contents: node::BackupContents) -> BackupHoldings {
+    BackupHoldings {
+        last_entry: contents.last_entry.map(|time| time.to_string()),
+        products: contents.count(SubjectType::Product),
+        lots: contents.count(SubjectType::Lot),
+        orders: contents.count(SubjectType::Order),
+        shipments: contents.count(SubjectType::Shipment),
+        invoices: contents.count(SubjectType::Invoice),
+    }
+}
+
+fn describe(path: &Path, written: Option<NaiveDateTime>) -> FoundBackup {
+    FoundBackup {
+        path: path.display().to_string(),
+        encrypted: node::is_encrypted_backup(path),
+        of_colleague: Origin::read(path)
+            .is_some_and(|origin| origin.is_colleague)
+            .then_some(true),
+        superseded: None,
+        written: written.map(|time| time.and_utc().to_rfc3339_opts(SecondsFormat::Millis, true)),
+        holds: node::backup_contents(path).map(holdings),
+    }
+}
+
+/// What a folder says of itself, if it is a backup.
+pub fn backup_at(folder: &Path) -> Option<FoundBackup> {
+    (folder.is_dir() && is_backup(folder)).then(|| describe(folder, written(folder)))
+}
+
 /// The backups in a folder and its subfolders, newest first; none if it is a backup itself.
 pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
     if is_backup(folder) || folder.join("ledger.db").exists() {
@@ -55,16 +85,10 @@ pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
         let later = format!("{}T", path.with_extension("").display());
         let same_day = paths.iter().filter(|other| other.to_string_lossy().starts_with(&later));
         let time = same_day.chain([path]).filter_map(|path| written(path)).min();
-        let origin = Origin::read(path);
+        let superseded = Origin::read(path).as_ref().is_some_and(is_superseded).then_some(true);
         found.push(FoundBackup {
-            path: path.display().to_string(),
-            encrypted: node::is_encrypted_backup(path),
-            of_colleague: origin
-                .as_ref()
-                .is_some_and(|origin| origin.is_colleague)
-                .then_some(true),
-            superseded: origin.as_ref().is_some_and(is_superseded).then_some(true),
-            written: time.map(|time| time.and_utc().to_rfc3339_opts(SecondsFormat::Millis, true)),
+            superseded,
+            ..describe(path, time)
         });
     }
     found.order_by(|a, b| (&b.written, b.path.len()).cmp(&(&a.written, a.path.len())));

@@ -27,8 +27,9 @@ fn origins_in(folder: Option<&Path>) -> Vec<Origin> {
     backups.iter().filter_map(|path| Origin::read(path)).collect()
 }
 
-/// Any node but an only validator learns of a takeover from the ledger.
-pub(super) fn is_only_validator(workspace: &Workspace) -> Result<bool> {
+/// Whether this computer makes all blocks of its ledger, so that no other can tell it of a takeover or give back
+/// what a restore loses.
+pub fn is_only_validator(workspace: &Workspace) -> Result<bool> {
     Ok(!workspace.node.is_light()? && workspace.node.validators_of(u64::MAX)?.validators().len() == 1)
 }
 

@@ -115,4 +115,55 @@ pub struct FoundBackup {
     pub superseded: Option<bool>,
     /// When it was written.
     pub written: Option<String>,
+    /// Absent from a backup of a release up to 0.5.0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub holds: Option<BackupHoldings>,
+}
+
+/// How much a backup holds. Void entries count too.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BackupHoldings {
+    /// The time of its newest entry.
+    pub last_entry: Option<String>,
+    /// How many products.
+    pub products: u32,
+    /// How many lots.
+    pub lots: u32,
+    /// How many orders and quotations.
+    pub orders: u32,
+    /// How many shipments.
+    pub shipments: u32,
+    /// How many invoices.
+    pub invoices: u32,
+}
+
+/// What a restored backup knows of this computer's series.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LastNumbers {
+    /// The time of the backup's newest entry.
+    pub since: String,
+    /// Those with one running counter.
+    pub series: Vec<SeriesProgress>,
+}
+
+/// How far a series has come in the current period.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct SeriesProgress {
+    /// Which documents, as in `number-series`, or `sscc`.
+    pub series: String,
+    /// Its last number; null if the period has none.
+    pub last: Option<String>,
+    /// The number that would follow.
+    pub next: String,
+}
+
+/// The last number of a series that was sent out.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct LastNumber {
+    /// Which documents, as in `number-series`, or `sscc`.
+    pub series: String,
+    /// As it is on the document; empty if none was sent out since the backup.
+    pub number: String,
 }

@@ -7,6 +7,7 @@ pub mod questions;
 pub mod system;
 pub mod traits;
 
+use crate::backup::last_numbers::NumberedSeries;
 use crate::open_ledger::Workspace;
 use crate::query::names;
 use crate::query::view_types::View;
@@ -31,6 +32,7 @@ pub struct Systems {
     pub review: &'static [&'static dyn ReviewHooks],
     pub corrections: &'static [&'static dyn CorrectionHooks],
     pub storage: &'static [&'static dyn StorageHooks],
+    pub numbers: &'static [&'static dyn NumberedSeries],
     pub questions: Questions,
     /// The types of sealed details and publications, in a list for each capability.
     pub details: &'static [&'static [Declaration]],

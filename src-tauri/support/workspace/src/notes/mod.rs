@@ -24,7 +24,8 @@ use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use types::{NoteLine, NotesPage};
 
 /// The private field that makes an annotation a note.
-const TEXT_FIELD: &str = "text";
+/// The private field that makes a record a note.
+pub const TEXT_FIELD: &str = "text";
 /// The private field with the id of a note that its author takes back.
 const REMOVES_FIELD: &str = "removes";
 /// Maximum code points of a note.

@@ -7,7 +7,7 @@ use crate::keys;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::{created_subjects, parse_payload};
 use base::error::Result;
-use ledger::{PublicKey, Subject};
+use ledger::{DAY_MILLIS, PublicKey, Subject, Time};
 use serde_json::json;
 use systems::parties::state::PartyState;
 use systems::view::Row;
@@ -96,13 +96,34 @@ pub fn has_letter(stem: &str, letter: &str) -> bool {
 
 /// The stem under which this computer counts in a series.
 pub fn own_stem(workspace: &Workspace, stem: &str) -> Result<String> {
-    Ok(
-        match proposed_letter(workspace)?.filter(|letter| !has_letter(stem, letter)) {
-            None => stem.to_owned(),
-            Some(letter) if stem.is_empty() => format!("N-{letter}-"),
-            Some(letter) if stem.ends_with(char::is_alphanumeric) => format!("{stem}-{letter}-"),
-            Some(letter) => format!("{stem}{letter}-"),
-        },
+    Ok(with_letter(stem, proposed_letter(workspace)?))
+}
+
+fn with_letter(stem: &str, letter: Option<String>) -> String {
+    match letter.filter(|letter| !has_letter(stem, letter)) {
+        None => stem.to_owned(),
+        Some(letter) if stem.is_empty() => format!("N-{letter}-"),
+        Some(letter) if stem.ends_with(char::is_alphanumeric) => format!("{stem}-{letter}-"),
+        Some(letter) => format!("{stem}{letter}-"),
+    }
+}
+
+/// Like [`own_stem`], for numbers that leave the firm and of which nobody is asked after a restore. A restore may have
+/// lost those that were given `since` a time, so its letters stay.
+pub fn unasked_stem(workspace: &Workspace, stem: &str, since: Time) -> Result<String> {
+    let stem = own_stem(workspace, stem)?;
+    Ok(with_letter(&stem, restores::letters_since(workspace, since)?))
+}
+
+/// The [`unasked_stem`] `PREFIX-YEAR-` of a series that begins again each year.
+pub fn yearly_stem(workspace: &Workspace, prefix: &str) -> Result<String> {
+    let year = super::days::today(workspace).format("%Y");
+    let new_year = format!("{year}-01-01T00:00:00.000Z").parse().unwrap_or(Time::MIN);
+    // The firm's year may begin before that of UTC.
+    unasked_stem(
+        workspace,
+        &format!("{prefix}-{year}-"),
+        new_year.plus_millis(-DAY_MILLIS),
     )
 }
 
@@ -114,9 +135,18 @@ pub fn next_number(workspace: &Workspace, subject_type: SubjectType, prefix: &st
 
 /// Like [`next_number`], in the series of `last`, whose final digits count up.
 pub fn next_after(workspace: &Workspace, subject_type: SubjectType, last: &str) -> Result<String> {
-    let (stem, digits) = split_counter(last);
-    let stem = own_stem(workspace, stem)?;
-    let stem = stem.as_str();
+    let (stem, _) = split_counter(last);
+    next_in_stem(workspace, subject_type, &own_stem(workspace, stem)?, last)
+}
+
+/// Like [`next_number`], under the [`yearly_stem`].
+pub fn next_outside_number(workspace: &Workspace, subject_type: SubjectType, prefix: &str) -> Result<String> {
+    let stem = yearly_stem(workspace, prefix)?;
+    next_in_stem(workspace, subject_type, &stem, &format!("{stem}0000"))
+}
+
+fn next_in_stem(workspace: &Workspace, subject_type: SubjectType, stem: &str, last: &str) -> Result<String> {
+    let (_, digits) = split_counter(last);
     let us = workspace.party();
     let highest = workspace
         .node

@@ -1,8 +1,9 @@
-//! Finds the subjects that a record is about, and the record that created a subject.
+//! Finds the subjects that a record is about, the record that created a subject, and the original of a copy.
 
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject};
+use systems::brought::{self, Prefix};
 use systems::shared::corrections::creates;
 use systems::{Access, Payload};
 
@@ -67,4 +68,26 @@ pub fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Optio
     }
     let confirmed = workspace.node.creation(subject)?.map(|stored| stored.record);
     Ok(confirmed.or_else(|| waiting.first().cloned()))
+}
+
+/// The start of the nonce of a record that was signed again in place of another.
+const COPY_MARK: &[u8; 8] = b"repeated";
+
+/// The beginning of the id with which a record was first signed. A copy keeps that of its original.
+pub fn first_id(record: &Record) -> Prefix {
+    let repeated = record
+        .nonce()
+        .strip_prefix(COPY_MARK)
+        .and_then(|rest| rest.try_into().ok());
+    let original = repeated.or_else(|| brought::original(record));
+    original.unwrap_or_else(|| brought::prefix(&record.id()))
+}
+
+/// The nonce of a record that is signed in place of this one.
+pub fn nonce_of_copy(original: &Record) -> [u8; 16] {
+    let mut nonce = [0; 16];
+    let (mark, first) = nonce.split_at_mut(COPY_MARK.len());
+    mark.copy_from_slice(COPY_MARK);
+    first.copy_from_slice(&first_id(original));
+    nonce
 }

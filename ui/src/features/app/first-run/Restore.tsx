@@ -6,7 +6,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
-import type { FoundBackup, UserError } from "../../../api/generated";
+import type { BackupHoldings, FoundBackup, UserError } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { FormFoot, Hint, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
@@ -94,6 +94,11 @@ function BackupChoice(props: { found: FoundBackup[]; value: string; onChange(pat
   );
 }
 
+function Holdings({ holds: { last_entry, ...counts } }: { holds: BackupHoldings }) {
+  const { t, f } = useLocale();
+  return <Hint>{t("restored.holds", { ...counts, time: last_entry ? f.time(last_entry) : "—" })}</Hint>;
+}
+
 /** The backups in a folder, and the chosen one: at first the newest of the present main computer. */
 function useBackups(folder: string) {
   const [searched] = useDebouncedValue(folder, SEARCH_DELAY_MS);
@@ -162,6 +167,7 @@ export function RestoreForm(props: { onBack(): void }) {
         data-testid="field-folder"
       />
       {chosen && <BackupChoice found={found} value={chosen.path} onChange={choose} />}
+      {chosen?.holds && <Holdings holds={chosen.holds} />}
       {chosen?.of_colleague && <Hint>{t("restored.of-colleague")}</Hint>}
       {chosen?.superseded && <Hint>{t("restored.superseded")}</Hint>}
       <SecretInput secret={secret} isEncrypted={isEncrypted} submitted={submitted} onChange={setSecret} />

@@ -15,7 +15,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
 use systems::{Payload, SubjectType};
-use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, timeline};
 use workspace::records::details::{self, Change, Details, Merge};
@@ -220,17 +219,7 @@ pub fn require(workspace: &Workspace, id: &str) -> Result<Case> {
 
 /// `RC-YEAR-NN`, counting within the year.
 pub fn next_number(workspace: &Workspace) -> Result<String> {
-    let now = workspace.clock.now().to_string();
-    let year = now.get(..4).unwrap_or_default();
-    let mut stem = numbering::own_stem(workspace, &format!("RC-{year}-"))?;
-    // A restored backup may lack the latest recalls, and nobody is asked for their numbers. So the letters that the
-    // restore adds to numbers stay for the rest of that year.
-    if let Ok(new_year) = format!("{year}-01-01T00:00:00.000Z").parse()
-        && let Some(letters) = restores::letters_since(workspace, new_year)?
-        && !numbering::has_letter(&stem, &letters)
-    {
-        stem = format!("{stem}{letters}-");
-    }
+    let stem = numbering::yearly_stem(workspace, "RC")?;
     let counter = |case: &Case| case.details.number.strip_prefix(&stem)?.parse::<u32>().ok();
     let last = all(workspace)?.iter().filter_map(counter).max().unwrap_or_default();
     Ok(format!("{stem}{:02}", last.saturating_add(1)))
