@@ -142,6 +142,13 @@ impl Office {
         test_support::wait_until("the colleague knows its role", || {
             colleague.call(json!({ "call": "keys" })).unwrap()["keys"][0]["role"] == role
         });
+        // Fields from before the main computer knew this one come later than those signed afterwards, so a note from a
+        // change of desk would overtake them.
+        test_support::wait_until("the main computer knows the colleague's", || {
+            let main = office.app.as_ref().unwrap().workspace().unwrap();
+            let devices = main.local_store.get("mail-devices", &office.party).unwrap();
+            devices.is_some_and(|devices| devices.as_array().is_some_and(|all| all.len() > 1))
+        });
         office.other = Some(second);
         office
     }

@@ -91,7 +91,6 @@ fn goods_equal_the_model_after_an_import() {
 }
 
 #[test]
-#[ignore = "long: a model on several nodes"]
 fn goods_equal_the_model_on_two_computers() {
     run(
         || Clerk::new(Office::of_two()),

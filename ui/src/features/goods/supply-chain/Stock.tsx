@@ -5,7 +5,7 @@ import { useState } from "react";
 import type { StockMovement, StockOnHandRow } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { SectionMenu } from "../../../components/ActionBar";
-import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Section } from "../../../components/Blocks";
+import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { ErrorBanner, QueryError } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
@@ -85,10 +85,12 @@ function OnHand({ subject }: { subject: string }) {
     return sums ? [` · ${f.pair(t(label), f.list(sums.map(f.quantity)))}`] : [];
   });
   const isListed = total > 1 || stocks[0]?.lot !== subject || others.length > 0;
+  const caveat = asked.data.is_incomplete && <Warning>{t("stock.list.incomplete")}</Warning>;
   // The key figures have the sum.
-  if (!isListed) return null;
+  if (!isListed) return caveat;
   return (
     <>
+      {caveat}
       <Paragraph data-testid="on-hand">
         <strong>{t("stock.on-hand", { quantity: f.list(remaining.map(f.quantity)) })}</strong>
         {others.join("")}

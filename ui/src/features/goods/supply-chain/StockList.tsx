@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import type { ListedLot, ProductStock, Quantity, StockList } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { EmptyState, Link, Subline } from "../../../components/Blocks";
+import { EmptyState, Link, Subline, Warning } from "../../../components/Blocks";
 import { ascending } from "../../../components/Table";
 import { CreateFirstButton } from "../../../shared/actions/CreateButton";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
@@ -161,6 +161,7 @@ export function StockListPage() {
         </ListToolbar>
       )}
       <QueryStatus query={query} />
+      {first?.is_incomplete && <Warning>{t("stock.list.incomplete")}</Warning>}
       {first?.products.length === 0 && (
         <EmptyState action={isEmpty && <CreateFirstButton kind="supply-chain.lot-made" />}>
           {search ? t("stock.list.no-match", { search }) : t("stock.list.empty", { date: f.date(first.day) })}

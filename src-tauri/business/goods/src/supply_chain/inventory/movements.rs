@@ -4,6 +4,7 @@ use super::stock_totals::{OtherSums, sum_by_unit};
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::recalls::blocking;
 use crate::supply_chain::receiving::receipts;
+use crate::supply_chain::stock_books::stock::has_incomplete_moves;
 use crate::supply_chain::stocks::Stock;
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
@@ -65,6 +66,10 @@ pub struct StockOnHand {
     pub total: u32,
     /// A page of them. Those of a product that are spent are found only by a search.
     pub stocks: Vec<StockOnHandRow>,
+    /// Present if some records or sealed details have not reached this computer, so that the figures may be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_incomplete: Option<bool>,
 }
 
 /// What we hold of a lot, or of one delivery of it.
@@ -263,6 +268,7 @@ pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
         shipped_by_events: sum_by_unit(others.shipped_by_events),
         total: saturating_u32(listed.len() as u64),
         stocks: stocks.collect::<Result<_>>()?,
+        is_incomplete: has_incomplete_moves(workspace)?.then_some(true),
     })
 }
 

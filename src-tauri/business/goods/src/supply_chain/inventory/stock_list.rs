@@ -9,6 +9,7 @@ use crate::supply_chain::lot_identity::Identity;
 use crate::supply_chain::products::articles::units_fit;
 use crate::supply_chain::recalls::blocking::{blocked_now, recalled_at};
 use crate::supply_chain::stock_books::shelves::{self, Shelf};
+use crate::supply_chain::stock_books::stock::has_incomplete_moves;
 use crate::supply_chain::stocks::{Stock, stock_model};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
@@ -51,6 +52,10 @@ pub struct StockList {
     pub total: u32,
     /// A page of them, by number.
     pub products: Vec<ProductStock>,
+    /// Present if some records or sealed details have not reached this computer, so that the figures may be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_incomplete: Option<bool>,
 }
 
 /// The stock of a product.
@@ -311,7 +316,12 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
         });
     }
     let day = selection.day.unwrap_or(today).to_string();
-    Ok(StockList { day, total, products })
+    Ok(StockList {
+        day,
+        total,
+        products,
+        is_incomplete: has_incomplete_moves(workspace)?.then_some(true),
+    })
 }
 
 pub(crate) fn page(workspace: &Workspace, selection: &Selection, offset: u32) -> Result<StockList> {
@@ -370,6 +380,10 @@ fn lot_rows(list: &StockList) -> Vec<(&ProductStock, &ListedLot, Option<&LocalTe
 
 fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> {
     let mut book = Workbook::new();
+    if list.is_incomplete.is_some() {
+        let warning = list_text(language, "incomplete");
+        book.add_worksheet().set_name("!")?.write_string(0, 0, warning)?;
+    }
     write_by_lot(book.add_worksheet(), list, language)?;
     write_by_product(book.add_worksheet(), list, language)?;
     book.save_to_buffer()

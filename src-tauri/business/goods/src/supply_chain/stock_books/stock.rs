@@ -146,6 +146,11 @@ pub(crate) fn or_incomplete<T>(derivation: &Derivation<'_>, read: Result<T>) -> 
     Ok(read)
 }
 
+/// Whether this computer lacks something that the figures of its stock depend on.
+pub(crate) fn has_incomplete_moves(workspace: &Workspace) -> Result<bool> {
+    Ok(INCOMPLETE.first(workspace, "")?.is_some())
+}
+
 pub(super) fn mark_incomplete(derivation: &Derivation<'_>) {
     derivation.relate_ranked(INCOMPLETE, "", 0, None);
 }
