@@ -26,7 +26,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     storage storage-test storage-connect storage-disconnect \
     website-status website-sync website-publish website-check website-recall \
     website-lost-recalls website-read-recalls last-numbers last-numbers-confirm former-keys-open \
-    sscc-save reset-damaged \
+    returned-documents returned-documents-answer sscc-save reset-damaged \
     credit-prove credit-prove-review credit-check credit-entry-dismiss \
     serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \

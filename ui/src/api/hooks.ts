@@ -84,6 +84,7 @@ const LEDGER_CALLS = [
   "keys",
   "desks",
   "sign-again",
+  "returned-documents",
   "credit",
   "opinions",
   "tender-orders",
@@ -170,7 +171,7 @@ export function useCall<C extends Call>(
   },
 ) {
   return useQuery<ReplyOf<C>, UserError>({
-    queryKey: [request.call, request],
+    queryKey: [request.call, request] as const,
     queryFn: () => poll(request),
     enabled: options?.enabled ?? true,
     ...(options?.fresh && { refetchOnMount: "always" }),

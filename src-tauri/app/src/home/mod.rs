@@ -140,9 +140,17 @@ fn add_drafts(workspace: &Workspace, home: &mut Home) -> Result<()> {
 }
 
 fn add_exchange_counts(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    // Returned records are listed as rejected, and have a task of their own.
+    let returned = crate::sign_again::returned::add_home_entry(workspace, home)?;
     for (code, count) in direct_exchange::action_counts(workspace)? {
-        home.now
-            .push(home_entry(code, None, None, &[("count", count.to_string())]));
+        let count = if code == "aside" {
+            count.saturating_sub(returned)
+        } else {
+            count
+        };
+        if count > 0 {
+            (home.now).push(home_entry(code, None, None, &[("count", count.to_string())]));
+        }
     }
     Ok(())
 }

@@ -61,6 +61,7 @@ const URGENT: &[&str] = &[
     "key-waiting",
     "move-stopped",
     "connection-stuck",
+    "connection-returned",
     "aside",
     "incomplete",
     "unreadable",

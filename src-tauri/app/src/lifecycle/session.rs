@@ -410,7 +410,10 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     // Damaged tables must not keep the window from opening; it then hides nothing.
     session.works_alone = validators::works_alone(workspace).ok().filter(|is_alone| *is_alone);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
-    session.rejected = Some(workspace.node.rejected_count()?).filter(|count| *count > 0);
+    // Returned records have a task of their own until they are reviewed.
+    let returned = partner_files::carbon_copies::returned::unreviewed(workspace).unwrap_or_default();
+    let returned = saturating_u32(returned.len() as u64);
+    session.rejected = Some(workspace.node.rejected_count()?.saturating_sub(returned)).filter(|count| *count > 0);
     // Damaged notes of a restore must not keep the window from opening.
     session.restore_notice = restored_main::notice(workspace).unwrap_or_default();
     let restore = workspace.local_store.open_restore().unwrap_or_default();

@@ -1,6 +1,7 @@
 //! The calls of `sign_again`.
 
-use super::types::SignedAgain;
+use super::returned;
+use super::types::{ReturnedDocuments, SignedAgain};
 use base::error::Result;
 use membership::direct_exchange::calls::update_direct_exchange;
 use membership::direct_exchange::types::{DirectExchangeOverview, ExchangePages};
@@ -14,7 +15,7 @@ calls!(
         /// Their RecordIds; none: all.
         #[ts(optional)]
         ids: Option<Vec<String>>,
-        /// Also those that replace details which were saved since, or build on a discarded record.
+        /// Also those that replace details which were saved since, build on a discarded record, or seem entered again.
         #[ts(optional)]
         overwrite: Option<bool>,
         /// Give documents whose numbers are taken the next free ones, with all that builds on them.
@@ -33,6 +34,24 @@ calls!(
                 dry_run: dry_run == Some(true),
             },
         )
+    }
+
+    /// After a restore: our documents that connected partners have returned, and that await their review.
+    fn returned_documents(workspace: &Workspace) -> Result<ReturnedDocuments> {
+        returned::review(workspace)
+    }
+
+    /// End that review. The reply has the documents that could not be entered; they stay among the rejected records.
+    fn returned_documents_answer(
+        workspace: &Workspace,
+        /// True enters them again under their numbers; false discards them.
+        accept: bool,
+    ) -> Result<ReturnedDocuments> {
+        if accept {
+            returned::accept(workspace)
+        } else {
+            returned::discard(workspace)
+        }
     }
 
     /// Dismiss a rejected record.

@@ -10,6 +10,7 @@ use systems::{Payload, ValidatedPayload, Violation};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::records::compose::{Composer, SaltedFields, Signer};
+use workspace::records::subjects::nonce_of_copy;
 
 /// What is submitted for a rejected record: a copy, or the record itself if it has become valid.
 pub(super) struct Replacement<'a> {
@@ -23,7 +24,8 @@ pub(super) struct Copier<'a> {
     workspace: &'a Workspace,
     composer: Composer<'a>,
     successors: Successors,
-    copies: BTreeSet<Hash>,
+    /// The ids of the replacements so far.
+    submitted: BTreeSet<Hash>,
     /// The same for all, because a recall and its case are matched by their claimed time.
     now: Time,
 }
@@ -34,7 +36,7 @@ impl<'a> Copier<'a> {
             workspace,
             composer: Composer::new(workspace),
             successors: successors.clone(),
-            copies: BTreeSet::new(),
+            submitted: BTreeSet::new(),
             now: workspace.clock.now(),
         }
     }
@@ -46,7 +48,7 @@ impl<'a> Copier<'a> {
         };
         let node = &self.workspace.node;
         let newest = self.successors.newest(id);
-        let is_known = self.copies.contains(&newest) || node.known_record(&newest)?.is_some();
+        let is_known = self.submitted.contains(&newest) || node.known_record(&newest)?.is_some();
         is_known
             .then_some(Some(newest))
             .ok_or_else(|| Violation::new("shared.no-such-record", "").into())
@@ -63,6 +65,9 @@ impl<'a> Copier<'a> {
             return Err(ErrorCode::RejectedIncomplete.into());
         }
         let has_expired = workspace.node.has_expired_uncommitted(&original.rejected)?;
+        let is_only_ours = proof::is_only_ours(workspace, original);
+        // An idle ledger of our own makes no block that would show the expiry, and the former clock may have been ahead.
+        let has_expired = has_expired || (is_only_ours && !(old.claimed()..=old.until()).contains(&self.now));
         if !has_expired && old.until() < self.now {
             return Err(ErrorCode::RejectedUnproved.into());
         }
@@ -75,10 +80,11 @@ impl<'a> Copier<'a> {
             self.successors.update(&self.successors.numbers.update(json, old))
         })?;
         // Otherwise the original may be sent again, with its own commitments.
-        if has_expired || is_renumbered {
+        if has_expired || is_renumbered || is_only_ours {
             dates::keep_order_date(original, &mut fields);
         }
         let mut draft = self.composer.draft_at(old.party(), &payload, self.now)?;
+        draft.nonce = nonce_of_copy(old);
         draft.refers.extend(self.predecessor(old)?);
         draft.refers.sort();
         draft.refers.dedup();
@@ -97,7 +103,6 @@ impl<'a> Copier<'a> {
         let needs_copy = !is_alike || old.key() != record.key();
         if has_expired || is_renumbered || (needs_copy && proof::excludes_both(workspace, original, &record)?) {
             self.successors.add(old.id(), record.id());
-            self.copies.insert(record.id());
         } else if is_alike {
             record = old.clone();
         } else {
@@ -109,6 +114,7 @@ impl<'a> Copier<'a> {
                 return Err(ErrorCode::RejectedRecorded.into());
             }
         }
+        self.submitted.insert(record.id());
         Ok(Replacement {
             original,
             record,

@@ -5,6 +5,7 @@ mod copies;
 mod copy;
 mod dates;
 mod dispatched;
+mod entered_again;
 mod newer;
 mod numbers;
 mod original;
@@ -12,6 +13,7 @@ mod plan;
 mod proof;
 pub(crate) mod references;
 mod replan;
+pub(crate) mod returned;
 mod shop_copies;
 pub mod types;
 pub(crate) mod unattended;
@@ -142,6 +144,7 @@ fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options)
     if !options.overwrite {
         let outdated = newer::outdated(workspace, &originals, &successors)?.into_iter();
         problems.extend(outdated.map(|id| (id, ErrorCode::RejectedNewer.into())));
+        problems.extend(entered_again::problems(workspace, &originals)?);
         problems.extend(
             originals
                 .iter()

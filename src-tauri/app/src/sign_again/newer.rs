@@ -6,10 +6,14 @@ use super::references::Successors;
 use base::error::Result;
 use ledger::{Hash, Record, Subject, Time};
 use node::ATTACHMENT_PREFIX;
+use serde_json::Value;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use systems::Payload;
 use workspace::open_ledger::Workspace;
+use workspace::records::details::Declaration;
+use workspace::records::private::read_private_field;
+use workspace::records::shape::Shape;
 
 /// Records read per query.
 const PAGE_SIZE: u32 = 100;
@@ -24,17 +28,32 @@ const CUMULATIVE_FIELDS: [&str; 7] = [
     "transfer",
 ];
 
+/// A field's name and, if each of its versions holds one row of a register, what identifies that row.
+fn value_name(workspace: &Workspace, record: &Record, field: &str) -> Result<String> {
+    let mut declared = workspace.systems.details.iter().copied().flatten();
+    let rules = declared.find(|one| one.name == field).and_then(Declaration::rules);
+    let Some(Shape::Register(rows)) = rules.map(|rules| rules.shape) else {
+        return Ok(field.to_owned());
+    };
+    let row = read_private_field::<Value>(workspace, &record.id(), field)?.unwrap_or_default();
+    Ok(format!(
+        "{field} {}",
+        Value::from_iter(rows.key.iter().map(|member| row[*member].clone()))
+    ))
+}
+
 /// The names of the values that a record replaces.
-fn replaced_values(record: &Record, payload: &Payload) -> Vec<String> {
+fn replaced_values(workspace: &Workspace, record: &Record, payload: &Payload) -> Result<Vec<String>> {
     match payload {
-        Payload::Published(published) => vec![published.topic.clone()],
+        Payload::Published(published) => Ok(vec![published.topic.clone()]),
         _ if payload.annotation().is_some() => {
             let names = record.commits().iter().map(|commitment| commitment.name.clone());
             names
                 .filter(|name| !CUMULATIVE_FIELDS.contains(&name.as_str()) && !name.starts_with(ATTACHMENT_PREFIX))
+                .map(|name| value_name(workspace, record, &name))
                 .collect()
         }
-        _ => Vec::new(),
+        _ => Ok(Vec::new()),
     }
 }
 
@@ -58,7 +77,7 @@ pub(super) fn outdated(workspace: &Workspace, originals: &[Original], successors
             .iter()
             .chain(outbox.iter().filter(|record| record.subjects().contains(subject)))
         {
-            let names = replaced_values(record, &Payload::parse(record.kind(), record.body_json())?);
+            let names = replaced_values(workspace, record, &Payload::parse(record.kind(), record.body_json())?)?;
             times.extend(names.into_iter().map(|name| (name, successors.first_signed(record))));
         }
         Ok(times)
@@ -71,7 +90,7 @@ pub(super) fn outdated(workspace: &Workspace, originals: &[Original], successors
         if successors.numbers.update(record.body_json(), record) != record.body_json() {
             continue;
         }
-        let names = replaced_values(record, &original.payload);
+        let names = replaced_values(workspace, record, &original.payload)?;
         let signed = successors.first_signed(record);
         for subject in record.subjects().iter().filter(|_| !names.is_empty()) {
             let times = match by_subject.entry(subject) {

@@ -4,6 +4,7 @@
 use super::original::Original;
 use base::error::Result;
 use ledger::Record;
+use node::RejectedRecord;
 use systems::credit::state::FinanceStage;
 use systems::{HasSubjectType, State, SubjectType};
 use workspace::keys::party_state;
@@ -12,10 +13,16 @@ use workspace::open_ledger::Workspace;
 /// Reads confirmed states only, since a pending record may yet fail.
 pub(super) fn excludes_both(workspace: &Workspace, original: &Original, copy: &Record) -> Result<bool> {
     let old = original.record();
-    Ok(are_rivals(original, copy)
+    Ok(is_only_ours(workspace, original)
+        || are_rivals(original, copy)
         || has_missed_turn(workspace, old)?
         || has_outdated_subscribers(workspace, old, copy)?
         || (old.key() != copy.key() && is_key_revoked(workspace, old)?))
+}
+
+/// A record that a partner has returned was sealed there, and on a ledger of our own nobody else hands records in.
+pub(super) fn is_only_ours(workspace: &Workspace, original: &Original) -> bool {
+    original.rejected.violates(RejectedRecord::RETURNED) && !workspace.is_alliance()
 }
 
 /// Whether they create the same subject, take the same turn, or answer a record and its copy.

@@ -68,6 +68,9 @@ pub struct Advice {
     /// The data sheets of `lots`.
     #[serde(rename = "advice_sheets", default, skip_serializing_if = "Vec::is_empty")]
     pub sheets: Vec<DeliveredSheet>,
+    /// In place of `sheets` that exceed a field: the Zstandard frame of their JSON, in parts of base64.
+    #[serde(rename = "advice_packed_sheets", default, skip_serializing_if = "Vec::is_empty")]
+    pub packed_sheets: Vec<String>,
     /// All that the sender vouches for about the shipment; none if the file says nothing of that.
     #[serde(rename = "advice_statements", skip_serializing_if = "Option::is_none")]
     pub statements: Option<Vec<Vouched>>,

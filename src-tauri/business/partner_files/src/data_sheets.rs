@@ -2,12 +2,14 @@
 //! values of a lot and of its *units*, the single items with serial numbers. It travels in the *advice*, the content of
 //! a partner file.
 
-use super::advice::Advice;
+use super::advice::{Advice, Lot};
 use super::intake::Intake;
-use base::error::Result;
+use super::packed;
+use base::convert::{decode_base64, encode_base64};
+use base::error::{ErrorCode, Result};
 use formats::serial_ranges::expand;
 use goods::concerns::read_lot_details;
-use goods::data_sheets::travel::{self, Delivery};
+use goods::data_sheets::travel::{self, DeliveredSheet, Delivery};
 use goods::passport::partners::Permissions;
 use goods::passport::witnesses::lots_in;
 use goods::supply_chain::suppliers::delivered_lot;
@@ -16,19 +18,65 @@ use std::collections::BTreeSet;
 use systems::State;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
 use workspace::read_model::Derivation;
 
 /// The space for the values of single units in one advice. A private field holds at most one megabyte.
 const UNIT_BYTES: usize = 600_000;
+const MAX_PLAIN_BYTES: usize = 1_000_000;
+/// Base64 enlarges them by a third.
+const MAX_PACKED_BYTES: usize = MAX_PLAIN_BYTES / 4 * 3;
+
+pub(super) fn json_bytes(sheets: &[DeliveredSheet]) -> usize {
+    serde_json::to_vec(sheets).map_or(0, |json| json.len())
+}
+
+/// The lots of a product share most of their sheets, so packed they take little more room than one.
+pub(super) fn pack(sheets: &[DeliveredSheet], most: usize) -> Result<Vec<u8>> {
+    let frame = packed::pack(&sheets)?;
+    if frame.len() <= most && json_bytes(sheets) <= packed::MAX_JSON_BYTES {
+        return Ok(frame);
+    }
+    let largest = sheets
+        .iter()
+        .max_by_key(|sheet| json_bytes(std::slice::from_ref(sheet)));
+    let number = largest.map(|sheet| number_of(&sheet.lot)).unwrap_or_default();
+    Err(ErrorCode::PartnerFileSheetsTooLarge.with("number", number))
+}
 
 pub(super) fn add_to_advice(workspace: &Workspace, advice: &mut Advice, partner: &Subject) -> Result<()> {
-    if advice.lots.is_empty() || !travel::is_used(workspace)? {
-        return Ok(());
+    let sheets = of_lots(workspace, &advice.lots, partner, UNIT_BYTES)?;
+    if json_bytes(&sheets) <= MAX_PLAIN_BYTES {
+        advice.sheets = sheets;
+    } else {
+        advice.packed_sheets = vec![encode_base64(&pack(&sheets, MAX_PACKED_BYTES)?)];
+    }
+    Ok(())
+}
+
+/// Moves the packed sheets of a partner's advice to its others.
+pub(super) fn unpack(advice: &mut Advice) -> Result<()> {
+    let text = std::mem::take(&mut advice.packed_sheets).concat();
+    if !text.is_empty() {
+        advice.sheets = packed::unpack(&decode_base64(&text, "advice_packed_sheets")?)?;
+    }
+    Ok(())
+}
+
+/// The sheets that a partner gets with these lots. `room` is the space for the values of single units.
+pub(super) fn of_lots(
+    workspace: &Workspace,
+    lots: &[Lot],
+    partner: &Subject,
+    mut room: usize,
+) -> Result<Vec<DeliveredSheet>> {
+    let mut sheets = Vec::new();
+    if lots.is_empty() || !travel::is_used(workspace)? {
+        return Ok(sheets);
     }
     let permissions = Permissions::read(workspace)?.of(workspace, &PartyRef::Partner(partner.clone()))?;
-    let mut room = UNIT_BYTES;
     // Goods that go back to their maker need no sheet.
-    for lot in advice.lots.iter().filter(|lot| lot.yours.is_none()) {
+    for lot in lots.iter().filter(|lot| lot.yours.is_none()) {
         let shipped = BTreeSet::from_iter(lot.serials.iter().flat_map(expand));
         let state = workspace.pending().state(&lot.id)?;
         let is_whole =
@@ -39,11 +87,9 @@ pub(super) fn add_to_advice(workspace: &Workspace, advice: &mut Advice, partner:
             // If only part of a lot is shipped, the customer gets the values of just the units entered as shipped.
             serials: (!is_whole).then_some(&shipped),
         };
-        advice
-            .sheets
-            .extend(travel::for_customer(workspace, &delivery, &mut room)?);
+        sheets.extend(travel::for_customer(workspace, &delivery, &mut room)?);
     }
-    Ok(())
+    Ok(sheets)
 }
 
 /// Reads what [`add_to_advice`] depends on, so that a corrected sheet is sent again.

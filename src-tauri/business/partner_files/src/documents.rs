@@ -12,17 +12,17 @@ use super::types::PartnerFileOutcome as Outcome;
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::foreign_keys::own_subject;
 use ledger::Subject;
-use systems::{SubjectType, brought};
+use systems::SubjectType;
 use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::records::subjects::first_id;
 
 /// The id of one of our documents: a prefix of the id of its first record, or `None` until that record is confirmed.
-/// The id survives a correction, and a move to another ledger, where the copied record names its original.
+/// The id survives a correction, a move to another ledger and a restore, since a copy names its original.
 fn id_of(workspace: &Workspace, subject: &Subject) -> Result<Option<String>> {
     let first = workspace.node.history(subject, 0, 1)?.pop().map(|stored| stored.record);
-    let prefix = first.map(|record| brought::original(&record).unwrap_or_else(|| brought::prefix(&record.id())));
-    Ok(prefix.map(hex::encode))
+    Ok(first.as_ref().map(first_id).map(hex::encode))
 }
 
 /// Adds the ids of the advice's documents, and the periods that our ledger has lost.

@@ -24,6 +24,18 @@ pub struct PartnerFile {
     pub is_plain: bool,
     /// A record in the file is signed with the party's root key, which the network's validators cannot forge.
     pub proves_party: bool,
+    pub succession: Succession,
+}
+
+/// Which of the sender's other files about the same document this one follows.
+#[derive(Clone, Copy)]
+pub enum Succession {
+    /// Those of an earlier time.
+    ByTime,
+    /// Also those up to this time, since it has come in a later letter.
+    After(Time),
+    /// All, as a person has decided.
+    Newest,
 }
 
 pub(super) fn unreadable(error: serde_json::Error) -> UserError {
@@ -49,6 +61,15 @@ pub(super) fn comparison_code(hash: &Hash) -> String {
 }
 
 impl PartnerFile {
+    /// Whether a file of this time is the newer one.
+    pub(crate) fn is_overtaken_by(&self, other: Time) -> bool {
+        match self.succession {
+            Succession::ByTime => other > self.as_of,
+            Succession::After(followed) => other > self.as_of.max(followed),
+            Succession::Newest => false,
+        }
+    }
+
     pub fn read(bytes: Vec<u8>) -> Result<Self> {
         let file = EvidenceFile::read(bytes).map_err(|reason| match reason {
             "check.pdf.none" => UserError::new(ErrorCode::PartnerFileNone),
@@ -99,6 +120,7 @@ impl PartnerFile {
             advice,
             is_plain,
             proves_party: file.records.iter().any(|shown| shown.record.key() == party.root_key()),
+            succession: Succession::ByTime,
         })
     }
 }
@@ -119,5 +141,7 @@ fn signed_advice(file: &Disclosure, party: Party) -> Result<Advice> {
     {
         return Err(ErrorCode::PartnerFileAltered.with("check", "openings"));
     }
-    base::json::from_value(json!(values_of(&file.openings, |_| None))).map_err(unreadable)
+    let mut advice = base::json::from_value(json!(values_of(&file.openings, |_| None))).map_err(unreadable)?;
+    crate::data_sheets::unpack(&mut advice)?;
+    Ok(advice)
 }

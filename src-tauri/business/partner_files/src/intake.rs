@@ -185,9 +185,9 @@ impl<'a> Intake<'a> {
             .ok_or_else(|| ErrorCode::PartnerFileUnreadable.with("what", theirs))
     }
 
-    /// Fails if `known`, the time of a file that was already imported, is later than this file.
+    /// Fails if `known`, the time of a file that was already imported, has overtaken this file.
     pub fn require_newer(&self, known: Option<Time>, number: &str) -> Result<()> {
-        if known.is_some_and(|known| known > self.file.as_of) {
+        if known.is_some_and(|known| self.file.is_overtaken_by(known)) {
             Err(ErrorCode::PartnerFileOlder.with("number", number))
         } else {
             Ok(())

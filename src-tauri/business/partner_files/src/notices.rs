@@ -48,14 +48,17 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         .unwrap_or_default();
     if let Some(known) = known {
         // A shipment's latest file may be older than the recall's own file. It is ignored unless it adds lots.
-        if known.as_of > file.as_of && !file.advice.lots.is_empty() && recall.lots.is_subset(&known.recall.lots) {
+        if file.is_overtaken_by(known.as_of)
+            && !file.advice.lots.is_empty()
+            && recall.lots.is_subset(&known.recall.lots)
+        {
             return Ok(());
         }
         if file.advice.lots.is_empty() {
             intake.require_newer(Some(known.as_of), &number)?;
         }
         // An older file may add goods, but the newer one decides the status.
-        let status = if known.as_of > file.as_of {
+        let status = if file.is_overtaken_by(known.as_of) {
             known.recall.status
         } else {
             recall.status

@@ -60,6 +60,7 @@ fn kept_file(workspace: &Workspace, partner: &Subject, link: &Link) -> Result<Pa
         advice,
         is_plain: false,
         proves_party: false,
+        succession: crate::file::Succession::ByTime,
     })
 }
 

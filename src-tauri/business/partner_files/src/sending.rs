@@ -82,7 +82,9 @@ pub fn sign(workspace: &Workspace, outgoing: Outgoing<'_>) -> Result<Vec<u8>> {
     };
     let fields = base::json::from_value(json!(outgoing.advice)).map_err(UserError::bad_reply)?;
     let mut plan = Plan::new(workspace);
-    let mut changes = outgoing.changes;
+    // The links come first, so that a carbon copy of them needs no advice.
+    plan.add(outgoing.changes)?;
+    let mut changes = Vec::new();
     let record = plan.add(vec![(payload, fields)])?.pop().ok_or(ErrorCode::BadRecord)?;
     for named in &outgoing.named {
         let key = advices_key(workspace, named)?;
@@ -135,6 +137,17 @@ pub(crate) fn order_of(workspace: &Workspace, invoice: &Subject) -> Result<Subje
 
 /// Writes the advice about an order, an invoice or a shipment.
 pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Subject) -> Result<()> {
+    describe_without_sheets(workspace, outgoing, subject)?;
+    let partner = outgoing.recipient();
+    crate::data_sheets::add_to_advice(workspace, &mut outgoing.advice, &partner)
+}
+
+/// Like [`describe`], for a connection, which may carry the data sheets apart.
+pub(crate) fn describe_without_sheets(
+    workspace: &Workspace,
+    outgoing: &mut Outgoing<'_>,
+    subject: &Subject,
+) -> Result<()> {
     match subject.subject_type() {
         SubjectType::Invoice => outgoing.add_order(&order_of(workspace, subject)?)?,
         SubjectType::Order => outgoing.add_order(subject)?,
@@ -152,7 +165,6 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
         return Err(ErrorCode::DetailsNotHere.into());
     }
     let partner = outgoing.recipient();
-    crate::data_sheets::add_to_advice(workspace, &mut outgoing.advice, &partner)?;
     crate::statements::add_to_advice(workspace, outgoing)?;
     add_recalls(workspace, &mut outgoing.advice, &partner)
 }

@@ -7,13 +7,16 @@ use crate::output::{errln, outln};
 use crate::pairs::parse_pair;
 use crate::storage_args::StorageArgs;
 use crate::{CliContext, print_output};
+use app::sign_again::types::ReturnedDocuments;
 use app::{ErrorCode, Result, UserError};
 use base::convert::in_language;
 use base::i18n::translate;
 use clap::{Args, Subcommand};
+use formats::currencies::money_text;
 use partner_files::connections::types::{ConnectionStage, PartnerConnection, PartnerConnections};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::shared::goods::LocalText;
 
 #[derive(Debug, Args)]
@@ -73,6 +76,15 @@ enum PartnersCommand {
     List,
     /// Enter or ignore a letter that waits for you.
     Answer(AnswerArgs),
+    /// After a restore: show our documents that partners have returned. Exit 1 if any is left that needs you.
+    Returned {
+        /// Enter them again under their numbers.
+        #[arg(long, conflicts_with = "discard")]
+        accept: bool,
+        /// Leave our records as they are.
+        #[arg(long)]
+        discard: bool,
+    },
     /// End a connection, or withdraw a link.
     Disconnect {
         /// Its subject, number or name.
@@ -166,6 +178,19 @@ pub(crate) fn run(context: &CliContext, args: &PartnersArgs) -> Result<u8> {
                 "products": Some(products).filter(|products| !products.is_empty()) });
             done(client.call(request)?, "terminal.partners.answered")
         }
+        PartnersCommand::Returned { accept, discard } => {
+            let (request, heading) = if *accept || *discard {
+                let request = json!({ "call": "returned-documents-answer", "accept": accept });
+                (request, "terminal.partners.returned-left")
+            } else {
+                (json!({ "call": "returned-documents" }), "terminal.partners.returned")
+            };
+            let returned: ReturnedDocuments = client.call_as(request)?;
+            print_output(&returned, args.json, |returned| {
+                print_returned(context, heading, returned)
+            })?;
+            Ok(u8::from(!returned.documents.is_empty()))
+        }
         PartnersCommand::Disconnect { partner: text } => {
             let request = json!({ "call": "partner-disconnect", "partner": partner(&client, text)? });
             done(client.call(request)?, "terminal.partners.disconnected")
@@ -206,6 +231,29 @@ fn print_connection(context: &CliContext, connection: &PartnerConnection) {
     }
 }
 
+fn print_returned(context: &CliContext, heading: &str, returned: &ReturnedDocuments) {
+    if returned.documents.is_empty() {
+        return context.print("terminal.partners.returned-none", &[]);
+    }
+    context.print(heading, &[]);
+    for document in &returned.documents {
+        let number = in_language(&document.subject.name, context.language);
+        let is_named = document.subject.generated_number.is_some() || document.subject.r#type == SubjectType::Partner;
+        outln!("{}", if is_named { number } else { &document.subject.number });
+        for entry in &document.entries {
+            let kind = translate(context.language, &format!("kinds.{}", entry.kind), &[]);
+            let amount = entry
+                .amount
+                .as_ref()
+                .map(|money| money_text(money.amount, &money.currency));
+            outln!("  {:.10}\t{kind}\t{}", entry.signed, amount.unwrap_or_default());
+        }
+        if let Some(problem) = &document.problem {
+            outln!("  {}", problem.message(context.language));
+        }
+    }
+}
+
 /// Prints an entry of Home, if it is a letter that waits for a person or could not be written.
 fn print_letter(context: &CliContext, entry: &Value) -> Result<()> {
     let text = |name: &str| entry["values"][name].as_str();
@@ -215,11 +263,21 @@ fn print_letter(context: &CliContext, entry: &Value) -> Result<()> {
     let number = entry["row"]["number"].as_str().unwrap_or_default();
     let code = entry["code"].as_str().unwrap_or_default();
     let party = in_language(&name, context.language);
+    if code == "connection-returned" {
+        context.print("terminal.partners.returned-waiting", &[]);
+    }
     if matches!(
         code,
-        "letter-unsent" | "letter-ignored" | "partner-mail-withdrawn" | "connection-recall"
+        "letter-unsent"
+            | "letter-ignored"
+            | "letter-gap"
+            | "letter-receipt-gap"
+            | "partner-mail-withdrawn"
+            | "connection-recall"
     ) {
-        context.print(&format!("home.entries.{code}"), &[("party", party), ("number", number)]);
+        let documents = text("documents").unwrap_or_default();
+        let values = [("party", party), ("number", number), ("documents", documents)];
+        context.print(&format!("home.entries.{code}"), &values);
         if let Some(error) = text("error").and_then(|error| serde_json::from_str::<UserError>(error).ok()) {
             outln!("  {}", error.message(context.language));
         }

@@ -737,6 +737,32 @@ to: PartyRef,
  */
 until: string | null, };
 
+export type BackupHoldings = { 
+/**
+ * The time of its newest entry.
+ */
+last_entry: string | null, 
+/**
+ * How many products.
+ */
+products: number, 
+/**
+ * How many lots.
+ */
+lots: number, 
+/**
+ * How many orders and quotations.
+ */
+orders: number, 
+/**
+ * How many shipments.
+ */
+shipments: number, 
+/**
+ * How many invoices.
+ */
+invoices: number, };
+
 export type Badge = { 
 /**
  * What it rests on.
@@ -2464,7 +2490,7 @@ despite_sanctions?: boolean, }
  */
 ids?: Array<string>, 
 /**
- * Also those that replace details which were saved since, or build on a discarded record.
+ * Also those that replace details which were saved since, build on a discarded record, or seem entered again.
  */
 overwrite?: boolean, 
 /**
@@ -2475,6 +2501,12 @@ renumber?: boolean,
  * Only report what would happen.
  */
 dry_run?: boolean, }
+| { "call": "returned-documents", }
+| { "call": "returned-documents-answer", 
+/**
+ * True enters them again under their numbers; false discards them.
+ */
+accept: boolean, }
 | { "call": "aside-done", 
 /**
  * RecordId.
@@ -2542,6 +2574,12 @@ folder: string | null,
  * Another program copies the folder off this computer, so Home does not warn if it is on the data's drive.
  */
 synchronised?: boolean, }
+| { "call": "last-numbers", }
+| { "call": "last-numbers-confirm", 
+/**
+ * A series that is left out has given none since the backup. SSCCs go on only once `sscc` is answered.
+ */
+numbers: Array<LastNumber>, }
 | { "call": "saved-views", 
 /**
  * Which table.
@@ -4224,12 +4262,6 @@ day?: string,
  * None: learn it from the last number again.
  */
 setting?: SeriesSetting, }
-| { "call": "last-numbers", }
-| { "call": "last-numbers-confirm", 
-/**
- * A series that is left out has given none since the backup.
- */
-numbers: Array<LastNumber>, }
 | { "call": "parcels-list", 
 /**
  * Which orders.
@@ -12000,7 +12032,11 @@ superseded?: boolean,
 /**
  * When it was written.
  */
-written: string | null, };
+written: string | null, 
+/**
+ * Absent from a backup of a release up to 0.5.0.
+ */
+holds?: BackupHoldings, };
 
 export type FreePeriod = { 
 /**
@@ -14709,11 +14745,11 @@ materials: Array<UsedMaterial>, };
 
 export type LastNumber = { 
 /**
- * Which documents.
+ * Which documents, as in `number-series`, or `sscc`.
  */
-series: SeriesKind, 
+series: string, 
 /**
- * As it is on the document.
+ * As it is on the document; empty if none was sent out since the backup.
  */
 number: string, };
 
@@ -22890,6 +22926,8 @@ export type Replies = {
 "website-recall": RecallPages,
 "sign": SignResult,
 "sign-again": SignedAgain,
+"returned-documents": ReturnedDocuments,
+"returned-documents-answer": ReturnedDocuments,
 "aside-done": DirectExchangeOverview,
 "reset-damaged": null,
 "document-attach": AttachedFile,
@@ -22901,6 +22939,8 @@ export type Replies = {
 "key-change-close": DailyBackup,
 "keep-main-computer": DailyBackup,
 "set-daily-backup": DailyBackup,
+"last-numbers": LastNumbers | null,
+"last-numbers-confirm": Done,
 "saved-views": Array<SavedView>,
 "save-view": Array<SavedView>,
 "delete-view": Array<SavedView>,
@@ -23099,8 +23139,6 @@ export type Replies = {
 "price-list-save": SignResult,
 "number-series": NumberSeries,
 "number-series-save": NumberSeries,
-"last-numbers": LastNumbers | null,
-"last-numbers-confirm": Done,
 "parcels-list": ParcelRows,
 "parcels-select": Array<string>,
 "parcels-export": GeneratedFile,
@@ -23733,6 +23771,44 @@ number: string,
  * The lot, the shipment that carried it, and how much the customer has of that.
  */
 goods: Content, };
+
+export type ReturnedDocument = { 
+/**
+ * Its table row.
+ */
+subject: Row, 
+/**
+ * Whether the books lack all of it, and not only these entries.
+ */
+is_new: boolean, 
+/**
+ * Its records, without sealed details.
+ */
+entries: Array<ReturnedEntry>, 
+/**
+ * Why it cannot be entered whole.
+ */
+problem: UserError | null, };
+
+export type ReturnedDocuments = { 
+/**
+ * In the order in which they were first signed.
+ */
+documents: Array<ReturnedDocument>, };
+
+export type ReturnedEntry = { 
+/**
+ * Its kind, without the version.
+ */
+kind: string, 
+/**
+ * When it was first signed.
+ */
+signed: string, 
+/**
+ * That of an invoice, credit note or payment.
+ */
+amount: Money | null, };
 
 export type ReturnedWork = { 
 /**
@@ -25008,9 +25084,9 @@ series: SerialSeries, };
 
 export type SeriesProgress = { 
 /**
- * Which documents.
+ * Which documents, as in `number-series`, or `sscc`.
  */
-series: SeriesKind, 
+series: string, 
 /**
  * Its last number; null if the period has none.
  */
@@ -26575,7 +26651,11 @@ total: number,
 /**
  * A page of them, by number.
  */
-products: Array<ProductStock>, };
+products: Array<ProductStock>, 
+/**
+ * Present if some records or sealed details have not reached this computer, so that the figures may be wrong.
+ */
+is_incomplete?: boolean, };
 
 export type StockMovement = { day: string, 
 /**
@@ -26645,7 +26725,11 @@ total: number,
 /**
  * A page of them. Those of a product that are spent are found only by a search.
  */
-stocks: Array<StockOnHandRow>, };
+stocks: Array<StockOnHandRow>, 
+/**
+ * Present if some records or sealed details have not reached this computer, so that the figures may be wrong.
+ */
+is_incomplete?: boolean, };
 
 export type StockOnHandRow = { lot: string, number: string, received_in: string | null, 
 /**

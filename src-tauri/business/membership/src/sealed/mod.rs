@@ -57,6 +57,12 @@ pub fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
     texts::share_for(workspace, records)
 }
 
+/// The private fields that any known request has erased, by record and name.
+pub fn erased_fields(workspace: &Workspace) -> Result<BTreeSet<(Hash, String)>> {
+    let fields = destroy::erased_fields(workspace)?.into_iter();
+    Ok(fields.map(|(_, field)| (field.record, field.name)).collect())
+}
+
 /// Finishes the erasures that a crash interrupted, and repeats those that a restore has undone.
 pub fn resume_erasures(workspace: &Workspace) -> Result<()> {
     let progress = workspace.extension::<SharedProgress>();

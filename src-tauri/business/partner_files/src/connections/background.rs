@@ -3,9 +3,9 @@
 //! produced a letter. A *thorough* round checks every open document, not only those known to have changed.
 
 use super::channel::{self, Channel};
-use super::documents;
 use super::exchange::Round;
 use super::post::Post;
+use super::{documents, outbox};
 use base::background::BackgroundTask;
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -121,7 +121,7 @@ fn visit(round: &Round<'_>, partner: &Subject, has_news: bool) -> Result<()> {
     // Before the poll is due, the storage is contacted only if writing letters has changed something or failed.
     if !is_time {
         let last_active = channel.active;
-        let is_idle = round.write_letters(&mut channel).is_ok() && channel.outgoing.due.is_empty();
+        let is_idle = round.write_letters(&mut channel).is_ok() && outbox::writable(workspace, &channel)?.is_empty();
         if is_idle && channel.active == last_active {
             return channel.save(workspace);
         }

@@ -4,7 +4,8 @@
 
 use super::envelope::KeyPair;
 use super::link::InvitationLink;
-use super::mailbag::{PieceRequest, Upload};
+use super::mailbag::{Gap, PieceRequest, Upload};
+use super::reclaim::Reclaim;
 use super::status;
 use super::transfers::Transfer;
 use super::writers::Writers;
@@ -47,6 +48,12 @@ pub(super) struct Channel {
     pub outgoing: Outgoing,
     #[serde(default)]
     pub writers: Writers,
+    /// The height of our ledger when the channel was made.
+    #[serde(default)]
+    pub first_height: u64,
+    /// Present from a restore until the partner has returned all that it has.
+    #[serde(default)]
+    pub reclaim: Option<Reclaim>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -98,6 +105,10 @@ pub(super) struct Incoming {
     pub offers: BTreeMap<String, Option<u32>>,
     #[serde(default)]
     pub requests: BTreeMap<String, PieceRequest>,
+    #[serde(default)]
+    pub wanted: BTreeSet<String>,
+    #[serde(default)]
+    pub gaps: BTreeMap<String, Gap>,
     /// The partner's attachments that have not wholly arrived, by letter id.
     #[serde(default)]
     pub transfers: BTreeMap<String, Transfer>,
@@ -138,6 +149,14 @@ pub(super) fn turn_of(workspace: &Workspace, partner: &Subject) -> Arc<Mutex<Opt
     Arc::clone(turns.entry(partner.clone()).or_default())
 }
 
+/// Lets the next round of each channel begin at once.
+pub fn poll_soon(workspace: &Workspace) -> Result<()> {
+    for partner in partners(workspace)? {
+        *turn_of(workspace, &partner).lock() = None;
+    }
+    Ok(())
+}
+
 /// The partners that have a channel.
 pub(super) fn partners(workspace: &Workspace) -> Result<Vec<Subject>> {
     let keys = workspace.local_store.newest_keys(NAMESPACE, u32::MAX)?;
@@ -169,6 +188,8 @@ impl Channel {
             incoming: Incoming::default(),
             outgoing: Outgoing::default(),
             writers: Writers::default(),
+            first_height: workspace.height(),
+            reclaim: None,
         })
     }
 
@@ -187,6 +208,9 @@ impl Channel {
 
     pub fn remove(workspace: &Workspace, partner: &Subject) -> Result<()> {
         status::withdraw(workspace, partner)?;
+        super::delete_entries(workspace, super::reclaim::KEPT_NAMESPACE, partner)?;
+        super::delete_entries(workspace, super::reclaim::COPIED_NAMESPACE, partner)?;
+        super::delete_entries(workspace, super::gaps::NAMESPACE, partner)?;
         Ok(workspace.local_store.delete(NAMESPACE, partner.as_str())?)
     }
 

@@ -34,7 +34,7 @@ pub(super) const CONCERNS: Role = Role::new(
     "concerns-connected",
     &[SubjectType::Lot, SubjectType::Order, SubjectType::Shipment],
 );
-/// Our open orders with connected partners, by [`likeness`].
+/// Our open orders with connected partners that no file has been matched to, by [`likeness`].
 const OPEN_ORDERS: Role = Role::new("open-with-connected", &[SubjectType::Order]);
 /// Marks an entry of [`CONCERNS`] whose document [`is_finished`].
 const FINISHED: &str = "finished";
@@ -53,6 +53,11 @@ fn likeness<'a>(partner: &Subject, we_sell: bool, quantities: impl Iterator<Item
         "{partner} {}",
         Hash::of(json!([we_sell, amounts]).to_string().as_bytes())
     )
+}
+
+fn is_unmatched(workspace: &Workspace, ours: &Subject) -> Result<bool> {
+    let links = Links::read(workspace, ours)?;
+    Ok(links.by.values().all(|link| link.theirs.is_none()))
 }
 
 /// Lists an order or shipment under each of `firms` that is connected. The rank is the negated present time, so a
@@ -75,6 +80,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         );
         if let Some(View::Order(order)) = derivation.view()?
             && !is_finished(derivation.row)
+            && if_on_this_device(is_unmatched(workspace, derivation.subject))? != Some(false)
         {
             let we_sell = order.seller == PartyRef::Party(workspace.party());
             let quantities = order.lines.iter().map(|line| &line.ordered);
@@ -106,8 +112,7 @@ pub(super) fn orders_like(workspace: &Workspace, partner: &Subject, advice: &Adv
     let quantities = order.pricing.lines.iter().map(|line| &line.quantity);
     let mut numbers = Vec::new();
     for ours in OPEN_ORDERS.subjects(workspace, &likeness(partner, !order.sender_sells, quantities))? {
-        let links = Links::read(workspace, &ours)?;
-        if links.by.values().all(|link| link.theirs.is_none()) {
+        if is_unmatched(workspace, &ours)? {
             numbers.push(names::number_of(&ours));
         }
     }
@@ -240,7 +245,7 @@ fn news_of_document<'a>(
     }
     let mut outgoing = Outgoing::to(workspace, &channel.partner)?;
     let link = outgoing.link_of(subject)?;
-    match sending::describe(workspace, &mut outgoing, subject) {
+    match sending::describe_without_sheets(workspace, &mut outgoing, subject) {
         Err(error) if error.code == ErrorCode::PartnerFileNoOrder || row.vacant == Some(true) => {
             return Ok(News::NotAddressed);
         }

@@ -9,6 +9,8 @@ use serde::de::DeserializeOwned;
 
 const SIGNATURE_CONTEXT: &[u8] = b"sealroad-letters.1";
 const PIECE_CONTEXT: &[u8] = b"sealroad-pieces.1";
+/// Tells a carbon copy from a piece.
+const COPY_NAME: Hash = Hash([0; 32]);
 
 /// One side's keys of one channel.
 pub(super) struct KeyPair {
@@ -76,6 +78,15 @@ pub(super) fn open_piece(name: &Hash, sealed: &[u8], reader: &RecipientSecret, a
     let (signature, piece) = opened.split_first_chunk()?;
     let signed = signed_bytes(&piece_context(name), &reader.public(), piece);
     verify_zip215(author, &signed, signature).then(|| piece.to_vec())
+}
+
+/// Seals a carbon copy, which the partner keeps and cannot read.
+pub(super) fn seal_to_self(content: &[u8], keys: &KeyPair) -> Result<String> {
+    seal_piece(&COPY_NAME, content, keys, &keys.public().reading)
+}
+
+pub(super) fn open_from_self(sealed: &str, keys: &KeyPair) -> Option<Vec<u8>> {
+    open_piece(&COPY_NAME, sealed.as_bytes(), &keys.reading, &keys.public().signing)
 }
 
 #[cfg(test)]

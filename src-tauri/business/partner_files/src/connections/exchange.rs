@@ -5,11 +5,11 @@
 
 use super::channel::{self, Channel, Stage};
 use super::inbox::Retry;
-use super::mailbag::{Letter, Mailbag, Upload};
+use super::mailbag::{self, Letter, Mailbag, Upload};
 use super::post::{Fetched, PUT_BINARY, Post};
 use super::storage::{self, Own, Writer};
 use super::transfers::{self, Carrier, Transfer};
-use super::{HOUR_MILLIS, documents, envelope, inbox, invitations, outbox, writers};
+use super::{HOUR_MILLIS, documents, envelope, gaps, inbox, invitations, outbox, reclaim, writers};
 use crate::sending::CONFIRMATION_TIMEOUT;
 use base::error::{ErrorCode, Result};
 use goods::passport::storage::access::Action;
@@ -17,7 +17,7 @@ use ledger::{DAY_MILLIS, Hash, Subject};
 use membership::parties::mandates::require_root;
 use recall::cases::by_file::{self, AddressedRecall};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::POLL_INTERVAL;
@@ -65,6 +65,9 @@ fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     if channel.incoming.hash != hash {
         let author = channel.peer.map(|peer| peer.signing);
         let bag = envelope::open::<Mailbag>(&bytes, &channel.keys()?.reading, |_| author);
+        if let Some(bag) = &bag {
+            writers::notice_twin(workspace, channel, bag)?;
+        }
         // Even an outdated mailbag raises our serial. Otherwise two restored firms could reject each other's for good.
         channel.outgoing.serial = channel.outgoing.serial.max(bag.as_ref().map_or(0, |bag| bag.serial));
         let bag = bag.filter(|bag| writers::admit(channel, bag, workspace.clock.now()));
@@ -103,18 +106,25 @@ fn take_in(workspace: &Workspace, channel: &mut Channel, bag: Mailbag) -> Result
         if !channel.writers.is_partner_current() {
             channel.outgoing.due.extend(channel.outgoing.failed.keys().cloned());
         }
+        if channel.writers.is_successor(writer) {
+            reclaim::resume(workspace, channel)?;
+        }
         writers::follow(channel, writer);
+    } else {
+        channel.writers.follow_nobody();
     }
     if bag.is_last {
         outbox::discard_unsent(workspace, &channel.partner)?;
         channel.enter(workspace, Stage::Ended);
     } else if is_writing(channel) {
+        reclaim::follow(workspace, channel, &bag)?;
         let announcement = |letter: &Letter| Transfer::of(letter).map(|transfer| (letter.id(), transfer));
         let announced = Vec::from_iter(bag.letters.iter().filter_map(announcement));
         inbox::store(workspace, channel, bag.letters)?;
         outbox::note_receipts(workspace, channel, &bag.receipts)?;
         channel.incoming.offers = bag.offers;
         channel.incoming.requests = bag.requests;
+        channel.incoming.gaps = bag.gaps;
         transfers::follow(workspace, channel, announced)?;
     }
     if bag.is_yours_missing {
@@ -139,9 +149,12 @@ fn next_mailbag(workspace: &Workspace, channel: &mut Channel) -> Mailbag {
         is_yours_missing: channel.incoming.missing_since.is_some(),
         uploads: Vec::new(),
         is_last: false,
-        writer: channel.writers.for_mailbag(),
+        writer: channel.writers.for_mailbag(channel.incoming.serial),
         offers: BTreeMap::new(),
         requests: BTreeMap::new(),
+        wanted: BTreeSet::new(),
+        returned: BTreeMap::new(),
+        gaps: BTreeMap::new(),
     }
 }
 
@@ -172,8 +185,15 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     if channel.outgoing.posted == Some(edition) {
         return Ok(());
     }
+    let returned = reclaim::copies_to_return(workspace, channel)?;
+    let mut letters = outbox::unsent(workspace, &channel.partner)?;
+    // A partner that asks for its copies enters only recalls, and both would not fit.
+    letters.retain(|letter| returned.is_empty() || mailbag::is_recall(&letter.topic));
     let bag = Mailbag {
-        letters: outbox::unsent(workspace, &channel.partner)?,
+        letters,
+        wanted: reclaim::wanted(channel),
+        gaps: gaps::found(workspace, &channel.partner)?,
+        returned,
         receipts: inbox::receipts(workspace, &channel.partner)?,
         uploads,
         offers: transfers::offers(channel),
@@ -269,6 +289,9 @@ impl Round<'_> {
         invitations::post_acceptance(post, channel)?;
         inbox::drop_lost_receipts(workspace, channel)?;
         writers::begin_round(workspace, channel)?;
+        if self.is_thorough {
+            reclaim::drop_old_copies(workspace)?;
+        }
         let own = Own::of(workspace, channel);
         let collected = own
             .as_ref()
@@ -333,13 +356,14 @@ impl Round<'_> {
             channel.problem = outcome.err().map(|error| (error, since));
         }
         channel.save(workspace)?;
-        Ok(Instant::now() + pause(workspace, channel))
+        Ok(Instant::now() + pause(workspace, channel)?)
     }
 }
 
 /// Whether letters remain to be written, and nothing stands against it.
-fn has_more_to_write(channel: &Channel) -> bool {
-    is_writing(channel) && channel.problem.is_none() && !channel.outgoing.due.is_empty()
+fn has_more_to_write(workspace: &Workspace, channel: &Channel) -> Result<bool> {
+    let is_due = is_writing(channel) && channel.problem.is_none() && !channel.outgoing.due.is_empty();
+    Ok(is_due && !outbox::writable(workspace, channel)?.is_empty())
 }
 
 /// Likewise for pieces of attachments.
@@ -347,16 +371,16 @@ fn has_more_to_carry(channel: &Channel) -> bool {
     is_writing(channel) && channel.problem.is_none() && transfers::can_go_on(channel)
 }
 
-fn pause(workspace: &Workspace, channel: &Channel) -> Duration {
+fn pause(workspace: &Workspace, channel: &Channel) -> Result<Duration> {
     if has_more_to_carry(channel) {
-        return Duration::ZERO;
+        return Ok(Duration::ZERO);
     }
     let quiet = Duration::from_millis(workspace.clock.now().millis().abs_diff(channel.active.millis()));
     let shortest = match channel.stage {
-        Stage::Connected if !has_more_to_write(channel) => ACTIVE_PAUSE,
+        Stage::Connected if !has_more_to_write(workspace, channel)? && !reclaim::awaits_copies(channel) => ACTIVE_PAUSE,
         _ => HANDSHAKE_PAUSE,
     };
-    (quiet / QUIET_TIME_DIVISOR).clamp(shortest, IDLE_PAUSE)
+    Ok((quiet / QUIET_TIME_DIVISOR).clamp(shortest, IDLE_PAUSE))
 }
 
 /// Runs one round for a person. Returns whether a further one would get on.
@@ -376,7 +400,7 @@ fn sync_one(workspace: &Workspace, partner: &Subject, recalls: &[AddressedRecall
     if writers::is_on_trial(workspace, &channel)? {
         return Ok(false);
     }
-    Ok(has_more_to_carry(&channel) || (has_more_to_write(&channel) && workspace.node.outbox()?.is_empty()))
+    Ok(has_more_to_carry(&channel) || (has_more_to_write(workspace, &channel)? && workspace.node.outbox()?.is_empty()))
 }
 
 /// One round with a partner. What is left to write then goes in the background.

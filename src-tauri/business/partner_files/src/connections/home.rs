@@ -1,10 +1,10 @@
 //! The entries of Home about connections, and about letters that wait for a person. `home.now` lists our own tasks, and
 //! `home.waiting` what we await from others.
 
-use super::channel::{self, Channel};
+use super::channel::{self, Channel, Stage};
 use super::inbox::{self, QuestionKind};
 use super::types::{ConnectionStage, PartnerConnection};
-use super::{HOUR_MILLIS, documents, mailbag, notes, status};
+use super::{HOUR_MILLIS, documents, gaps, mailbag, notes, reclaim, status};
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
 use serde_json::json;
@@ -21,6 +21,7 @@ use workspace::reads::if_on_this_device;
 const PATIENCE_MILLIS: i64 = HOUR_MILLIS;
 /// Other unacknowledged letters become a task only after this long, which allows for a long weekend.
 const SILENCE_MILLIS: i64 = 4 * DAY_MILLIS;
+const MAX_NAMED_DOCUMENTS: usize = 10;
 
 /// An entry about a subject that names a partner.
 fn entry(
@@ -126,6 +127,22 @@ fn add_ignored(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Res
     Ok(())
 }
 
+fn add_gaps(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
+    for (document, gap) in gaps::by_document(workspace, channel)? {
+        let about = (Some(&document), &channel.partner);
+        if !gap.documents.is_empty() {
+            let numbers = Vec::from_iter(gap.documents.into_iter().take(MAX_NAMED_DOCUMENTS));
+            let values = [("documents", numbers.join(", "))];
+            home.now.push(entry(workspace, ("letter-gap", None), about, &values)?);
+        }
+        if gap.is_receipt_lost {
+            home.now
+                .push(entry(workspace, ("letter-receipt-gap", None), about, &[])?);
+        }
+    }
+    Ok(())
+}
+
 pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for connection in status::all(workspace)? {
         add_connection(workspace, home, connection)?;
@@ -134,6 +151,11 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         if let Some(channel) = Channel::load(workspace, &partner)? {
             add_unwritten(workspace, home, &channel)?;
             add_ignored(workspace, home, &channel)?;
+            add_gaps(workspace, home, &channel)?;
+            if reclaim::awaits_copies(&channel) && matches!(channel.stage, Stage::Connected) {
+                let code = ("connection-reclaiming", None);
+                home.waiting.push(entry(workspace, code, (None, &partner), &[])?);
+            }
         }
     }
     for (question, since) in inbox::questions(workspace)? {

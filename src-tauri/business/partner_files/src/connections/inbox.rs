@@ -5,15 +5,14 @@
 use super::channel::{self, Channel};
 use super::mailbag::{self, Letter};
 use super::types::DeliveryState;
-use super::{documents, entries_of, key_of, notes, transfers};
-use crate::file::PartnerFile;
-use crate::links::Target;
+use super::{documents, entries_of, gaps, key_of, letter_order, notes, reclaim, sheets, transfers};
+use crate::file::{PartnerFile, Succession};
 use crate::types::{EntryKind, PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
 use crate::{import_file, preview_file};
 use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use goods::supply_chain::foreign_keys::{foreign_key, own_subject};
+use goods::supply_chain::foreign_keys::own_subject;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -21,7 +20,6 @@ use std::collections::BTreeMap;
 use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::records::details;
 
 /// Local store namespace of the [`Receipt`] for the newest letter of each topic.
 const RECEIPTS_NAMESPACE: &str = "letters-received";
@@ -111,7 +109,7 @@ pub(super) enum QuestionKind {
     Change,
     Recall,
     Withdrawn,
-    /// A note on a document that we have not entered yet. It is entered automatically after the document.
+    /// A note or the data sheets of a document that we have not entered yet. It is entered automatically after the document.
     EarlyNote,
     /// Statuses that are in our future, since the partner's clock is ahead. The rest of the letter is entered.
     AheadOfClock,
@@ -144,6 +142,12 @@ pub(super) fn receipts(workspace: &Workspace, partner: &Subject) -> Result<BTree
         .into_iter()
         .map(|(_, receipt)| (receipt.id, receipt.state))
         .collect())
+}
+
+/// The topic of each letter that we have a receipt for.
+pub(super) fn topics_by_id(workspace: &Workspace, partner: &Subject) -> Result<BTreeMap<String, String>> {
+    let all = entries_of::<Receipt>(workspace, RECEIPTS_NAMESPACE, partner)?;
+    Ok(all.into_iter().map(|(topic, receipt)| (receipt.id, topic)).collect())
 }
 
 /// After a restore or repair the local store may be newer than the ledger. Drops the receipts whose records are gone,
@@ -195,6 +199,7 @@ pub(super) fn store(workspace: &Workspace, channel: &mut Channel, letters: Vec<L
         return Ok(());
     }
     expect_receipt(workspace, channel)?;
+    reclaim::keep_copies(workspace, &mut new)?;
     store.put_all(
         WAITING_NAMESPACE,
         new.iter().map(|(key, letter)| (key.clone(), json!(letter))),
@@ -215,18 +220,23 @@ pub(super) fn is_under_way(workspace: &Workspace, partner: &Subject, topic: &str
 }
 
 /// Notes that all pieces of a letter's attachment are here.
-pub(super) fn note_arrival(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
+pub(super) fn note_arrival(workspace: &Workspace, channel: &mut Channel, topic: &str, id: &str) -> Result<()> {
     expect_receipt(workspace, channel)?;
     let key = key_of(&channel.partner, topic);
-    if let Some(letter) = workspace.local_store.get_as::<Letter>(WAITING_NAMESPACE, &key)? {
+    let letter = workspace.local_store.get_as::<Letter>(WAITING_NAMESPACE, &key)?;
+    if let Some(letter) = letter.filter(|letter| letter.id() == id) {
         let receipt = Receipt::open(&letter, DeliveryState::Waiting);
         workspace.local_store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
     }
     Ok(())
 }
 
-/// Drops a letter whose attachment will not come.
-pub(super) fn forget(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<()> {
+/// Drops a letter whose attachment will not come, unless a later one has replaced it.
+pub(super) fn forget(workspace: &Workspace, partner: &Subject, topic: &str, id: &str) -> Result<()> {
+    let receipt = (workspace.local_store).get_as::<Receipt>(RECEIPTS_NAMESPACE, &key_of(partner, topic))?;
+    if receipt.is_some_and(|receipt| receipt.id != id) {
+        return Ok(());
+    }
     for namespace in [WAITING_NAMESPACE, RECEIPTS_NAMESPACE] {
         workspace.local_store.delete(namespace, &key_of(partner, topic))?;
     }
@@ -244,6 +254,9 @@ fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: Deli
     store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
     store.delete(QUESTIONS_NAMESPACE, &key)?;
     store.delete(WAITING_NAMESPACE, &key)?;
+    if state == DeliveryState::Ignored {
+        gaps::note_ignored(workspace, partner, &letter.topic)?;
+    }
     if let Some(attachment) = &letter.attachment {
         transfers::discard_pieces(workspace, partner, &letter.id(), attachment.pieces())?;
     }
@@ -253,13 +266,8 @@ fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: Deli
 
 /// Deletes a partner's letters that are neither entered nor ignored.
 pub(super) fn discard_waiting(workspace: &Workspace, partner: &Subject) -> Result<()> {
-    let store = &workspace.local_store;
-    let prefix = key_of(partner, "");
-    for namespace in [QUESTIONS_NAMESPACE, WAITING_NAMESPACE, transfers::PIECES_NAMESPACE] {
-        let keys = store.newest_keys(namespace, u32::MAX)?.into_iter();
-        store.delete_all(namespace, keys.filter(|key| key.starts_with(&prefix)))?;
-    }
-    Ok(())
+    let namespaces = [QUESTIONS_NAMESPACE, WAITING_NAMESPACE, transfers::PIECES_NAMESPACE];
+    (namespaces.iter()).try_for_each(|namespace| super::delete_entries(workspace, namespace, partner))
 }
 
 /// Whatever firm a file names, it counts only as that of the connection's partner.
@@ -272,6 +280,7 @@ fn choices_for(partner: &Subject, choices: PartnerFileChoices) -> PartnerFileCho
 
 fn read(workspace: &Workspace, file: &str, question: &Question) -> Result<PartnerFile> {
     let mut file = crate::read(workspace, decode_base64(file, "file")?, &PartnerFileChoices::default())?;
+    file.succession = letter_order::succession(workspace, &question.partner, &question.topic)?;
     // An order is found by its reference.
     if let Some(number) = &question.same_as {
         file.advice.head.terms.get_or_insert_default().reference = Some(number.clone());
@@ -290,14 +299,49 @@ fn title(file: &PartnerFile, topic: &str) -> String {
     )
 }
 
+/// Whether a report changes nothing in our books.
+fn is_known(report: &PartnerFileReport) -> bool {
+    let outcomes = [PartnerFileOutcome::Same, PartnerFileOutcome::Accepted];
+    report.events == 0 && report.entries.iter().all(|entry| outcomes.contains(&entry.outcome))
+}
+
+/// Whether our own records have kept a part of a file out of our books.
+fn is_partly_refused(report: &PartnerFileReport) -> bool {
+    (report.warnings.iter()).any(|warning| warning.code == ErrorCode::PartnerFileKept)
+}
+
+fn import_letter(
+    workspace: &Workspace,
+    question: &Question,
+    file: &PartnerFile,
+    choices: &PartnerFileChoices,
+    can_ask: bool,
+) -> Result<PartnerFileReport> {
+    let report = import_file(workspace, &title(file, &question.topic), file, choices, can_ask)?;
+    letter_order::note_entered(workspace, &question.partner, &question.topic, file.as_of)?;
+    gaps::note_entered(workspace, &question.partner, &question.topic)?;
+    Ok(report)
+}
+
 /// Enters a file if nothing about it is in doubt. Returns whether it did; if not, `question` has the doubts.
 fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) -> Result<bool> {
-    let file = read(workspace, file, question)?;
+    let mut file = read(workspace, file, question)?;
     if !file.advice.recalls.is_empty() {
         question.kind = QuestionKind::Recall;
     }
     let choices = choices_for(&question.partner, PartnerFileChoices::default());
-    let mut report = preview_file(workspace, &file, &choices)?;
+    let mut report = match preview_file(workspace, &file, &choices) {
+        // A file that came another way has a later time, and only a person knows which of the two holds.
+        Err(error) if error.code == ErrorCode::PartnerFileOlder => {
+            file.succession = Succession::Newest;
+            let mut report = preview_file(workspace, &file, &choices)?;
+            let is_in_books = is_known(&report) && report.conflict.is_none();
+            report.conflict = Some(ErrorCode::ConnectionsLetterOlder.into());
+            question.report = json!(report);
+            return Ok(is_in_books);
+        }
+        previewed => previewed?,
+    };
     // A conflict ends the preview, but a person must see what accepting the letter would do. If that cannot be planned,
     // accepting gives the reason.
     if report.conflict.is_some() {
@@ -323,7 +367,11 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
         question.report = json!(report);
         return Ok(false);
     }
-    let imported = import_file(workspace, &title(&file, &question.topic), &file, &choices, false)?;
+    let imported = import_letter(workspace, question, &file, &choices, false)?;
+    if is_partly_refused(&imported) {
+        question.report = json!(imported);
+        return Ok(false);
+    }
     let has_held_statuses = (imported.warnings.iter()).any(|warning| warning.code == ErrorCode::PartnerFileStatuses);
     if has_held_statuses && file.as_of > workspace.clock.now().plus_millis(CLOCK_TOLERANCE_MILLIS) {
         question.kind = QuestionKind::AheadOfClock;
@@ -333,15 +381,18 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
     Ok(true)
 }
 
-/// Returns the question if the letter cannot be entered without a person.
-fn try_letter(
-    workspace: &Workspace,
-    partner: &Subject,
-    letter: &Letter,
-    asked: Option<&Question>,
-) -> Result<Option<Question>> {
+/// What has become of a letter without a person.
+enum Tried {
+    Settled(DeliveryState),
+    Asked(Box<Question>),
+}
+
+fn try_letter(workspace: &Workspace, partner: &Subject, letter: &Letter, asked: Option<&Question>) -> Result<Tried> {
+    // Its carbon copy was kept on arrival.
+    if letter.copy_version.is_some() {
+        return Ok(Tried::Settled(DeliveryState::Entered));
+    }
     let document = notes::document_of(&letter.topic);
-    let target = details::read::<Target>(workspace, &foreign_key(workspace, &key_of(partner, document))?)?;
     let same_as = asked.and_then(|asked| asked.same_as.clone());
     let named = same_as
         .as_ref()
@@ -351,7 +402,7 @@ fn try_letter(
         partner: partner.clone(),
         topic: letter.topic.clone(),
         kind: QuestionKind::Change,
-        ours: target.map(|target| target.0).or(named.transpose()?),
+        ours: gaps::copy_of(workspace, partner, document)?.or(named.transpose()?),
         report: json!(PartnerFileReport::default()),
         orders: Vec::new(),
         same_as,
@@ -359,8 +410,16 @@ fn try_letter(
         retry_at: None,
     };
     let is_note = letter.note.is_some() || letter.attachment.is_some();
-    let entered = match (&letter.file, is_note, question.ours.clone()) {
+    let are_sheets = mailbag::shipment_of_sheets(&letter.topic).is_some();
+    // The shipment's letter may bring the lots that the sheets are for.
+    let is_early = are_sheets
+        && (workspace
+            .local_store
+            .get(WAITING_NAMESPACE, &key_of(partner, document))?)
+        .is_some();
+    let entered = match (&letter.file, is_note, question.ours.clone().filter(|_| !is_early)) {
         (Some(file), ..) => enter_if_clear(workspace, file, &mut question),
+        (None, true, Some(_)) if are_sheets => sheets::enter(workspace, partner, document, letter).map(|()| true),
         (None, true, Some(ours)) => notes::enter(workspace, partner, &ours, letter).map(|()| true),
         (None, true, None) => {
             question.kind = QuestionKind::EarlyNote;
@@ -373,22 +432,30 @@ fn try_letter(
         }
     };
     match entered {
-        Ok(is_entered) => Ok((!is_entered).then_some(question)),
-        Err(error) if crate::is_outdated(&error) => Ok(None),
+        Ok(true) => Ok(Tried::Settled(DeliveryState::Entered)),
+        Ok(false) => Ok(Tried::Asked(Box::new(question))),
+        Err(error) if error.code == ErrorCode::PartnerFileFormerForwarder => Ok(Tried::Settled(DeliveryState::Ignored)),
         Err(error) if crate::is_passing(&error) => Err(error),
         Err(error) => {
+            if error.code == ErrorCode::PartnerFileShipmentLost {
+                gaps::note_lost_shipment(workspace, partner, &letter.topic, &error)?;
+            }
             question.report["warnings"] = json!([error]);
-            Ok(Some(question))
+            Ok(Tried::Asked(Box::new(question)))
         }
     }
 }
 
 /// Tries the letters that are new, and those that `retry` names. Returns whether it has entered any.
-fn try_letters(workspace: &Workspace, partner: &Subject, retry: Retry, is_stopped: &dyn Fn() -> bool) -> Result<bool> {
+fn try_letters(workspace: &Workspace, channel: &Channel, retry: Retry, is_stopped: &dyn Fn() -> bool) -> Result<bool> {
+    let partner = &channel.partner;
     let store = &workspace.local_store;
     let prefix = key_of(partner, "");
     let mut keys = store.newest_keys(WAITING_NAMESPACE, u32::MAX)?;
     keys.retain(|key| key.starts_with(&prefix));
+    if !keys.is_empty() && reclaim::holds_letters(workspace, channel)? {
+        keys.retain(|key| mailbag::is_recall(&key[prefix.len()..]));
+    }
     keys.order_by_key(|key| mailbag::priority(&key[prefix.len()..]));
     let mut has_entered = false;
     let mut outcome = Ok(());
@@ -402,12 +469,12 @@ fn try_letters(workspace: &Workspace, partner: &Subject, retry: Retry, is_stoppe
             continue;
         };
         match try_letter(workspace, partner, &letter, asked.as_ref()) {
-            Ok(None) => {
-                settle(workspace, partner, &letter, DeliveryState::Entered)?;
+            Ok(Tried::Settled(state)) => {
+                settle(workspace, partner, &letter, state)?;
                 has_entered = true;
             }
-            Ok(question) if question == asked => {}
-            Ok(question) => {
+            Ok(Tried::Asked(question)) if Some(&*question) == asked.as_ref() => {}
+            Ok(Tried::Asked(question)) => {
                 store.put(QUESTIONS_NAMESPACE, key, &json!(question))?;
                 workspace.listeners.emit_session_changed();
             }
@@ -418,8 +485,8 @@ fn try_letters(workspace: &Workspace, partner: &Subject, retry: Retry, is_stoppe
 }
 
 /// Tries the questions again until none is cleared: an order may be what its shipment has waited for.
-fn clear_questions(workspace: &Workspace, partner: &Subject, is_stopped: &dyn Fn() -> bool) -> Result<()> {
-    while try_letters(workspace, partner, Retry::Dependent, is_stopped)? {}
+fn clear_questions(workspace: &Workspace, channel: &Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
+    while try_letters(workspace, channel, Retry::Dependent, is_stopped)? {}
     Ok(())
 }
 
@@ -430,13 +497,13 @@ pub(super) fn take_waiting(
     retry: Retry,
     is_stopped: &dyn Fn() -> bool,
 ) -> Result<()> {
-    let entered = try_letters(workspace, &channel.partner, retry, is_stopped);
+    let entered = try_letters(workspace, channel, retry, is_stopped);
     // Even a failed pass may have entered some letters.
     if entered != Ok(false) {
         expect_receipt(workspace, channel)?;
     }
     if entered? {
-        clear_questions(workspace, &channel.partner, is_stopped)?;
+        clear_questions(workspace, channel, is_stopped)?;
     }
     Ok(())
 }
@@ -454,20 +521,24 @@ fn chosen_order(question: &Question, decision: &Decision) -> Result<Option<Strin
     }
 }
 
-fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, decision: Decision) -> Result<()> {
-    let file = read(workspace, file, question)?;
+fn enter_as_decided(
+    workspace: &Workspace,
+    question: &Question,
+    file: &str,
+    choices: PartnerFileChoices,
+) -> Result<PartnerFileReport> {
+    let mut file = read(workspace, file, question)?;
+    if question.report["conflict"]["code"] == ErrorCode::ConnectionsLetterOlder.as_str() {
+        file.succession = Succession::Newest;
+    }
     let choices = PartnerFileChoices {
         code: Some(crate::file::sender_code(&file.network, &file.party)),
         // Only a conflict that was shown is overridden.
         replace: Some(!question.report["conflict"].is_null()),
-        ..choices_for(&question.partner, decision.choices)
+        ..choices_for(&question.partner, choices)
     };
-    let taken = crate::require_chosen_products(workspace, &file, &choices)
-        .and_then(|()| import_file(workspace, &title(&file, &question.topic), &file, &choices, true));
-    match taken {
-        Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(()),
-        taken => taken.map(drop),
-    }
+    crate::require_chosen_products(workspace, &file, &choices)?;
+    import_letter(workspace, question, &file, &choices, true)
 }
 
 fn decide(workspace: &Workspace, mut question: Question, letter: &Letter, decision: Decision) -> Result<()> {
@@ -478,20 +549,27 @@ fn decide(workspace: &Workspace, mut question: Question, letter: &Letter, decisi
         question.same_as = Some(number);
         return Ok(store.put(QUESTIONS_NAMESPACE, &key, &json!(question))?);
     }
-    match &letter.file {
-        Some(file) if decision.is_accepted => enter_as_decided(workspace, &question, file, decision)?,
-        // An ignored change to our copy is kept, because the two firms' books then differ.
-        Some(_) if question.kind == QuestionKind::Change && question.ours.is_some() => {
-            question.is_ignored = true;
-            let receipt = Receipt::open(letter, DeliveryState::Ignored);
-            store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
-            return Ok(store.put(QUESTIONS_NAMESPACE, &key, &json!(question))?);
+    let is_in_books = match &letter.file {
+        Some(file) if decision.is_accepted => {
+            let report = enter_as_decided(workspace, &question, file, decision.choices)?;
+            question.report = json!(report);
+            !is_partly_refused(&report)
         }
-        Some(_) => return settle(workspace, &partner, letter, DeliveryState::Ignored),
-        // That a document is withdrawn can only be noted.
-        None => {}
+        Some(_) => false,
+        // That a document is withdrawn can only be noted. Notes and sheets wait only if they cannot be entered.
+        None => question.kind == QuestionKind::Withdrawn,
+    };
+    if is_in_books {
+        return settle(workspace, &partner, letter, DeliveryState::Entered);
     }
-    settle(workspace, &partner, letter, DeliveryState::Entered)
+    if letter.file.is_none() || question.kind != QuestionKind::Change || question.ours.is_none() {
+        return settle(workspace, &partner, letter, DeliveryState::Ignored);
+    }
+    // A change that our copy lacks is kept, because the two firms' books then differ.
+    question.is_ignored = true;
+    let receipt = Receipt::open(letter, DeliveryState::Ignored);
+    store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
+    Ok(store.put(QUESTIONS_NAMESPACE, &key, &json!(question))?)
 }
 
 /// Returns whether `id` is that of a letter that waits.
@@ -511,10 +589,12 @@ pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Res
     let Some(letter) = letter.filter(|letter| letter.id() == id) else {
         return Ok(false);
     };
-    if let Some(mut channel) = Channel::load(workspace, partner)? {
-        expect_receipt(workspace, &mut channel)?;
+    let mut channel = Channel::load(workspace, partner)?;
+    if let Some(channel) = &mut channel {
+        expect_receipt(workspace, channel)?;
     }
     decide(workspace, question, &letter, decision)?;
     *next_poll = None;
-    clear_questions(workspace, partner, &|| false).map(|()| true)
+    let cleared = channel.map_or(Ok(()), |channel| clear_questions(workspace, &channel, &|| false));
+    cleared.map(|()| true)
 }

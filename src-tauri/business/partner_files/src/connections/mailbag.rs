@@ -6,12 +6,16 @@ use super::types::DeliveryState;
 use base::convert::saturating_u32;
 use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The topic of a recall is `recall:<id>`.
 pub(super) const RECALL_PREFIX: &str = "recall:";
 /// The topic of a note is `note:<id>:<document>`, and that of one of its files `note:<id>/<field>:<document>`.
 pub(super) const NOTE_PREFIX: &str = "note:";
+/// The topic of a shipment's large data sheets is `sheets:<shipment>`.
+pub(super) const SHEETS_PREFIX: &str = "sheets:";
+/// The topic of a carbon copy that has changed although its document's file has not is `copy:<document>`.
+pub(super) const COPY_PREFIX: &str = "copy:";
 /// No letter is added to a mailbag of this size, so that it holds up no recall for long on a slow line.
 pub(super) const FULL_BYTES: usize = 2 << 20;
 pub(super) const MAX_LETTER_BYTES: usize = 8 << 20;
@@ -52,6 +56,24 @@ pub(super) struct Mailbag {
     /// By letter id, the pieces that the writer lacks.
     #[serde(default)]
     pub requests: BTreeMap<String, PieceRequest>,
+    /// The ids of the writer's letters whose carbon copies it asks for, after a restore.
+    #[serde(default)]
+    pub wanted: BTreeSet<String>,
+    /// By letter id, the carbon copies that the reader has asked for; null if the writer has none.
+    #[serde(default)]
+    pub returned: BTreeMap<String, Option<String>>,
+    /// By the reader's topic, what its newest letter has shown that one of the firms has lost.
+    #[serde(default)]
+    pub gaps: BTreeMap<String, Gap>,
+}
+
+/// What one firm holds of an order or shipment, and the other has lost.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Gap {
+    /// The seller's numbers of invoices, or of the shipment itself.
+    pub documents: BTreeSet<String>,
+    /// The buyer's goods receipt.
+    pub is_receipt_lost: bool,
 }
 
 /// The computer that has written a mailbag.
@@ -60,8 +82,16 @@ pub(super) struct Writer {
     pub id: Hash,
     /// The highest serial of the reader's mailbags that it has seen.
     pub seen: u64,
-    /// The reader's computer whose mailbags it takes.
+    /// Above that of every computer which it has taken the place of.
+    #[serde(default)]
+    pub epoch: i64,
+    /// The reader's computer whose mailbags it takes, and that one's epoch.
     pub follows: Option<Hash>,
+    #[serde(default)]
+    pub follows_epoch: i64,
+    /// The serial of the last of those.
+    #[serde(default)]
+    pub taken: u64,
     /// Another computer of its firm has taken its place. Nothing else in the mailbag counts.
     pub is_replaced: bool,
     /// A replaced computer of the reader is still in use.
@@ -80,7 +110,7 @@ impl Mailbag {
     pub fn is_within_limits(&self) -> bool {
         let mut attachments = self.letters.iter().filter_map(|letter| letter.attachment.as_ref());
         let addresses: usize = self.requests.values().map(|request| request.uploads.len()).sum();
-        self.letters.len() <= MAX_LETTERS
+        self.letters.len().max(self.wanted.len()).max(self.gaps.len()) <= MAX_LETTERS
             && attachments.all(|attachment| attachment.pieces() <= MAX_PIECES)
             && addresses.max(self.requests.len()) <= MAX_PIECES as usize
             && self.uploads.len() <= MAX_UPLOADS
@@ -91,7 +121,7 @@ impl Mailbag {
 /// The present state of one document or recall.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Letter {
-    /// The writer's order or shipment, or what begins with [`RECALL_PREFIX`] or [`NOTE_PREFIX`].
+    /// The writer's order or shipment, or what begins with one of the prefixes above.
     pub topic: String,
     /// The partner file, base64. Without it, a note or an attachment, the document is no longer for the reader.
     pub file: Option<String>,
@@ -99,14 +129,23 @@ pub(super) struct Letter {
     pub note: Option<SharedNote>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub attachment: Option<Attachment>,
+    /// The writer's records behind `file`, which only it can open.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub carbon_copy: Option<String>,
+    /// Tells apart the letters that have nothing but a carbon copy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub copy_version: Option<Hash>,
 }
 
-/// A file of a shared note. Its content travels apart from the mailbag.
+/// A file of a shared note, or data sheets. Its content travels apart from the mailbag.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Attachment {
     pub name: String,
     pub media_type: String,
     pub size: u32,
+    /// Of a content that may change.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hash: Option<Hash>,
 }
 
 impl Attachment {
@@ -137,13 +176,18 @@ impl Letter {
             file: None,
             note: None,
             attachment: None,
+            carbon_copy: None,
+            copy_version: None,
         }
     }
 
     /// A note never changes, so its topic identifies it.
     pub fn id(&self) -> String {
         let file = self.file.as_deref().unwrap_or_default();
-        let mut id = Hash::of_parts(&[self.topic.as_bytes(), file.as_bytes()]).to_string();
+        let hash = self.attachment.as_ref().and_then(|attachment| attachment.hash.as_ref());
+        let hash = hash.or(self.copy_version.as_ref());
+        let content = hash.map_or(file.as_bytes(), |hash| hash.as_bytes());
+        let mut id = Hash::of_parts(&[self.topic.as_bytes(), content]).to_string();
         id.truncate(ID_DIGITS);
         id
     }
@@ -152,6 +196,7 @@ impl Letter {
         let attached = self.note.iter().flat_map(|note| &note.files);
         self.file
             .iter()
+            .chain(&self.carbon_copy)
             .chain(attached.map(|file| &file.content))
             .map(String::len)
             .sum()
@@ -169,7 +214,15 @@ pub(super) fn is_recall(topic: &str) -> bool {
     topic.starts_with(RECALL_PREFIX)
 }
 
-/// Sorts recalls first and notes last, and orders before the shipments that refer to them.
+/// The shipment, if a topic is that of its data sheets.
+pub(super) fn shipment_of_sheets(topic: &str) -> Option<&str> {
+    topic.strip_prefix(SHEETS_PREFIX)
+}
+
+/// Sorts recalls first, notes, data sheets and copies last, and orders before the shipments that refer to them.
 pub(super) fn priority(topic: &str) -> (bool, bool, String) {
-    (!is_recall(topic), topic.starts_with(NOTE_PREFIX), topic.to_owned())
+    let follows_document = [NOTE_PREFIX, SHEETS_PREFIX, COPY_PREFIX]
+        .iter()
+        .any(|prefix| topic.starts_with(prefix));
+    (!is_recall(topic), follows_document, topic.to_owned())
 }

@@ -7,21 +7,26 @@ mod documents;
 mod envelope;
 mod erasure;
 mod exchange;
+mod gaps;
 pub mod home;
 pub(crate) mod inbox;
 mod invitations;
+mod letter_order;
 mod link;
 mod mailbag;
 mod notes;
 mod outbox;
 mod post;
+mod reclaim;
 mod review;
+mod sheets;
 mod status;
 mod storage;
 mod transfers;
 pub mod types;
 mod writers;
 
+pub use channel::poll_soon;
 pub(crate) use documents::derive;
 
 use base::error::Result;
@@ -79,6 +84,12 @@ fn entries_of<T: DeserializeOwned>(workspace: &Workspace, space: &str, partner: 
     }
 }
 
+fn delete_entries(workspace: &Workspace, space: &str, partner: &Subject) -> Result<()> {
+    let prefix = key_of(partner, "");
+    let keys = workspace.local_store.newest_keys(space, u32::MAX)?.into_iter();
+    Ok((workspace.local_store).delete_all(space, keys.filter(|key| key.starts_with(&prefix)))?)
+}
+
 /// Reads bytes as a link and as everything that a storage may hold, for fuzzing. A fuzzer can neither seal nor sign,
 /// though a partner can, so they are also read as the content. Returns whether they are any of these.
 #[must_use]
@@ -89,5 +100,6 @@ pub fn parse_untrusted(bytes: &[u8]) -> bool {
     let is_mailbag = serde_json::from_slice::<mailbag::Mailbag>(bytes).is_ok_and(|bag| bag.is_within_limits());
     let is_handshake = serde_json::from_slice::<invitations::Invitation>(bytes).is_ok()
         || serde_json::from_slice::<invitations::Acceptance>(bytes).is_ok();
-    is_link || is_sealed || is_mailbag || is_handshake
+    let is_sheets = crate::packed::unpack::<Vec<goods::data_sheets::travel::DeliveredSheet>>(bytes).is_ok();
+    is_link || is_sealed || is_mailbag || is_handshake || is_sheets
 }

@@ -1,6 +1,6 @@
 //! Carries the shared notes of an order or shipment, with their files, to the connected partner that is a side of it.
 
-use super::mailbag::{Attachment, Letter, NOTE_PREFIX, SharedNote};
+use super::mailbag::{Attachment, COPY_PREFIX, Letter, NOTE_PREFIX, SharedNote, shipment_of_sheets};
 use super::{key_of, transfers};
 use crate::links::Target;
 use base::convert::{any_language, encode_base64, parse_subject, saturating_u32};
@@ -86,9 +86,13 @@ pub(super) fn named_by(topic: &str) -> Option<NoteTopic<'_>> {
     })
 }
 
-/// The document that a topic is about: its own, or that of its note.
+/// The document that a topic is about: its own, or that of its note, data sheets or carbon copy.
 pub(super) fn document_of(topic: &str) -> &str {
-    named_by(topic).map_or(topic, |named| named.document)
+    let of_note = named_by(topic).map(|named| named.document);
+    of_note
+        .or(shipment_of_sheets(topic))
+        .or(topic.strip_prefix(COPY_PREFIX))
+        .unwrap_or(topic)
 }
 
 /// The letter of a note or of one of its files, or `None` if the note is no longer shared with this partner.
@@ -104,6 +108,7 @@ pub(super) fn letter(workspace: &Workspace, topic: &str, partner: &Subject) -> R
             name: file.name,
             media_type: file.media_type,
             size: saturating_u32(content.len() as u64),
+            hash: None,
         });
     } else {
         letter.note = Some(SharedNote {

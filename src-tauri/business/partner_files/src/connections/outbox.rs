@@ -3,11 +3,11 @@
 
 use super::channel::{self, Channel, Stage};
 use super::documents::{self, News};
-use super::mailbag::{self, FULL_BYTES, Letter, MAX_LETTER_BYTES, MAX_LETTERS};
+use super::mailbag::{self, COPY_PREFIX, FULL_BYTES, Letter, MAX_LETTER_BYTES, MAX_LETTERS};
 use super::notes::NoteTopic;
 use super::transfers::Transfer;
 use super::types::DeliveryState;
-use super::{entries_of, key_of, notes, status};
+use super::{entries_of, key_of, notes, reclaim, sheets, status};
 use crate::describe::Outgoing;
 use crate::sending;
 use base::convert::{any_language, encode_base64, saturating_u32};
@@ -16,7 +16,7 @@ use base::sort::IndirectSort;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
@@ -33,7 +33,7 @@ const WRITING_TIME: Duration = Duration::from_secs(5);
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Sent {
-    id: String,
+    pub id: String,
     /// The hash of what the letter says. `None` marks it as lost, so that it is written again.
     version: Option<Hash>,
     pub state: DeliveryState,
@@ -42,6 +42,24 @@ pub(super) struct Sent {
 
 pub(super) fn sent(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<Option<Sent>> {
     Ok(workspace.local_store.get_as(SENT_NAMESPACE, &key_of(partner, topic))?)
+}
+
+/// The ids of our newest letters.
+pub(super) fn sent_ids(workspace: &Workspace, partner: &Subject) -> Result<BTreeSet<String>> {
+    let all = entries_of::<Sent>(workspace, SENT_NAMESPACE, partner)?;
+    Ok(all.into_iter().map(|(_, sent)| sent.id).collect())
+}
+
+/// The version and letter of a shipment's data sheets, unless the last one says the same.
+fn sheets_letter(workspace: &Workspace, channel: &Channel, shipment: &str) -> Result<Option<(Hash, Letter)>> {
+    let content = sheets::content(workspace, channel, shipment)?;
+    let Some(content) = content.filter(|_| !channel.writers.is_partner_outdated()) else {
+        return Ok(None);
+    };
+    let version = Hash::of(&content);
+    let letter = sheets::letter(shipment, &content);
+    let is_known = sent(workspace, &channel.partner, &letter.topic)?.is_some_and(|last| last.version == Some(version));
+    Ok((!is_known).then_some((version, letter)))
 }
 
 /// The version and letter of a note, or of a file of one, that the partner lacks.
@@ -76,18 +94,25 @@ fn file_letter(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Res
     let topic = document.as_ref().map_or(topic, Subject::as_str).to_owned();
     let last = sent(workspace, &channel.partner, &topic)?;
     let (version, outgoing) = match documents::news_of(workspace, channel, &topic, last.is_some())? {
-        News::Advice(outgoing) => (documents::version(&outgoing.advice), Some(outgoing)),
+        News::Advice(mut outgoing) => {
+            sheets::add_or_set_apart(workspace, channel, &mut outgoing.advice)?;
+            (documents::version(&outgoing.advice), Some(outgoing))
+        }
         // The partner has a document that is not for it any more. A letter without a file withdraws it.
         News::NotAddressed if last.is_some() => (Hash::of(b"withdrawn"), None),
         News::NotAddressed | News::Nothing => return Ok(None),
     };
-    if let Some(document) = document.filter(|_| outgoing.is_some()) {
+    let document = document.filter(|_| outgoing.is_some());
+    if let Some(document) = &document {
         channel
             .outgoing
             .due
-            .extend(notes::topics(workspace, &document, &channel.partner)?);
+            .extend(notes::topics(workspace, document, &channel.partner)?);
     }
     if last.is_some_and(|last| last.version == Some(version)) {
+        if document.is_some() && reclaim::is_copy_outdated(workspace, channel, &topic)? {
+            return reclaim::copy_letter(workspace, channel, &topic);
+        }
         return Ok(None);
     }
     let file = outgoing
@@ -95,15 +120,20 @@ fn file_letter(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Res
         .transpose()?;
     let letter = Letter {
         file: file.as_deref().map(encode_base64),
+        carbon_copy: reclaim::carbon_copy(workspace, channel, &topic)?,
         ..Letter::empty(topic)
     };
     Ok(Some((version, letter)))
 }
 
 fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
-    let written = match notes::named_by(topic) {
-        Some(named) => note_letter(workspace, channel, topic, &named)?,
-        None => file_letter(workspace, channel, topic)?,
+    let written = match (notes::named_by(topic), mailbag::shipment_of_sheets(topic)) {
+        (Some(named), _) => note_letter(workspace, channel, topic, &named)?,
+        (None, Some(shipment)) => sheets_letter(workspace, channel, shipment)?,
+        (None, None) => match topic.strip_prefix(COPY_PREFIX) {
+            Some(document) => reclaim::copy_letter(workspace, channel, document)?,
+            None => file_letter(workspace, channel, topic)?,
+        },
     };
     let Some((version, letter)) = written else {
         return Ok(());
@@ -130,13 +160,22 @@ fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()
     Ok(workspace.local_store.put(SENT_NAMESPACE, &key, &json!(noted))?)
 }
 
+/// The due topics that may be written now, the most urgent first.
+pub(super) fn writable(workspace: &Workspace, channel: &Channel) -> Result<Vec<String>> {
+    let mut due = Vec::from_iter(channel.outgoing.due.iter().cloned());
+    if !due.is_empty() && reclaim::holds_letters(workspace, channel)? {
+        due.retain(|topic| mailbag::is_recall(topic));
+    }
+    due.order_by_key(|topic| mailbag::priority(topic));
+    Ok(due)
+}
+
 /// Writes the letters of the channel's `due` topics for up to [`WRITING_TIME`]. A topic that fails holds up no other.
 /// Returns whether that time was too short.
 pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<bool> {
     let started = Instant::now();
     let last_active = channel.active;
-    let mut due = Vec::from_iter(channel.outgoing.due.iter().cloned());
-    due.order_by_key(|topic| mailbag::priority(topic));
+    let due = writable(workspace, channel)?;
     let has_due = !due.is_empty();
     let mut outcome = Ok(false);
     for topic in due {
@@ -169,6 +208,7 @@ pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped
 fn count_waiting(channel: &mut Channel, all: &[(String, Sent)]) {
     let waiting = all
         .iter()
+        .filter(|(topic, _)| !topic.starts_with(COPY_PREFIX))
         .filter(|(_, sent)| sent.state == DeliveryState::UnderWay && sent.version.is_some());
     let ignored = all.iter().filter(|(_, sent)| sent.state == DeliveryState::Ignored);
     channel.outgoing.ignored = ignored.map(|(topic, _)| topic.clone()).collect();
@@ -272,7 +312,7 @@ pub(super) fn share(workspace: &Workspace, about: &Subject, partner: &Subject) -
         return Err(ErrorCode::ConnectionsNone.with("name", any_language(&name)));
     };
     let mut outgoing = Outgoing::by_person(workspace, &partner)?;
-    sending::describe(workspace, &mut outgoing, about)?;
+    sending::describe_without_sheets(workspace, &mut outgoing, about)?;
     if !outgoing.changes.is_empty() {
         sign_changes(workspace, outgoing.changes)?;
     }

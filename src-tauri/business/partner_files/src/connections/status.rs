@@ -170,7 +170,10 @@ fn topics(workspace: &Workspace, partner: &Subject, about: &str) -> Result<Vec<S
             let sheet = read_invoice(&workspace.pending(), &invoice)?;
             sheet.orders().map(Subject::to_string).collect()
         }
-        Ok(subject) => vec![documents::topic_of(workspace, partner, &subject)?.to_string()],
+        Ok(subject) => {
+            let topic = documents::topic_of(workspace, partner, &subject)?.to_string();
+            vec![super::sheets::topic_of(&topic), topic]
+        }
         Err(_) => vec![format!("{RECALL_PREFIX}{about}")],
     })
 }

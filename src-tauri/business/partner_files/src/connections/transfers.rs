@@ -1,15 +1,15 @@
-//! Carries the files of shared notes. A letter only announces such an [`Attachment`]. Its content travels once, in
+//! Carries the files of shared notes, and large data sheets. A letter only announces such an [`Attachment`]. Its content travels once, in
 //! *pieces* that are files of their own, so that a slow line resumes it and letters pass in between.
 //!
 //! The reader requests the pieces that it lacks, and fetches them when the writer has uploaded all. If one is then
 //! missing or damaged, it requests the rest in a new *attempt*.
 
 use super::channel::Channel;
-use super::mailbag::{Attachment, Letter, MAX_PIECES, PIECE_BYTES, PieceRequest};
+use super::mailbag::{self, Attachment, Letter, MAX_PIECES, PIECE_BYTES, PieceRequest};
 use super::post::{Address, PUT_BINARY, Post};
 use super::storage::{self, Own, Writer};
 use super::types::DeliveryState;
-use super::{envelope, inbox, key_of, notes, outbox};
+use super::{envelope, inbox, key_of, notes, outbox, sheets};
 use base::convert::{decode_base64, encode_base64};
 use base::error::{ErrorCode, Result};
 use goods::passport::storage::access::Action;
@@ -101,7 +101,7 @@ pub(super) fn follow(workspace: &Workspace, channel: &mut Channel, announced: Ve
     }
     for (id, transfer) in channel.incoming.transfers.clone() {
         if !channel.incoming.offers.contains_key(&id) {
-            inbox::forget(workspace, &channel.partner, &transfer.topic)?;
+            inbox::forget(workspace, &channel.partner, &transfer.topic, &id)?;
             discard_pieces(workspace, &channel.partner, &id, transfer.pieces)?;
             channel.incoming.transfers.remove(&id);
             channel.outgoing.posted = None;
@@ -139,6 +139,15 @@ pub(super) fn can_go_on(channel: &Channel) -> bool {
     let mut outgoing = channel.outgoing.transfers.iter();
     let mut incoming = channel.incoming.transfers.iter();
     outgoing.any(|(id, one)| can_upload(channel, id, one)) || incoming.any(|(id, one)| can_fetch(channel, id, one))
+}
+
+/// The content that a letter has announced, if it is still the same.
+fn content_of(workspace: &Workspace, channel: &Channel, id: &str, topic: &str) -> Result<Option<Vec<u8>>> {
+    let Some(shipment) = mailbag::shipment_of_sheets(topic) else {
+        return notes::content(workspace, topic, &channel.partner);
+    };
+    let content = sheets::content(workspace, channel, shipment)?;
+    Ok(content.filter(|content| sheets::letter(shipment, content).id() == id))
 }
 
 /// One round's work on the attachments of a channel.
@@ -184,14 +193,14 @@ impl<'a> Carrier<'a> {
     fn upload(&self, channel: &mut Channel, id: &str, mut transfer: Transfer) -> Result<()> {
         let workspace = self.post.workspace;
         let sent = outbox::sent(workspace, &channel.partner, &transfer.topic)?;
-        if sent.is_none_or(|sent| sent.state != DeliveryState::UnderWay) {
+        if sent.is_none_or(|sent| sent.id != id || sent.state != DeliveryState::UnderWay) {
             return self.end_upload(channel, id, &transfer);
         }
         if !can_upload(channel, id, &transfer) || !self.has_time() {
             return Ok(());
         }
-        // Writing the letter again reports why its file cannot be read, unless its note was taken back.
-        let Ok(Some(content)) = notes::content(workspace, &transfer.topic, &channel.partner) else {
+        // Writing the letter again reports why its file cannot be read, unless it was changed or taken back.
+        let Ok(Some(content)) = content_of(workspace, channel, id, &transfer.topic) else {
             outbox::write_again(workspace, channel, &transfer.topic)?;
             return self.end_upload(channel, id, &transfer);
         };
@@ -247,7 +256,7 @@ impl<'a> Carrier<'a> {
         }
         if transfer.is_complete() {
             self.delete(channel, Writer::Invited, id, transfer.pieces)?;
-            inbox::note_arrival(workspace, channel, &transfer.topic)?;
+            inbox::note_arrival(workspace, channel, &transfer.topic, id)?;
             channel.incoming.transfers.remove(id);
         }
         Ok(())
@@ -270,7 +279,7 @@ impl<'a> Carrier<'a> {
         }
         for (id, transfer) in channel.incoming.transfers.clone() {
             self.delete(channel, Writer::Invited, &id, transfer.pieces)?;
-            inbox::forget(self.post.workspace, &channel.partner, &transfer.topic)?;
+            inbox::forget(self.post.workspace, &channel.partner, &transfer.topic, &id)?;
             discard_pieces(self.post.workspace, &channel.partner, &id, transfer.pieces)?;
             channel.incoming.transfers.remove(&id);
         }

@@ -65,6 +65,7 @@ fn file_of(workspace: &Workspace, mail: &Mail) -> Result<PartnerFile> {
         advice,
         is_plain: false,
         proves_party: true,
+        succession: crate::file::Succession::ByTime,
     };
     crate::aliases::resolve(workspace, file)
 }

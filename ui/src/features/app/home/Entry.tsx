@@ -19,6 +19,7 @@ import { DiscardDraft } from "./DiscardDraft";
 import { DismissDelay } from "./DismissDelay";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
+import { ReturnedDocuments } from "./ReturnedDocuments";
 import { BoughtReturn, CountSettlement, LotOrigins } from "./StockQuestions";
 
 /** Link targets for entries that concern no single subject. */
@@ -210,6 +211,7 @@ function EntryControls({ entry }: { entry: HomeEntry }) {
       {entry.code === "website-unread" && <ReadWebsite />}
       {entry.code === "origins-differ" && <LotOrigins />}
       {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}
+      {entry.code === "connection-returned" && <ReturnedDocuments />}
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
       {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}
       {entry.code === "mail-damaged" && <ResetButton settings="mail" label={t("home.discard-damaged")} />}

@@ -39,6 +39,24 @@ it("leads from a payment that counts as late to its contest, and dismisses it", 
   await waitFor(() => expect(requestsOf(transport, "credit-entry-dismiss")).toMatchObject([{ order: row.subject }]));
 });
 
+it("shows the documents that partners have returned before it enters them", async () => {
+  const entry = { code: "connection-returned", row: null, time: null, values: {}, names: {}, draft: null };
+  const amount = { amount: 120_000, currency: "EUR" };
+  const entries = [{ kind: "marketplace.invoiced", signed: "2026-03-05T08:00:00.000Z", amount }];
+  const documents = [{ subject: { ...lotRow(0), number: "INV-7" }, is_new: true, entries, problem: null }];
+  const transport = renderPage(READY_SESSION, "#/", {
+    home: () => ({ now: [entry], waiting: [], watch: [], thread: null }),
+    "returned-documents": () => ({ documents }),
+    "returned-documents-answer": () => ({ documents: [] }),
+  });
+  await userEvent.click(await screen.findByRole("button", { name: "Review the documents" }));
+  expect(await screen.findByTestId("returned-documents")).toHaveTextContent(/INV-7.*1,200\.00/);
+  await userEvent.click(screen.getByRole("button", { name: "Discard all" }));
+  await userEvent.click(screen.getByRole("button", { name: "Back" }));
+  await userEvent.click(screen.getByRole("button", { name: "Enter them again" }));
+  await waitFor(() => expect(requestsOf(transport, "returned-documents-answer")).toMatchObject([{ accept: true }]));
+});
+
 it("leads to the worklist instead of listing many cases, but keeps an appeal", async () => {
   const owed = (kind: string) => {
     return { code: "answer-owed", row: lotRow(0), time: null, values: { kind }, names: {}, draft: null };

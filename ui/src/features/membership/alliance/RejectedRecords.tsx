@@ -84,7 +84,7 @@ function Outcome({ outcome }: { outcome: SignedAgainLine }) {
     <>
       <Warning>{errorMessage(t, mutation.data?.records[0]?.problem ?? outcome.problem)}</Warning>
       <ErrorBanner error={mutation.error} />
-      {["rejected.newer", "rejected.namesake"].includes(outcome.problem.code) && (
+      {["rejected.newer", "rejected.namesake", "rejected.entered-again"].includes(outcome.problem.code) && (
         <ButtonRow>
           <SecondaryButton
             size="sm"

@@ -210,5 +210,7 @@ fn a_letter_comes_again_if_its_receipt_has_outlived_its_records() {
     pair.buyer
         .call(json!({ "call": "last-numbers-confirm", "numbers": [] }));
     pair.settle();
+    answer_returned(&pair.buyer, false);
+    pair.settle();
     assert_eq!(rows(&pair.buyer, "orders").len(), 1);
 }

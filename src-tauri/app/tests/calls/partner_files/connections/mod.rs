@@ -1,13 +1,16 @@
 //! Firms on solo ledgers whose files go by themselves.
 
 mod attachments;
+mod data_sheets;
 mod erasure;
 mod growth;
 mod links;
 mod mishaps;
 mod model;
 mod orders;
+mod restore_model;
 mod restores;
+mod returned;
 mod slow_line;
 mod three_firms;
 mod what_goes;
@@ -70,6 +73,11 @@ fn task_codes(firm: &Machine) -> Value {
 fn answer(firm: &Machine, entry: &Value, order: Option<&str>) -> Result<Value, Value> {
     firm.app()
         .call(json!({ "call": "partner-mail-answer", "id": entry["values"]["id"], "accept": true, "order": order }))
+}
+
+/// Takes back or discards what partners have returned after a restore.
+fn answer_returned(firm: &Machine, is_accepted: bool) -> Value {
+    firm.call(json!({ "call": "returned-documents-answer", "accept": is_accepted }))
 }
 
 fn rows(firm: &Machine, table: &str) -> Vec<Value> {

@@ -27,10 +27,14 @@ const STEPS: [Step; 7] = [
 ];
 const SALES: usize = 2;
 
-struct Dice(Hash);
+pub(super) struct Dice(Hash);
 
 impl Dice {
-    fn below(&mut self, count: usize) -> usize {
+    pub(super) fn new(seed: u64) -> Self {
+        Self(Hash::of(&seed.to_be_bytes()))
+    }
+
+    pub(super) fn below(&mut self, count: usize) -> usize {
         self.0 = Hash::of(self.0.as_bytes());
         usize::from(self.0.0[0]) % count
     }
@@ -171,7 +175,11 @@ impl Run {
             self.pair.settle();
             for firm in [&self.pair.seller, &self.pair.buyer] {
                 while let Some(entry) = tasks(firm).first() {
-                    answer(firm, entry, None).unwrap_or_else(|error| panic!("{error} {entry} {:?}", self.log));
+                    if entry["code"] == "connection-returned" {
+                        assert_eq!(answer_returned(firm, true)["documents"], json!([]), "{:?}", self.log);
+                    } else {
+                        answer(firm, entry, None).unwrap_or_else(|error| panic!("{error} {entry} {:?}", self.log));
+                    }
                 }
             }
         }
@@ -183,7 +191,7 @@ fn compare(seed: u64) -> usize {
     let by_file = Pair::apart();
     let mut run = Run {
         pair: Pair::connected(),
-        dice: Dice(Hash::of(&seed.to_be_bytes())),
+        dice: Dice::new(seed),
         seen: Vec::new(),
         backups: [None, None],
         log: vec![format!("seed {seed}")],
@@ -221,13 +229,7 @@ fn compare(seed: u64) -> usize {
 }
 
 #[test]
-fn connected_books_equal_those_by_file() {
-    assert!(compare(1) > 0);
-}
-
-/// With seed 12 the restored buyer enters two sales again, each under the number that the other had.
-#[test]
 #[ignore = "long"]
 fn connected_books_of_many_firms_equal_those_by_file() {
-    assert!((2..14).map(compare).sum::<usize>() > 0);
+    assert!((1..14).map(compare).sum::<usize>() > 0);
 }

@@ -160,9 +160,7 @@ fn a_restored_sellers_older_invoice_shows_what_it_takes_back_and_that_it_was_ign
     credit_ten(&pair.seller, first);
     pair.settle();
 
-    pair.seller.stop();
-    pair.seller = Machine::restored(&backup);
-    pair.seller.go_on();
+    restores::restore_without_returns(&mut pair.seller, &backup, &pair.buyer);
     pair.settle();
     let asked = tasks(&pair.buyer);
     let about = |order: &Value| asked.iter().find(|task| task["subject"] == *order).unwrap();

@@ -2,14 +2,14 @@
 
 use super::*;
 
-fn restored(backup: &Value) -> Machine {
+pub(super) fn restored(backup: &Value) -> Machine {
     let firm = Machine::restored(backup);
     firm.go_on();
     firm.call(json!({ "call": "last-numbers-confirm", "numbers": [] }));
     firm
 }
 
-fn bill(seller: &Machine, number: &str, order: &Value, to: &Value) -> String {
+pub(super) fn bill(seller: &Machine, number: &str, order: &Value, to: &Value) -> String {
     let due = seller.app().workspace().unwrap().clock.now().plus_millis(1 << 32);
     let body = json!({ "number": number, "buyer": { "partner": to }, "order": order, "due": due });
     let amount = json!({ "amount": { "amount": 987_654, "currency": "USD" } });
@@ -25,9 +25,9 @@ fn owed(buyer: &Machine) -> Value {
 
 /// Accepts the only waiting letter, and returns its warnings as `code number`.
 fn accept_letter(firm: &Machine) -> Vec<String> {
-    let [task] = &tasks(firm)[..] else {
-        panic!("{:?}", tasks(firm))
-    };
+    let mut letters = tasks(firm);
+    letters.retain(|task| task["values"]["id"].is_string());
+    let [task] = &letters[..] else { panic!("{letters:?}") };
     answer(firm, task, None).unwrap();
     warnings_of(task)
 }
@@ -36,6 +36,16 @@ fn warnings_of(task: &Value) -> Vec<String> {
     let report: Value = serde_json::from_str(task["values"]["report"].as_str().unwrap()).unwrap();
     let text = |warning: &Value| format!("{} {}", warning["code"], warning["values"]["number"]).replace('"', "");
     report["warnings"].as_array().unwrap().iter().map(text).collect()
+}
+
+/// Restores a backup, and discards what the partner returns.
+pub(super) fn restore_without_returns(firm: &mut Machine, backup: &Value, partner: &Machine) {
+    firm.stop();
+    *firm = restored(backup);
+    for one in [&*firm, partner, &*firm] {
+        sync(one);
+    }
+    answer_returned(firm, false);
 }
 
 fn problem(firm: &Machine) -> Value {
@@ -49,8 +59,7 @@ fn an_invoice_that_the_seller_has_lost_stays_until_it_is_withdrawn() {
     let sale = sell(&pair.seller, "SO-1", &pair.to_buyer, 100);
     bill(&pair.seller, "I-1", &sale, &pair.to_buyer);
     pair.settle();
-    pair.seller.stop();
-    pair.seller = restored(&backup);
+    restore_without_returns(&mut pair.seller, &backup, &pair.buyer);
     pair.settle();
     accept_letter(&pair.seller);
     pair.settle();
@@ -59,10 +68,11 @@ fn an_invoice_that_the_seller_has_lost_stays_until_it_is_withdrawn() {
     pair.settle();
     assert_eq!(accept_letter(&pair.seller), ["partner-file.invoice-lost I-1"]);
     pair.settle();
-    assert_eq!(
-        [owed(&pair.buyer), task_codes(&pair.buyer)],
-        [json!(["I-1"]), json!([])]
-    );
+    assert_eq!(owed(&pair.buyer), json!(["I-1"]));
+    for firm in [&pair.seller, &pair.buyer] {
+        assert_eq!(task_codes(firm), json!(["letter-gap"]));
+        assert_eq!(tasks(firm)[0]["values"]["documents"], "I-1");
+    }
 
     let sale = rows(&pair.seller, "orders")[0]["subject"].take();
     let again = bill(&pair.seller, "I-1", &sale, &pair.to_buyer);
@@ -81,13 +91,63 @@ fn a_letter_after_a_restore_is_newer_than_one_from_a_clock_that_was_ahead() {
     pair.seller.start_on_day(1);
     bill(&pair.seller, "I-1", &sale, &pair.to_buyer);
     pair.settle();
-    pair.seller.stop();
-    pair.seller = restored(&backup);
+    restore_without_returns(&mut pair.seller, &backup, &pair.buyer);
     bill(&pair.seller, "I-2", &sale, &pair.to_buyer);
     pair.settle();
     assert_eq!(delivery(&pair.seller, &sale), json!(["waiting"]));
     accept_letter(&pair.buyer);
     assert_eq!(owed(&pair.buyer), json!(["I-1", "I-2"]));
+}
+
+#[test]
+fn a_recall_after_a_restore_follows_one_from_a_clock_that_was_ahead() {
+    let mut pair = Pair::connected();
+    ship(&pair.seller, "S-1", &pair.to_buyer, &[("L-1", 5)]);
+    let recall = recall_lot(&pair.seller, "L-1");
+    pair.settle();
+    let backup = pair.seller.call(json!({ "call": "backup" }));
+    let status = |buyer: &Machine| buyer.call(json!({ "call": "recall-cases" }))[0]["supplier"]["status"].take();
+    pair.seller.start_on_day(1);
+    let withdrawal = json!({ "call": "recall-end", "id": recall, "note": "Wrong sample", "withdrawn": true });
+    sign(&pair.seller, &pair.seller.call(withdrawal));
+    pair.settle();
+    assert_eq!(status(&pair.buyer), "withdrawn");
+    restore_without_returns(&mut pair.seller, &backup, &pair.buyer);
+    pair.settle();
+    assert_eq!(status(&pair.buyer), "open");
+    assert_eq!(delivery(&pair.seller, &recall), json!(["entered"]));
+}
+
+#[test]
+fn a_letter_that_a_file_has_overtaken_is_not_reported_as_entered() {
+    let mut pair = Pair::connected();
+    let sale = sell(&pair.seller, "SO-1", &pair.to_buyer, 100);
+    let shipment = pair.ship("S-1", &sale, 100);
+    pair.settle();
+    pair.buyer.stop();
+    amend(&pair.seller, &shipment, "carrier", "COSCO");
+    sync(&pair.seller);
+    pair.store.set_down(true);
+    pair.buyer.start();
+    amend(&pair.seller, &shipment, "carrier", "MSC");
+    take(&pair.buyer, &send(&pair.seller, &shipment, &pair.to_buyer));
+    let Pair {
+        mut seller,
+        buyer,
+        store,
+        ..
+    } = pair;
+    seller.stop();
+    store.set_down(false);
+    sync(&buyer);
+    assert_eq!(task_codes(&buyer), json!(["partner-mail-change"]));
+    seller.start();
+    settle(&[&seller, &buyer]);
+    assert_eq!(task_codes(&buyer), json!([]));
+    assert_eq!(
+        open(&buyer, &rows(&buyer, "shipments")[0]["subject"])["view"]["plan"]["carrier"],
+        "MSC"
+    );
 }
 
 #[test]
@@ -102,16 +162,22 @@ fn a_goods_receipt_that_the_buyer_has_lost_stays_with_the_seller() {
     pair.settle();
     let received = |seller: &Machine| open(seller, &sale)["view"]["lines"][0]["received"]["value"].take();
     assert_eq!(received(&pair.seller), 100);
-    pair.buyer.stop();
-    pair.buyer = restored(&backup);
+    restore_without_returns(&mut pair.buyer, &backup, &pair.seller);
     for _ in 0..2 {
         pair.settle();
-        for task in tasks(&pair.seller) {
-            answer(&pair.seller, &task, None).unwrap();
+        for task in tasks(&pair.seller)
+            .iter()
+            .filter(|task| task["values"]["id"].is_string())
+        {
+            answer(&pair.seller, task, None).unwrap();
         }
     }
+    pair.settle();
     assert_eq!(received(&pair.seller), 100);
     assert_eq!(rows(&pair.seller, "shipments")[0]["status"], "delivered");
+    for firm in [&pair.seller, &pair.buyer] {
+        assert_eq!(task_codes(firm), json!(["letter-receipt-gap"]));
+    }
 }
 
 #[test]
@@ -120,10 +186,10 @@ fn a_shipment_that_the_seller_has_lost_is_named_and_a_recall_follows_once_it_is_
     let backup = pair.seller.call(json!({ "call": "backup" }));
     ship(&pair.seller, "S-1", &pair.to_buyer, &[("L-1", 5)]);
     pair.settle();
-    pair.seller.stop();
-    pair.seller = restored(&backup);
+    restore_without_returns(&mut pair.seller, &backup, &pair.buyer);
     pair.settle();
     assert_eq!(warnings_of(&tasks(&pair.seller)[0]), ["partner-file.shipment-lost S-1"]);
+    assert_eq!(tasks(&pair.buyer)[0]["values"]["documents"], "S-1");
     ship(&pair.seller, "S-1", &pair.to_buyer, &[("L-1", 5)]);
     recall_lot(&pair.seller, "L-1");
     pair.settle();
@@ -154,7 +220,7 @@ fn two_computers_of_one_firm_are_noticed_by_both_sides_and_then_all_is_quiet() {
     settle(&[&second, &buyer]);
     assert_eq!(problem(&first), "connections.two-computers");
     assert_eq!(problem(&buyer), "connections.partner-twice");
-    assert_eq!(problem(&second), "connections.two-computers");
+    assert_eq!(problem(&second), "connections.former-in-use");
     assert_eq!(task_codes(&first), json!(["connection-stuck"]));
     assert_eq!(owed(&buyer), json!(["I-1"]));
 

@@ -229,6 +229,7 @@ fn three_connected_firms_agree() {
 }
 
 #[test]
+#[ignore = "long: a model on several nodes"]
 fn three_members_agree() {
     play(Tie::Members, 1);
 }
