@@ -118,6 +118,10 @@ struct Story {
     store: MockStore,
     /// A former computer that is still in use.
     second: Option<Machine>,
+    /// By side, whether a restored computer may not have reached the partner yet.
+    is_unheard: [bool; 2],
+    /// Such a one has stayed in use beside a later one. Whichever writes last takes over.
+    has_rival: bool,
     /// Their folders hold the backups.
     retired: Vec<Machine>,
     backups: [Vec<Value>; 2],
@@ -146,6 +150,8 @@ impl Story {
             to_buyer,
             store,
             second: None,
+            is_unheard: [false; 2],
+            has_rival: false,
             retired: Vec::new(),
             known: Default::default(),
             counter: 100,
@@ -209,6 +215,7 @@ impl Story {
     fn restore(&mut self, side: usize) -> Machine {
         let backup = self.any(self.backups[side].clone()).unwrap();
         self.known[side].clear();
+        self.is_unheard[side] = true;
         std::mem::replace(&mut self.firms[side], restored(&backup))
     }
 
@@ -231,6 +238,7 @@ impl Story {
     }
 
     fn settle(&mut self) {
+        self.is_unheard = [false; 2];
         for _ in 0..6 {
             for firm in self.firms.iter().cycle().take(6) {
                 sync(firm);
@@ -273,6 +281,7 @@ impl Story {
                 self.retire(Some(former));
             }
             Step::SecondComputer(side) => {
+                self.has_rival |= self.is_unheard[side];
                 let former = self.restore(side);
                 let third = self.second.replace(former);
                 self.retire(third);
@@ -321,7 +330,11 @@ impl Story {
         }
         self.take(Step::Settle);
         let told = self.firms.each_ref().map(|firm| json!(tasks(firm)).to_string());
-        assert!(!told.concat().contains("connections.two-computers"), "{told:?}");
+        if told.concat().contains("connections.two-computers") {
+            let are_told = told.iter().all(|tasks| tasks.contains("connection-stuck"));
+            assert!(self.has_rival && are_told, "{told:?}");
+            return false;
+        }
         for fact in self.known[SELLER].symmetric_difference(&self.known[BUYER]) {
             // A receipt may be that of a lost shipment.
             let is_receipt = fact.starts_with("received").then_some("-gap");
