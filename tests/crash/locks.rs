@@ -94,11 +94,11 @@ fn damaged_keystore_yields_no_keys() {
             "{how}: keys would be overwritten"
         );
     }
-    // The cipher cannot distinguish these from a wrong passphrase.
+    // The cipher cannot distinguish these from a wrong passphrase, but the checksum can.
     for field in ["/sealed", "/nonce", "/header/salt"] {
         std::fs::write(&file, changed(field, &flip)).unwrap();
         let error = expect_error(Keystore::open(&folder, &right));
-        assert!(matches!(error, NodeError::WrongPassphrase), "{field}: {error:?}");
+        assert!(matches!(error, NodeError::Damaged { .. }), "{field}: {error:?}");
     }
     std::fs::write(&file, &intact).unwrap();
     assert_eq!(Keystore::open(&folder, &right).unwrap().names(), ["vote"]);

@@ -33,7 +33,10 @@ fn assert_fails_with(output: &Output, fragments: &[&str]) {
         fragments.iter().all(|word| text.contains(word)),
         "{fragments:?}: {text}"
     );
-    assert!(text.starts_with("sealroad: ") && text.lines().count() == 1, "{text}");
+    // A restore first says which backup it is about.
+    let is_about_backup = |line: &&str| line.starts_with("The backup was made") || line.starts_with("Its last entry");
+    let error = Vec::from_iter(text.lines().skip_while(is_about_backup));
+    assert!(matches!(error[..], [line] if line.starts_with("sealroad: ")), "{text}");
 }
 
 /// Writes a CSV file with one product.
