@@ -438,8 +438,11 @@ pub fn assert_no_call_is_forgotten(desktop: &Desktop, targets: &[Target]) {
     let calls = targets.iter().flat_map(|target| calls_about(desktop, target));
     let mut covered: BTreeSet<String> = calls.map(|call| call["call"].as_str().unwrap().to_owned()).collect();
     covered.extend(OTHER_CALLS.split_whitespace().map(str::to_owned));
-    let mut all = known_names(desktop, json!({ "call": "?" }));
-    all.retain(|call| !covered.contains(call));
+    // Another test keeps the bindings up to date.
+    let variants = include_str!("../../../ui/src/api/generated/index.ts").split(r#"| { "call": ""#);
+    let mut all = Vec::from_iter(variants.skip(1).filter_map(|variant| variant.split('"').next()));
+    assert!(all.contains(&"sign-again"));
+    all.retain(|call| !covered.contains(*call));
     assert_eq!(all, [""; 0], "make these calls here, or list them as reading nothing");
 }
 
